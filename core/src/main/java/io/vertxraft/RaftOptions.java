@@ -1,7 +1,5 @@
 package io.vertxraft;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.annotations.GenIgnore;
 import io.vertx.codegen.json.annotations.JsonGen;
@@ -92,6 +90,9 @@ public class RaftOptions {
   /** Default {@link #getBootstrap()}: automatic. */
   public static final Bootstrap DEFAULT_BOOTSTRAP = Bootstrap.AUTO;
 
+  /** Default {@link #getRestartCheck()}: best effort. */
+  public static final RestartCheck DEFAULT_RESTART_CHECK = RestartCheck.BEST_EFFORT;
+
   /** Default {@link #getReplicaCheckIntervalMs()}: 20 seconds. */
   public static final long DEFAULT_REPLICA_CHECK_INTERVAL_MS = 20_000;
 
@@ -112,6 +113,7 @@ public class RaftOptions {
   private String nodeId;
   private List<Member> members = new ArrayList<>();
   private Bootstrap bootstrap = DEFAULT_BOOTSTRAP;
+  private RestartCheck restartCheck = DEFAULT_RESTART_CHECK;
 
   @NumericOption(
       max = 86_400_000,
@@ -230,6 +232,7 @@ public class RaftOptions {
     groupId = Objects.requireNonNullElse(other.groupId, groupId);
     nodeId = other.nodeId;
     bootstrap = Objects.requireNonNullElse(other.bootstrap, bootstrap);
+    restartCheck = Objects.requireNonNullElse(other.restartCheck, restartCheck);
     divergenceAction = Objects.requireNonNullElse(other.divergenceAction, divergenceAction);
     address = other.address;
     addressPattern = other.addressPattern;
@@ -278,7 +281,7 @@ public class RaftOptions {
     GroupIdentity.requireId("clusterId", clusterId);
     GroupIdentity.requireId("groupId", groupId);
     GroupIdentity.requireId("nodeId", nodeId);
-    requireResolvable();
+    AddressPattern.check(addressPattern, peerResolver);
     Member.validateAll(members, nodeId, address == null ? patternAddress() : address);
     if (bootstrap == null) {
       throw new IllegalArgumentException("bootstrap is null: use AUTO or NEVER");
@@ -290,6 +293,9 @@ public class RaftOptions {
           "every member has priority 0, so none can become leader: give one a higher priority");
     }
     TABLE.validate(this);
+    if (restartCheck == null) {
+      throw new IllegalArgumentException("restartCheck is null: use BEST_EFFORT or STRICT");
+    }
     if (divergenceAction == null) {
       throw new IllegalArgumentException("divergenceAction is null: use AUTO, ALARM or ISOLATE");
     }
@@ -394,6 +400,17 @@ public class RaftOptions {
     return this;
   }
 
+  /** Returns how a starting member finds out whether its directory was rolled back. */
+  public RestartCheck getRestartCheck() {
+    return restartCheck;
+  }
+
+  /** Sets {@link #getRestartCheck()}. */
+  public RaftOptions setRestartCheck(RestartCheck restartCheck) {
+    this.restartCheck = restartCheck;
+    return this;
+  }
+
   /**
    * Returns the advertised address of this node as {@code host:port}; null (the default) uses its
    * entry in {@link #getMembers()}. A node that is not listed there waits at this address until
@@ -439,34 +456,6 @@ public class RaftOptions {
   public RaftOptions setPeerResolver(PeerResolver peerResolver) {
     this.peerResolver = peerResolver;
     return this;
-  }
-
-  private void requireResolvable() {
-    if (addressPattern != null && peerResolver != null) {
-      throw new IllegalArgumentException(
-          format(
-              "addressPattern '%s' conflicts with peerResolver: set only one of them",
-              addressPattern));
-    }
-    if (addressPattern != null) {
-      try {
-        Member.parse("n1=" + addressPattern.replace(PeerResolver.ID, "n1"));
-      } catch (IllegalArgumentException e) {
-        throw wrongPattern(e);
-      }
-      if (!addressPattern.substring(0, addressPattern.lastIndexOf(':')).contains(PeerResolver.ID)) {
-        throw wrongPattern(null);
-      }
-    }
-  }
-
-  private IllegalArgumentException wrongPattern(Throwable cause) {
-    return new IllegalArgumentException(
-        format(
-            "addressPattern is '%s'; expected host:port with %s in the host, such as"
-                + " %s.raft:7100",
-            addressPattern, PeerResolver.ID, PeerResolver.ID),
-        cause);
   }
 
   /** Returns this node's address from the pattern; null if it is listed or there is no pattern. */

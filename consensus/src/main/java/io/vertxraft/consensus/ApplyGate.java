@@ -27,6 +27,14 @@ final class ApplyGate {
     }
   }
 
+  boolean isOpen() {
+    return underWay == null;
+  }
+
+  long releasedIndex() {
+    return releasedIndex;
+  }
+
   /** Returns the index up to which entries may be applied, or 0 if it has not advanced. */
   long release(long commitIndex) {
     if (underWay != null || commitIndex <= releasedIndex) {

@@ -4,7 +4,6 @@ import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.InstallSnapshot;
-import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.Origin;
@@ -173,15 +172,6 @@ public final class BootstrapGuard {
    */
   public boolean hasSameImport(long incarnation) {
     return Member.hasImported(incarnation, startIndex());
-  }
-
-  /** Returns whether a peer's log cannot continue from the snapshot that this node has imported. */
-  public boolean hasOtherImport(Origin origin, IntroductionReply reply) {
-    long theirs = reply.commitIndex();
-    boolean hasOnlySnapshot = origin.groupId() == 0 && reply.terms().isEmpty();
-    return isImported()
-        && theirs > 0
-        && (theirs < startIndex() || (hasOnlySnapshot && theirs > startIndex()));
   }
 
   /** Returns whether a leader's log ends before the snapshot that this node has imported. */

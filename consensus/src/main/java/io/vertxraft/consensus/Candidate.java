@@ -37,7 +37,8 @@ final class Candidate extends Role {
    */
   void start(boolean transfer) {
     LogView log = state.log();
-    VoteRequest request = new VoteRequest(state.term(), log.lastIndex(), log.lastTerm(), transfer);
+    VoteRequest request =
+        new VoteRequest(state.term(), log.lastIndex(), log.lastTerm(), transfer, log.lineage());
     state.forEachOtherVoter(voter -> state.effects().sendWhenDurable(voter, request));
     ownVoteSeq = state.nextWriteSeq();
   }

@@ -1,5 +1,7 @@
 package io.vertxraft.consensus;
 
+import io.vertxraft.protocol.CommitMark;
+
 /**
  * Durable state of a member in addition to its log, term and vote.
  *
@@ -8,8 +10,14 @@ package io.vertxraft.consensus;
  * @param promiseNanos the longest lease promise that the node may have made before this start; 0 if
  *     that was not recorded
  * @param fenced whether the node belongs to a second group, and must take no part in it
+ * @param mark the stored commit mark
  */
-public record DurableFacts(long existingGroup, long promiseNanos, boolean fenced) {
+public record DurableFacts(long existingGroup, long promiseNanos, boolean fenced, CommitMark mark) {
   /** Nothing is recorded. */
   public static final DurableFacts NONE = new DurableFacts(0, 0, false);
+
+  /** Creates the facts of a storage without a commit mark. */
+  public DurableFacts(long existingGroup, long promiseNanos, boolean fenced) {
+    this(existingGroup, promiseNanos, fenced, CommitMark.NONE);
+  }
 }

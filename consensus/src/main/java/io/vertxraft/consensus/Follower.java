@@ -227,14 +227,14 @@ final class Follower extends Role {
       reply(from, AppendEntriesReply.refused(state.term(), prev, 0, log.lastIndex() + 1));
       return;
     }
-    if (prev >= log.firstIndex() - 1 && log.termAt(prev) != message.prevLogTerm()) {
-      refuseConflict(from, prev);
+    if (prev >= log.firstIndex() - 1
+        && !log.matches(prev, message.prevLogTerm(), message.prevLogTermId())) {
+      refuseConflict(from, prev, message.prevLogTerm());
       return;
     }
     if (prev < log.firstIndex() - 1) {
-      // Compacted entries are committed, so they match the log of every later leader.
+      // Compacted entries are committed, and have been compared through their lineage.
       state.reached(Mark.APPEND_BELOW_LOG);
-      verifyTo(log.firstIndex() - 1);
     }
     if (state.eligibility().isShortOfRoom() && message.lastIndex() > log.lastIndex()) {
       // The logs match, so do not refuse. The leader retries the unacknowledged entries.
@@ -245,7 +245,10 @@ final class Follower extends Role {
       takeAll(message);
     }
     commitTo(Math.min(message.leaderCommit(), verifiedIndex));
-    reply(from, AppendEntriesReply.accepted(state.term(), verifiedIndex));
+    // Until the strict check has passed, no acknowledgement may help to commit an entry.
+    long limit =
+        state.introductions().strict().isPending() ? message.leaderCommit() : verifiedIndex;
+    reply(from, AppendEntriesReply.accepted(state.term(), Math.min(verifiedIndex, limit)));
   }
 
   /**
@@ -299,11 +302,12 @@ final class Follower extends Role {
     }
   }
 
-  private void refuseConflict(String from, long prev) {
+  private void refuseConflict(String from, long prev, long leaderTerm) {
     LogView log = state.log();
     state.requireInvariant(
-        prev > state.commitIndex(), "leader contradicts the committed entry", prev);
-    long conflictTerm = log.termAt(prev);
+        prev > state.histories().markIndex(), "leader contradicts the committed entry", prev);
+    // If only the ids differ, the leader's entries of that term do not match either.
+    long conflictTerm = log.termAt(prev) == leaderTerm ? 0 : log.termAt(prev);
     long first = log.firstIndexOfTermAt(prev);
     reply(from, AppendEntriesReply.refused(state.term(), prev, conflictTerm, first));
   }
@@ -312,11 +316,12 @@ final class Follower extends Role {
   private void take(LogEntry entry) {
     LogView log = state.log();
     if (entry.index() <= log.lastIndex()) {
-      if (entry.index() < log.firstIndex() || log.termAt(entry.index()) == entry.term()) {
+      if (entry.index() < log.firstIndex()
+          || log.matches(entry.index(), entry.term(), entry.termId())) {
         return;
       }
       state.requireInvariant(
-          entry.index() > state.commitIndex() && entry.index() > verifiedIndex,
+          entry.index() > Math.max(state.histories().markIndex(), verifiedIndex),
           "leader replaces a committed or acknowledged entry",
           entry.index());
       state.reached(Mark.CONFLICT_TRUNCATED);
@@ -343,7 +348,14 @@ final class Follower extends Role {
       state.eligibility().promiseSilence(now);
     }
     // The leader never sends a commit index beyond this member's acknowledgements in this term.
-    boolean hasLostEntries = message.commitIndex() > state.log().lastIndex();
+    long told = message.commitIndex();
+    boolean hasLostEntries =
+        told > state.log().lastIndex()
+            || (message.commitTermId() != 0
+                && state
+                    .log()
+                    .lineage()
+                    .contradicts(told, message.commitTerm(), message.commitTermId()));
     if (hasLostEntries) {
       state.reached(Mark.LOSS_FOUND_BY_HEARTBEAT);
     }
@@ -356,6 +368,10 @@ final class Follower extends Role {
     healIndex = healIndex == 0 ? message.healIndex() : healIndex;
     if (healIndex > 0) {
       state.healBy(healIndex, Math.min(verifiedIndex, state.log().durableIndex()));
+    }
+    if (state.introductions().strict().isPending() && !hasLostEntries) {
+      // The reply would confirm reads, although this member may have voted in a later term.
+      return;
     }
     int acknowledgement = quiescence.heard(from, message) ? HeartbeatReply.QUIESCENT : 0;
     state
@@ -379,7 +395,7 @@ final class Follower extends Role {
     long commitIndex = message.commitIndex();
     LogView log = state.log();
     boolean news = commitIndex > verifiedIndex && log.contains(commitIndex);
-    if (news && log.termAt(commitIndex) == message.commitTerm()) {
+    if (news && log.matches(commitIndex, message.commitTerm(), message.commitTermId())) {
       verifiedIndex = commitIndex;
     }
   }

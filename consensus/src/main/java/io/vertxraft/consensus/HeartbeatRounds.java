@@ -60,7 +60,8 @@ final class HeartbeatRounds {
                   lastSentAt,
                   follower.isDamaged() ? healIndex() : 0,
                   lease.isInUse(),
-                  quiesceIndex));
+                  quiesceIndex,
+                  state.log().lineage().idAt(commit)));
     }
     confirmReads();
   }

@@ -1,19 +1,23 @@
 package io.vertxraft.consensus;
 
+import io.vertxraft.consensus.compat.EarlierHistories;
 import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * The startup handshake, in which a node queries its peers to detect lost state. It detects a
  * directory that was restored from an older copy, which keeps its incarnation, provided that a peer
- * with newer knowledge answers within an election timeout. A lost disk needs no handshake, see
- * {@link Voters}.
+ * with newer knowledge answers within an election timeout. {@link StrictRestart} does without that
+ * condition. A lost disk needs no handshake, see {@link Voters}.
  */
 public final class Introductions {
   private final MemberState state;
+  private final StrictRestart strict;
   private final long startedAt;
   private long incarnation;
   private final Set<String> answers = new TreeSet<>();
@@ -32,14 +36,6 @@ public final class Introductions {
 
   private long heldTerm;
 
-  /**
-   * The last entry that any peer reports as committed. Before its disk was restored, this member
-   * may have been in that entry's quorum, as leader or follower.
-   */
-  private long committedIndex;
-
-  private long committedTerm;
-
   /** This member may have voted in any term up to this one, even if its disk records no vote. */
   private long spentTerm;
 
@@ -48,6 +44,7 @@ public final class Introductions {
 
   Introductions(MemberState state, long incarnation, long now) {
     this.state = state;
+    this.strict = new StrictRestart(state);
     this.incarnation = incarnation;
     this.startedAt = now;
   }
@@ -57,6 +54,11 @@ public final class Introductions {
    */
   public void doWithoutIncarnations() {
     incarnation = 0;
+  }
+
+  /** Returns the strict check, which is off unless it is required. */
+  public StrictRestart strict() {
+    return strict;
   }
 
   /** Ends the handshake of a replica that has just been created. Call before the first turn. */
@@ -106,9 +108,51 @@ public final class Introductions {
     return state.log().lastIndex() == 0;
   }
 
-  /** Processes a peer's reply. */
+  /** Returns the request for a peer. */
+  public IntroductionRequest request(long requestId, String peer, boolean founded) {
+    return new IntroductionRequest(
+        requestId,
+        founded,
+        0,
+        state.histories().conflictsWith(peer),
+        MembershipEntry.UNKNOWN,
+        List.of(),
+        state.histories().own(),
+        strict.minTerm());
+  }
+
+  /** Processes a peer's request. */
+  public void requested(String from, Origin origin, IntroductionRequest request, long now) {
+    if (request.history().isKnown()) {
+      state.histories().compare(from, origin, request.history(), now);
+    }
+    if (request.minTerm() > state.term() && !state.histories().conflictsWith(from)) {
+      state.becomeFollower(
+          request.minTerm(), null, from + " has restarted while a voter is silent", now);
+    }
+    state.stepped(Probe.Step.INTRODUCED);
+  }
+
+  /** Returns whether a request may be answered now. Otherwise its sender repeats it. */
+  public boolean mayAnswer(IntroductionRequest request) {
+    return request.minTerm() == 0 || state.isTermDurable();
+  }
+
+  /** Processes a peer's reply to a request of the {@linkplain StrictRestart#round first round}. */
   public void answered(String from, Origin origin, IntroductionReply reply, long now) {
-    boolean wasOver = isOver(now);
+    answered(from, origin, reply, 0, now);
+  }
+
+  /** Processes a peer's reply. One that shows another history has no other effect. */
+  public void answered(String from, Origin origin, IntroductionReply reply, int round, long now) {
+    state
+        .histories()
+        .compare(from, origin, EarlierHistories.of(reply), reply.leads() ? reply.term() : 0, now);
+    if (state.histories().conflictsWith(from)) {
+      return;
+    }
+    boolean wasOver = isOver(now) && !strict.isPending();
+    strict.answered(from, reply, round);
     if (answers.add(from) && origin.groupId() != 0) {
       state.peerHasCommitted(reply.commitIndex());
     }
@@ -121,13 +165,15 @@ public final class Introductions {
   }
 
   /**
-   * Schedules one early campaign, once a quorum has answered and both the handshake and the
-   * listening period are over.
+   * Advances the strict check, and schedules one early campaign, once a quorum has answered and
+   * both the handshake and the listening period are over.
    */
   public void lookAround(long now) {
+    strict.advance(isOver(now), now);
     boolean isEnough =
-        Quorum.reached(
-            state.configuration(), id -> id.equals(state.nodeId()) || answers.contains(id));
+        !strict.isPending()
+            && Quorum.reached(
+                state.configuration(), id -> id.equals(state.nodeId()) || answers.contains(id));
     if (!hasCompany && isEnough && isOver(now) && !state.bootstrap().isListening(now)) {
       hasCompany = true;
       state.role().onCompany(now);
@@ -140,10 +186,6 @@ public final class Introductions {
       state.eligibility().promiseSilence(now);
     }
     spentTerm = Math.max(spentTerm, reply.term());
-    if (reply.commitTerm() >= committedTerm && reply.commitIndex() >= committedIndex) {
-      committedTerm = reply.commitTerm();
-      committedIndex = reply.commitIndex();
-    }
     if (reply.term() > state.term()) {
       state.becomeFollower(reply.term(), null, "that term is known at " + from, now);
     }
@@ -194,20 +236,21 @@ public final class Introductions {
   }
 
   /**
-   * Returns whether a log that ends with the given entry covers the entries that peers reported in
-   * the handshake: those acknowledged by this member, and those committed.
+   * Returns whether a log that ends with the given entry covers the entries that this member may
+   * have acknowledged, according to its peers.
    */
   public boolean isCoveredBy(long lastLogTerm, long lastLogIndex) {
     return covers(lastLogTerm, lastLogIndex, heldTerm, heldIndex)
-        && covers(lastLogTerm, lastLogIndex, committedTerm, committedIndex);
+        && strict.isCoveredBy(lastLogTerm, lastLogIndex);
   }
 
   /** Returns whether the local log covers the entries that peers reported. */
   boolean hasAll() {
-    return isCoveredBy(state.log().lastTerm(), state.log().lastIndex());
+    return isCoveredBy(state.log().lastTerm(), state.log().lastIndex())
+        && state.histories().areAllIn(state.histories().own());
   }
 
-  private static boolean covers(long lastTerm, long lastIndex, long term, long index) {
+  static boolean covers(long lastTerm, long lastIndex, long term, long index) {
     return lastTerm > term || (lastTerm == term && lastIndex >= index);
   }
 

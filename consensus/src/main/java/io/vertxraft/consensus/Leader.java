@@ -127,7 +127,12 @@ final class Leader extends Role {
 
   /** Appends one entry whose payload follows the header in {@code bytes}. */
   void append(byte[] bytes, EntryType type) {
-    LogEntry entry = codec.seal(bytes, state.log().lastIndex() + 1, state.term(), type);
+    long index = state.log().lastIndex() + 1;
+    byte[] unsealed =
+        index == firstOwnIndex
+            ? EntryCodec.withTermId(bytes, 1 + state.random(Long.MAX_VALUE))
+            : bytes;
+    LogEntry entry = codec.seal(unsealed, index, state.term(), type);
     state.log().append(entry);
     if (DiskReserve.isFor(entry)) {
       forReserve = entry;
@@ -538,7 +543,8 @@ final class Leader extends Role {
                   snapshots.availableIndex(),
                   snapshots.availableTerm(),
                   needsSnapshot(follower) ? state.log().firstIndex() - 1 : wantedIndex(follower),
-                  state.log().memberships().inForce()));
+                  state.log().memberships().inForce(),
+                  state.histories().own()));
     }
   }
 
@@ -666,6 +672,8 @@ final class Leader extends Role {
 
   private AppendEntries build(long next, List<LogEntry> entries) {
     long prevTerm = state.log().termAt(next - 1);
-    return new AppendEntries(state.term(), next - 1, prevTerm, state.commitIndex(), entries);
+    long prevId = state.log().lineage().idAt(next - 1);
+    return new AppendEntries(
+        state.term(), next - 1, prevTerm, state.commitIndex(), entries, prevId);
   }
 }

@@ -2,6 +2,7 @@ package io.vertxraft.consensus;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntries;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipEntry;
@@ -9,10 +10,12 @@ import io.vertxraft.protocol.TermStart;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * The in-memory view of the log: the terms of all entries, a cache of the newest entries, and the
- * durable index.
+ * The in-memory view of the log: the terms of all entries, their lineage, a cache of the newest
+ * entries, and the durable index.
  *
  * <p>It tracks three indexes: last (appended), written (submitted to storage) and durable
  * (completed by storage). Each write has a sequence number. If a write completes after some of its
@@ -31,6 +34,7 @@ public final class LogView {
   private final long cacheBytesMax;
   private final ArrayDeque<IssuedWrite> issued = new ArrayDeque<>();
   private final MembershipLog memberships;
+  private Lineage lineage;
   private long firstIndex;
   private long prevTerm;
   private long lastIndex;
@@ -82,6 +86,44 @@ public final class LogView {
     this.writtenIndex = lastIndex;
     this.durableIndex = lastIndex;
     this.memberships = memberships;
+    recoverLineage(Lineage.of(prevTerm, firstIndex - 1, 0), List.of());
+  }
+
+  /**
+   * Restores the ids of the terms. Call before the view is used.
+   *
+   * @param compacted the lineage of a snapshot that the log continues
+   * @param firstEntries the first entries of the later terms; a term without one has no id
+   */
+  public void recoverLineage(Lineage compacted, List<LogEntry> firstEntries) {
+    Map<Long, Long> ids = new TreeMap<>();
+    firstEntries.forEach(entry -> ids.put(entry.index(), entry.termId()));
+    List<Lineage.Term> all = compacted.terms();
+    int known = all.size();
+    long index = lastIndex;
+    while (index >= firstIndex
+        && termAt(index) > compacted.lastTerm()
+        && all.size() < known + Lineage.TERMS_MAX) {
+      long first = firstIndexOfTermAt(index);
+      all.add(known, new Lineage.Term(termAt(index), first, ids.getOrDefault(first, 0L)));
+      index = first - 1;
+    }
+    lineage = Lineage.of(all);
+  }
+
+  /** Returns the last terms, including those of compacted entries. */
+  public Lineage lineage() {
+    return lineage;
+  }
+
+  /** Returns whether the entry at an index that the log {@link #contains} has this term and id. */
+  boolean matches(long index, long term, long termId) {
+    return termAt(index) == term && (termId == 0 || !lineage.contradicts(index, term, termId));
+  }
+
+  /** Returns whether a log that ends with the given entry is at least as up to date (§5.4.1). */
+  boolean isCoveredBy(long otherLastTerm, long otherLastIndex) {
+    return Introductions.covers(otherLastTerm, otherLastIndex, lastTerm(), lastIndex);
   }
 
   /** Returns the configurations in the log. */
@@ -194,6 +236,9 @@ public final class LogView {
           format("entry %s appended after index %d of term %d", entry, lastIndex, lastTerm()));
     }
     memberships.appended(entry);
+    if (entry.term() > lineage.lastTerm()) {
+      lineage = lineage.followedBy(entry);
+    }
     lastIndex++;
     terms.append(entry.index(), entry.term());
     cache.append(entry);
@@ -205,6 +250,8 @@ public final class LogView {
     lastIndex = index - 1;
     terms.truncateFrom(index);
     cache.truncateFrom(index);
+    Lineage kept = lineage.upTo(lastIndex);
+    lineage = kept.isEmpty() ? Lineage.of(lastTerm(), lastIndex, 0) : kept;
     if (index <= writtenIndex) {
       truncateFrom = truncateFrom == 0 ? index : Math.min(truncateFrom, index);
       writtenIndex = index - 1;
@@ -231,7 +278,9 @@ public final class LogView {
    *
    * @param membership the configuration as of the snapshot
    */
-  void restartAfter(long index, long term, MembershipEntry membership) {
+  void restartAfter(long index, Lineage ofSnapshot, MembershipEntry membership) {
+    long term = ofSnapshot.lastTerm();
+    lineage = ofSnapshot;
     memberships.restartedAfter(index, membership);
     firstIndex = index + 1;
     prevTerm = term;

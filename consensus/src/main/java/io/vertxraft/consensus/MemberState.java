@@ -1,8 +1,10 @@
 package io.vertxraft.consensus;
 
+import io.vertxraft.consensus.compat.EarlierHistories;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.HeartbeatReply;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import java.util.Objects;
@@ -25,6 +27,7 @@ final class MemberState {
   private final Snapshots snapshots = new Snapshots(this);
   private final Introductions introductions;
   private final BootstrapGuard bootstrap;
+  private final Histories histories;
   private final Voters voters = new Voters(this);
   private final HeldEntries heldEntries = new HeldEntries();
   private final ApplyGate applyGate;
@@ -80,6 +83,7 @@ final class MemberState {
     this.waits = new ElectionWaits(settings, random);
     this.introductions = new Introductions(this, recovery.incarnation(), now);
     DurableFacts facts = recovery.facts();
+    this.histories = new Histories(this, log, facts.mark());
     this.bootstrap =
         new BootstrapGuard(
             this,
@@ -129,6 +133,21 @@ final class MemberState {
     return appliedIndex;
   }
 
+  /** Returns the index up to which entries have been released for applying. */
+  long releasedIndex() {
+    return applyGate.releasedIndex();
+  }
+
+  /** Returns whether the term and the vote are durable. */
+  boolean isTermDurable() {
+    return !hardStateChanged && applyGate.isOpen();
+  }
+
+  /** See {@link RaftCore#groupId()}. */
+  long groupId() {
+    return core.groupId();
+  }
+
   LogView log() {
     return log;
   }
@@ -163,6 +182,7 @@ final class MemberState {
   /** See {@link RaftCore#isRecovered()}. */
   boolean isRecovered() {
     return recoveryIndex > 0
+        && !introductions.strict().isPending()
         && appliedIndex >= Math.max(recoveryIndex, catchUpIndex)
         && snapshots.gapEnd() == 0;
   }
@@ -226,6 +246,10 @@ final class MemberState {
 
   Introductions introductions() {
     return introductions;
+  }
+
+  Histories histories() {
+    return histories;
   }
 
   BootstrapGuard bootstrap() {
@@ -313,6 +337,7 @@ final class MemberState {
       log.markWritten(writeSeq);
     }
     hardStateChanged = false;
+    histories.turnEnded();
     Effects turn = effects;
     effects = new Effects();
     return turn;
@@ -349,7 +374,9 @@ final class MemberState {
    */
   boolean mayLead(long now) {
     if (bootstrap.awaitsFirstEntry()) {
-      return voters.countsSelf() && bootstrap.mayBootstrap(now);
+      return voters.countsSelf()
+          && !introductions.strict().isPending()
+          && bootstrap.mayBootstrap(now);
     }
     if (!introductions.hasAll() || bootstrap.replaysUnboundSeat()) {
       return false;
@@ -423,13 +450,15 @@ final class MemberState {
 
   /**
    * Returns whether a log that ends with the given entry is at least as up to date as the local log
-   * (§5.4.1), and covers the entries reported in the startup handshake.
+   * (§5.4.1), and has the entries that are known to be committed or acknowledged.
    */
-  boolean isUpToDate(long lastLogTerm, long lastLogIndex) {
+  boolean isUpToDate(long lastLogTerm, long lastLogIndex, Lineage lineage) {
     boolean covers =
         lastLogTerm > log.lastTerm()
             || (lastLogTerm == log.lastTerm() && lastLogIndex >= log.lastIndex());
-    return covers && introductions.isCoveredBy(lastLogTerm, lastLogIndex);
+    return covers
+        && introductions.isCoveredBy(lastLogTerm, lastLogIndex)
+        && histories.areAllIn(EarlierHistories.ofCandidate(lineage, lastLogTerm, lastLogIndex));
   }
 
   /**

@@ -38,7 +38,8 @@ final class PreCandidate extends Role {
   /** Requests pre-votes from all other voters. A sole voter wins immediately. */
   void start(long now) {
     LogView log = state.log();
-    PreVoteRequest request = new PreVoteRequest(state.term() + 1, log.lastIndex(), log.lastTerm());
+    PreVoteRequest request =
+        new PreVoteRequest(state.term() + 1, log.lastIndex(), log.lastTerm(), log.lineage());
     state.forEachOtherVoter(voter -> state.effects().send(voter, request));
     count(state.nodeId(), state.introductions().incarnation(), true, now);
   }

@@ -82,6 +82,9 @@ public final class RaftCore {
     if (!isHeard(from, message) || (!isAnswer(message) && isOfUnknownBootstrap(from, origin))) {
       return;
     }
+    if (state.histories().ignores(from, origin, message)) {
+      return;
+    }
     state.hears(origin);
     state.quiescence().received(message, now);
     if (message instanceof PreVoteRequest request) {
@@ -474,6 +477,11 @@ public final class RaftCore {
     return state.bootstrap();
   }
 
+  /** Returns the commit mark, and the peers whose logs contradict it. */
+  public Histories histories() {
+    return state.histories();
+  }
+
   /** Returns the state of the startup handshake. */
   public Introductions introductions() {
     return state.introductions();
@@ -484,6 +492,7 @@ public final class RaftCore {
    *
    * @param incarnation the incarnation of the peer's directory
    */
+  @SuppressWarnings("deprecation") // the sample is part of the wire format
   public IntroductionReply introduce(long requestId, String member, long incarnation) {
     long commitIndex = state.commitIndex();
     HeldEntries.Held held = state.heldEntries().of(member, incarnation);
@@ -498,7 +507,9 @@ public final class RaftCore {
         log.memberships().inForce().ancestry(),
         commitIndex,
         log.contains(commitIndex) ? log.termAt(commitIndex) : 0,
-        log.lastTerms());
+        log.lastTerms(),
+        state.histories().own(),
+        log.memberships().inForce());
   }
 
   /** Returns whether this node has evidence that the group exists. */

@@ -1,6 +1,7 @@
 package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.InstallSnapshotReply;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 
 /**
@@ -127,6 +128,13 @@ public final class Snapshots {
    */
   public boolean installed(
       long lastIndex, long lastTerm, long snapshotTerm, MembershipEntry membership, long now) {
+    return installed(lastIndex, Lineage.of(lastTerm, lastIndex, 0), snapshotTerm, membership, now);
+  }
+
+  /** Installs a snapshot together with its configuration and the lineage of its entries. */
+  public boolean installed(
+      long lastIndex, Lineage lineage, long snapshotTerm, MembershipEntry membership, long now) {
+    long lastTerm = lineage.lastTerm();
     if (state.isLeader() && lastIndex == gapEnd()) {
       state.becomeFollower(state.term(), null, "skips the indexes of the former group", now);
       state.stepped(Probe.Step.TICK);
@@ -142,12 +150,12 @@ public final class Snapshots {
       state.becomeFollower(snapshotTerm, null, "a snapshot of that term is here", now);
     }
     LogView log = state.log();
-    if (log.contains(lastIndex) && log.termAt(lastIndex) == lastTerm) {
+    if (log.contains(lastIndex) && log.matches(lastIndex, lastTerm, lineage.idAt(lastIndex))) {
       state.reached(Mark.SNAPSHOT_KEPT_SUFFIX);
     } else {
       state.reached(
           log.lastIndex() > lastIndex ? Mark.SNAPSHOT_OVER_CONFLICT : Mark.SNAPSHOT_REPLACED_LOG);
-      log.restartAfter(lastIndex, lastTerm, membership);
+      log.restartAfter(lastIndex, lineage, membership);
     }
     state.effects().restore(lastIndex);
     state.commitTo(lastIndex);

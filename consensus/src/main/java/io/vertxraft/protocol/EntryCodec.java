@@ -21,6 +21,7 @@ import java.util.zip.CRC32C;
  *  8  u64  index
  * 16  u64  term
  * 24  u8   optional flags: 1 the leader has validated the entry's commands
+ * 25  u64  optional, in the first entry of a term: its id, see {@link Lineage}
  *          payload
  * </pre>
  *
@@ -43,6 +44,7 @@ public final class EntryCodec {
   private static final int CRC_AT = 4;
   private static final int INDEX_AT = 8;
   private static final int TERM_AT = 16;
+  private static final int TERM_ID_AT = HEADER_BYTES + FLAGS_BYTES;
 
   /**
    * The group id, followed by space for the header bytes before the CRC: one update covers both.
@@ -89,17 +91,32 @@ public final class EntryCodec {
    * only {@link #seal} may follow.
    */
   public static byte[] markValidated(byte[] allocated) {
-    byte[] marked = new byte[allocated.length + FLAGS_BYTES];
-    marked[TYPE_AT] = allocated[TYPE_AT];
-    marked[HEADER_LENGTH_AT + 1] = HEADER_BYTES + FLAGS_BYTES;
+    byte[] marked = withHeader(allocated, HEADER_BYTES + FLAGS_BYTES);
     marked[HEADER_BYTES] = VALIDATED;
-    System.arraycopy(
-        allocated,
-        HEADER_BYTES,
-        marked,
-        HEADER_BYTES + FLAGS_BYTES,
-        allocated.length - HEADER_BYTES);
     return marked;
+  }
+
+  /**
+   * Returns a copy of an array from {@link #allocate} with the id of the term that it begins. The
+   * payload moves, so only {@link #seal} may follow.
+   */
+  public static byte[] withTermId(byte[] allocated, long id) {
+    return ByteBuffer.wrap(withHeader(allocated, TERM_ID_AT + Long.BYTES))
+        .putLong(TERM_ID_AT, id)
+        .array();
+  }
+
+  private static byte[] withHeader(byte[] allocated, int headerBytes) {
+    int payloadBytes = allocated.length - HEADER_BYTES;
+    byte[] wider = new byte[headerBytes + payloadBytes];
+    wider[TYPE_AT] = allocated[TYPE_AT];
+    wider[HEADER_LENGTH_AT + 1] = (byte) headerBytes;
+    System.arraycopy(allocated, HEADER_BYTES, wider, headerBytes, payloadBytes);
+    return wider;
+  }
+
+  static long termId(byte[] entry) {
+    return headerLength(entry, 0) < TERM_ID_AT + Long.BYTES ? 0 : longAt(entry, TERM_ID_AT);
   }
 
   static boolean isValidated(byte[] entry) {

@@ -16,6 +16,7 @@ package io.vertxraft.protocol;
  *     timeout; true if omitted, as by earlier versions
  * @param quiesceIndex if positive, the end of the leader's log: a receiver that has committed
  *     exactly these entries may stop its election timer. 0 if omitted, as by earlier versions
+ * @param commitTermId the {@linkplain Lineage id} of {@code commitTerm}; 0 if it is not known
  */
 public record Heartbeat(
     long term,
@@ -24,8 +25,21 @@ public record Heartbeat(
     long sentAtNanos,
     long healIndex,
     boolean leaseInUse,
-    long quiesceIndex)
+    long quiesceIndex,
+    long commitTermId)
     implements Message.Immediate {
+  /** Creates a heartbeat without the id of the committed entry's term. */
+  public Heartbeat(
+      long term,
+      long commitIndex,
+      long commitTerm,
+      long sentAtNanos,
+      long healIndex,
+      boolean leaseInUse,
+      long quiesceIndex) {
+    this(term, commitIndex, commitTerm, sentAtNanos, healIndex, leaseInUse, quiesceIndex, 0);
+  }
+
   /** Creates a heartbeat of a leader whose lease is in use. */
   public Heartbeat(long term, long commitIndex, long commitTerm, long sentAtNanos, long healIndex) {
     this(term, commitIndex, commitTerm, sentAtNanos, healIndex, true);

@@ -12,10 +12,22 @@ package io.vertxraft.protocol;
  *     entries, and retains them during the fetch
  * @param members the leader's configuration with its addresses, because the receiver may know none
  *     of the current members; {@link MembershipEntry#UNKNOWN} if the log has none
+ * @param history the leader's log; {@link LogHistory#UNKNOWN} if omitted
  */
 public record InstallSnapshot(
-    long term, long lastIndex, long lastTerm, long minIndex, MembershipEntry members)
+    long term,
+    long lastIndex,
+    long lastTerm,
+    long minIndex,
+    MembershipEntry members,
+    LogHistory history)
     implements Message.Immediate {
+  /** Creates an offer without a history. */
+  public InstallSnapshot(
+      long term, long lastIndex, long lastTerm, long minIndex, MembershipEntry members) {
+    this(term, lastIndex, lastTerm, minIndex, members, LogHistory.UNKNOWN);
+  }
+
   /** Creates an offer without a configuration. */
   public InstallSnapshot(long term, long lastIndex, long lastTerm, long minIndex) {
     this(term, lastIndex, lastTerm, minIndex, MembershipEntry.UNKNOWN);

@@ -12,12 +12,15 @@ import java.util.List;
  *     durable; 0 if none is known
  * @param heldTerm term of that entry
  * @param leads whether the sender is the leader of its term
- * @param sample a checksum of entries in the sender's log that the requester should share
+ * @param sample unused; earlier releases send a checksum of some entries
  * @param ancestry the former identities of the sender's group, which may include the requester's
  * @param commitIndex the sender's commit index; 0 for none
  * @param commitTerm term of that entry
- * @param terms the most recent terms in the sender's log, oldest first
+ * @param terms the most recent terms in the sender's log, oldest first, for earlier releases
+ * @param history the sender's log; {@link LogHistory#UNKNOWN} if omitted
+ * @param members the sender's configuration; {@link MembershipEntry#UNKNOWN} if its log has none
  */
+@SuppressWarnings("deprecation") // the sample is part of the wire format
 public record IntroductionReply(
     long requestId,
     boolean founded,
@@ -29,11 +32,42 @@ public record IntroductionReply(
     MembershipEntry.Ancestry ancestry,
     long commitIndex,
     long commitTerm,
-    List<TermStart> terms)
+    List<TermStart> terms,
+    LogHistory history,
+    MembershipEntry members)
     implements PeerRpc {
   /** Makes the list immutable. */
   public IntroductionReply {
     terms = List.copyOf(terms);
+  }
+
+  /** Creates a reply without history or members. */
+  public IntroductionReply(
+      long requestId,
+      boolean founded,
+      long term,
+      long heldIndex,
+      long heldTerm,
+      boolean leads,
+      LogSample sample,
+      MembershipEntry.Ancestry ancestry,
+      long commitIndex,
+      long commitTerm,
+      List<TermStart> terms) {
+    this(
+        requestId,
+        founded,
+        term,
+        heldIndex,
+        heldTerm,
+        leads,
+        sample,
+        ancestry,
+        commitIndex,
+        commitTerm,
+        terms,
+        LogHistory.UNKNOWN,
+        MembershipEntry.UNKNOWN);
   }
 
   /** Creates a reply without commit index, terms or ancestry. */
@@ -72,6 +106,8 @@ public record IntroductionReply(
         ancestry,
         commitIndex,
         commitTerm,
-        terms);
+        terms,
+        history,
+        members);
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param requestId correlates the reply
  * @param founded whether the sender has evidence that the group exists
- * @param lastIndex index of the sender's last entry
+ * @param lastIndex unused and 0; earlier releases answer with a sample of their log up to it
  * @param contradicts whether the sender has found that its log and the receiver's have different
  *     histories
  * @param claim the committed membership of the sender's group, if the sender leads it and has found
@@ -16,6 +16,8 @@ import java.util.List;
  *     MembershipEntry#UNKNOWN}
  * @param strays with a claim, the members at whose addresses the receiver's group has recently
  *     answered the sender
+ * @param history the sender's log; {@link LogHistory#UNKNOWN} if omitted
+ * @param minTerm the receiver answers only once it is durably in this term or a later one
  */
 public record IntroductionRequest(
     long requestId,
@@ -23,11 +25,24 @@ public record IntroductionRequest(
     long lastIndex,
     boolean contradicts,
     MembershipEntry claim,
-    List<String> strays)
+    List<String> strays,
+    LogHistory history,
+    long minTerm)
     implements PeerRpc {
   /** Makes the list immutable. */
   public IntroductionRequest {
     strays = List.copyOf(strays);
+  }
+
+  /** Creates a request without a history. */
+  public IntroductionRequest(
+      long requestId,
+      boolean founded,
+      long lastIndex,
+      boolean contradicts,
+      MembershipEntry claim,
+      List<String> strays) {
+    this(requestId, founded, lastIndex, contradicts, claim, strays, LogHistory.UNKNOWN, 0);
   }
 
   /** Creates a request without a claim. */

@@ -30,6 +30,11 @@ public final class LogEntry {
     return term;
   }
 
+  /** Returns the {@linkplain Lineage id} of the term that this entry begins; 0 if it has none. */
+  public long termId() {
+    return EntryCodec.termId(encoded);
+  }
+
   /** Returns the entry's type. */
   public EntryType type() {
     return EntryCodec.verifiedType(encoded);

@@ -11,7 +11,9 @@ import java.util.zip.CRC32C;
  * @param lastIndex index of the last entry
  * @param lastTerm term of that entry
  * @param hash CRC32C of the encoded entries
+ * @deprecated members compare their {@link LogHistory}, and ignore samples
  */
+@Deprecated
 public record LogSample(long firstIndex, long lastIndex, long lastTerm, int hash) {
   /** The absence of a sample. */
   public static final LogSample NONE = new LogSample(0, 0, 0, 0);

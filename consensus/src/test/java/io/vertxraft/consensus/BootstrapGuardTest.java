@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When an empty node helps to create a group, and how the logs of two groups are kept apart. */
+@SuppressWarnings("deprecation") // handshake replies have a sample
 class BootstrapGuardTest {
   private static final long OTHER_GROUP = 88;
   private static final Origin EMPTY_N2 = new Origin(0, 2);

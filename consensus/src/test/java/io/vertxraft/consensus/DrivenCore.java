@@ -8,7 +8,11 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
+import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.LogHistory;
+import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -112,6 +116,59 @@ final class DrivenCore {
         new LogView(
             1, lastIndex, 0, runs, runs.clone(), 1 << 20, new MembershipLog(configurations));
     return start(log, 0, commitIndex);
+  }
+
+  /** Starts with these terms, whose first entry is the configuration, and nothing committed. */
+  DrivenCore start(Lineage lineage, long lastIndex, MembershipEntry configuration) {
+    List<Lineage.Term> terms = lineage.terms();
+    LogView log =
+        new LogView(
+            1,
+            lastIndex,
+            0,
+            terms.stream().mapToLong(Lineage.Term::firstIndex).toArray(),
+            terms.stream().mapToLong(Lineage.Term::term).toArray(),
+            1 << 20,
+            new MembershipLog(Map.of(1L, configuration)));
+    log.recoverLineage(lineage, List.of());
+    return start(log, 0, 0);
+  }
+
+  /** Returns the reply of a peer with this log. */
+  @SuppressWarnings("deprecation") // handshake replies have a sample
+  static IntroductionReply report(
+      long term, boolean leads, LogHistory history, MembershipEntry members) {
+    return new IntroductionReply(
+        1,
+        true,
+        term,
+        0,
+        0,
+        leads,
+        LogSample.NONE,
+        MembershipEntry.Ancestry.NONE,
+        0,
+        0,
+        List.of(),
+        history,
+        members);
+  }
+
+  /** Passes on a peer's reply to the latest request of the handshake. */
+  void answerFrom(String peer, IntroductionReply reply) {
+    Introductions handshake = core.introductions();
+    handshake.answered(peer, originOf(peer), reply, handshake.strict().round(), now);
+    endTurn();
+  }
+
+  /** Returns whether n3 gets the vote in the next term with this log. */
+  boolean votesFor(LogHistory log) {
+    sent.clear();
+    receive(
+        "n3",
+        new VoteRequest(core.term() + 1, log.lastIndex(), log.lastTerm(), true, log.lineage()));
+    VoteReply vote = lastSent("n3", VoteReply.class);
+    return vote != null && vote.granted();
   }
 
   /** Starts after the import of a backup of term 1. */

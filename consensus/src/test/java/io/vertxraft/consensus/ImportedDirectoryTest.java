@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The first election among directories that have imported a backup. */
+@SuppressWarnings("deprecation") // handshake replies have a sample
 class ImportedDirectoryTest {
   private static final long INDEX = IndexGap.INDEXES_MIN + 10;
   private static final Origin N2 = new Origin(0, MembershipEntry.Member.imported(INDEX, 2L << 32));

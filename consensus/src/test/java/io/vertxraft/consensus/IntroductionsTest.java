@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The startup handshake keeps a directory that was restored from a backup from doing harm. */
+@SuppressWarnings("deprecation") // handshake replies have a sample
 class IntroductionsTest {
   private final DrivenCore n1 = new DrivenCore();
 
@@ -143,7 +144,7 @@ class IntroductionsTest {
   }
 
   @ParameterizedTest(name = "a log that ends at {0}/{1}: {2}")
-  @CsvSource({"1, 20, false", "2, 7, false", "2, 8, true", "3, 6, true"})
+  @CsvSource({"1, 20, false", "2, 7, false", "2, 8, true", "3, 6, false", "3, 9, true"})
   void aCandidateNeedsTheNewestEntryThatAPeerKnowsToBeCommitted(
       long lastTerm, long lastIndex, boolean granted) {
     for (int[] commit : new int[][] {{2, 8, 1, 6}, {1, 6, 2, 8}, {2, 8, 2, 7}, {2, 7, 2, 8}}) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member stops as soon as its state, or a message, contradicts a safety rule. */
+@SuppressWarnings("deprecation") // handshake replies have a sample
 class InvariantsTest {
   private final DrivenCore n1 = new DrivenCore();
 
@@ -168,25 +169,6 @@ class InvariantsTest {
     n1.receive("n2", new Heartbeat(1, 0, 0, 0, 0));
 
     assertViolates("two leaders", () -> n1.receive("n3", new Heartbeat(1, 0, 0, 0, 0)));
-  }
-
-  @Test
-  void aLeaderDoesNotContradictTheLastCommittedEntry() {
-    start();
-    n1.receive("n2", new AppendEntries(2, 4, 2, 0, List.of()));
-
-    assertViolates(
-        "contradicts the committed entry",
-        () -> n1.receive("n2", new AppendEntries(2, 3, 2, 0, List.of())));
-  }
-
-  @Test
-  void aLeaderDoesNotReplaceTheLastCommittedEntry() {
-    start();
-
-    assertViolates(
-        "replaces a committed or acknowledged entry",
-        () -> n1.receive("n2", new AppendEntries(2, 2, 1, 0, List.of(command(3, 2)))));
   }
 
   @Test

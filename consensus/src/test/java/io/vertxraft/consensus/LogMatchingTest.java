@@ -4,7 +4,6 @@ import static io.vertxraft.consensus.DrivenCore.command;
 import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.AppendEntries;
@@ -49,12 +48,12 @@ class LogMatchingTest {
   }
 
   @Test
-  void anAppendBelowTheLogAcknowledgesExactlyWhatTheSnapshotHolds() {
+  void anAppendBelowTheLogAcknowledgesOnlyWhatItHasCompared() {
     startCompactedUpToThree();
 
     n1.receive("n2", new AppendEntries(2, 1, 1, 5, List.of(command(2, 1))));
 
-    assertThat(reply()).isEqualTo(AppendEntriesReply.accepted(2, 3));
+    assertThat(reply()).isEqualTo(AppendEntriesReply.accepted(2, 2));
     assertThat(n1.core.commitIndex()).isEqualTo(3);
   }
 
@@ -62,8 +61,9 @@ class LogMatchingTest {
   void theLastEntryOfTheSnapshotIsComparedLikeAnyOther() {
     startCompactedUpToThree();
 
-    assertThatThrownBy(() -> n1.receive("n2", new AppendEntries(2, 3, 2, 0, List.of())))
-        .isInstanceOf(InvariantViolation.class);
+    n1.receive("n2", new AppendEntries(2, 3, 2, 0, List.of()));
+
+    assertThat(n1.core.histories().conflictsWith("n2")).isTrue();
   }
 
   @Test
@@ -167,7 +167,7 @@ class LogMatchingTest {
     n1.core.snapshots().available(5, 1);
     n1.heartbeats(1);
     assertThat(n1.lastSent("n3", InstallSnapshot.class))
-        .isEqualTo(new InstallSnapshot(2, 5, 1, 3, voters(1, 2, 3)));
+        .isEqualTo(new InstallSnapshot(2, 5, 1, 3, voters(1, 2, 3), n1.core.histories().own()));
 
     n1.receive("n3", InstallSnapshotReply.underWay(2, 6, 1, 2));
     assertThat(n1.core.commitIndex()).isEqualTo(3);

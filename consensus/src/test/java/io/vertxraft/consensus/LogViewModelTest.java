@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.TermStart;
@@ -58,7 +59,7 @@ class LogViewModelTest {
         terms.subList(index, terms.size()).clear();
         terms.add(terms.get(last()) + 1);
         first = last() + 1;
-        log.restartAfter(last(), terms.get(last()), MembershipEntry.UNKNOWN);
+        log.restartAfter(last(), Lineage.of(terms.get(last()), last(), 0), MembershipEntry.UNKNOWN);
       }
     }
   }
@@ -94,7 +95,7 @@ class LogViewModelTest {
   void aWriteFromBeforeASnapshotMakesNothingAfterItDurable() {
     IntStream.rangeClosed(1, 5).forEach(index -> log.append(command(index, 1)));
     log.markWritten(1);
-    log.restartAfter(3, 2, MembershipEntry.UNKNOWN);
+    log.restartAfter(3, Lineage.of(2, 3, 0), MembershipEntry.UNKNOWN);
     log.append(command(4, 2));
     log.markWritten(2);
 
@@ -115,7 +116,7 @@ class LogViewModelTest {
 
   @Test
   void theCacheGrowsInALogThatStartsAtAHighIndex() {
-    log.restartAfter(1_000, 1, MembershipEntry.UNKNOWN);
+    log.restartAfter(1_000, Lineage.of(1, 1_000, 0), MembershipEntry.UNKNOWN);
 
     IntStream.rangeClosed(1_001, 1_100).forEach(index -> log.append(command(index, 1)));
 
@@ -124,7 +125,7 @@ class LogViewModelTest {
 
   @Test
   void aRecoveryWithoutStateTakesOnlyTheCompactedEntriesForCommitted() {
-    log.restartAfter(3, 1, MembershipEntry.UNKNOWN);
+    log.restartAfter(3, Lineage.of(1, 3, 0), MembershipEntry.UNKNOWN);
     log.append(command(4, 1));
 
     assertThat(Recovery.of(new HardState(1, null), log).commitIndex()).isEqualTo(3);

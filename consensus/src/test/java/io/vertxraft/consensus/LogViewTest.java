@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipEntry;
 import org.junit.jupiter.api.Test;
@@ -192,7 +193,7 @@ class LogViewTest {
     log.markWritten(1);
     log.truncateFrom(2);
 
-    log.restartAfter(10, 3, MembershipEntry.UNKNOWN);
+    log.restartAfter(10, Lineage.of(3, 10, 0), MembershipEntry.UNKNOWN);
 
     assertThat(log.pendingStart()).isEqualTo(new Effects.LogStart(11, 3));
     assertThat(log.pendingTruncation()).isZero();

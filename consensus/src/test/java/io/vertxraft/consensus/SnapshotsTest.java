@@ -7,6 +7,7 @@ import io.vertxraft.consensus.CoreCluster.Node;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.MembershipEntry;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,7 +114,9 @@ class SnapshotsTest {
     assertThat(progressOf("n3").state()).isEqualTo(Progress.State.SNAPSHOT);
     assertThat(n3.core.commitIndex()).isEqualTo(4);
     cluster.run(2 * CoreCluster.HEARTBEAT);
-    assertThat(n3.offer.offer()).isEqualTo(new InstallSnapshot(1, 5, 1, 5));
+    assertThat(n3.offer.offer())
+        .isEqualTo(
+            new InstallSnapshot(1, 5, 1, 5, MembershipEntry.UNKNOWN, n1.core.histories().own()));
     n3.installFrom(n1);
     cluster.run(2 * CoreCluster.HEARTBEAT);
     assertThat(n3.appliedCommands()).containsExactly("a", "b", "c", "d");

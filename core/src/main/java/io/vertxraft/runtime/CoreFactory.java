@@ -37,6 +37,7 @@ final class CoreFactory {
             recovered.termRuns().stream().mapToLong(RecoveredLog.TermRun::term).toArray(),
             options.getLogCacheBytesMax(),
             new MembershipLog(opened.memberships()));
+    log.recoverLineage(opened.compacted(), opened.termStarts());
     Recovery recovery =
         new Recovery(
             recovered.hardState(),

@@ -30,7 +30,7 @@ final class MemberMetadata {
 
   /** Returns the durable facts with which the consensus core starts. */
   DurableFacts facts(boolean fenced) {
-    return new DurableFacts(get(EXISTING_GROUP), earlierPromiseNanos, fenced);
+    return new DurableFacts(get(EXISTING_GROUP), earlierPromiseNanos, fenced, storage.commitMark());
   }
 
   /** Records that the group exists; see {@link DurableFacts#existingGroup()}. */

@@ -10,6 +10,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
@@ -29,6 +30,7 @@ import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageWrite;
 import io.vertxraft.spi.StoredSnapshot;
 import java.lang.System.Logger;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,8 @@ final class MemberRecovery {
    * @param unreadable the reason why each unusable snapshot was rejected, by its last index
    * @param memberships the memberships recorded in the log and the snapshot, by index
    * @param metadata the member's durable metadata
+   * @param compacted the lineage of the snapshot that the log continues
+   * @param termStarts the first entries of the terms after it
    */
   record Opened(
       GroupStorage storage,
@@ -70,7 +74,9 @@ final class MemberRecovery {
       StoredSnapshot toLoad,
       Map<Long, String> unreadable,
       Map<Long, MembershipEntry> memberships,
-      MemberMetadata metadata) {
+      MemberMetadata metadata,
+      Lineage compacted,
+      List<LogEntry> termStarts) {
     /** Returns whether the member belongs to a second group that was not forced to continue. */
     boolean isFenced() {
       return metadata.claimedBy() != 0
@@ -94,6 +100,7 @@ final class MemberRecovery {
   private Executor context;
   private RecoveredLog log;
   private StoredSnapshot toLoad;
+  private Lineage compacted;
 
   /** Written on the state machine's context, and only afterwards read on the node's. */
   private boolean keepsState;
@@ -124,7 +131,7 @@ final class MemberRecovery {
               return durableAppliedIndex();
             })
         .compose(this::stand)
-        .compose(this::findSkips);
+        .compose(this::readTermStarts);
   }
 
   /** Opens the storage again for a member that rejoins; its state machine has applied nothing. */
@@ -139,6 +146,7 @@ final class MemberRecovery {
             opened -> {
               storage = opened;
               log = opened.recovered();
+              compacted = null;
               metadata = new MemberMetadata(opened);
               return mayLeaveSecondGroup();
             })
@@ -179,8 +187,8 @@ final class MemberRecovery {
         : Future.succeededFuture();
   }
 
-  /** Finds the skip decisions. Each is the first entry of a term, so only those are read. */
-  private Future<Opened> findSkips(Opened opened) {
+  /** Reads the first entry of each term, which has its id and may be a skip decision. */
+  private Future<Opened> readTermStarts(Opened opened) {
     List<Future<List<LogEntry>>> termStarts =
         log.termRuns().stream()
             .map(RecoveredLog.TermRun::firstIndex)
@@ -190,7 +198,8 @@ final class MemberRecovery {
     return Future.all(termStarts)
         .map(
             read -> {
-              termStarts.forEach(start -> opened.state().skips().found(start.result()));
+              termStarts.forEach(start -> opened.termStarts().addAll(start.result()));
+              opened.state().skips().found(opened.termStarts());
               return opened;
             });
   }
@@ -359,8 +368,7 @@ final class MemberRecovery {
    * found. That is left over from a former group, whose indexes mean nothing here.
    */
   private boolean replacesState(SnapshotManifest newest, long durable) {
-    boolean isImport = newest.skippedIndexes() > 0 && !newest.membership().isKnown();
-    return isImport
+    return newest.isImport()
         && (log.lastIndex() == newest.lastIndex() || durable == metadata.replacedIndex());
   }
 
@@ -458,7 +466,8 @@ final class MemberRecovery {
     long index = manifest.lastIndex();
     toLoad = open;
     requireMatch(durable, Math.max(index, log.lastIndex()));
-    return fitLog(manifest)
+    return continues(manifest)
+        .compose(continues -> fitLog(manifest, !continues))
         .compose(
             ignored -> {
               if (durable < index) {
@@ -470,13 +479,31 @@ final class MemberRecovery {
             });
   }
 
-  /** Resets the log to start after the snapshot, unless it already continues from it. */
-  private Future<Void> fitLog(SnapshotManifest manifest) {
+  /** Returns whether the log {@link #holds} the snapshot's last entry, and by the same leader. */
+  private Future<Boolean> continues(SnapshotManifest manifest) {
+    long first =
+        log.termRuns().stream()
+            .filter(run -> run.term() == manifest.lastTerm())
+            .mapToLong(RecoveredLog.TermRun::firstIndex)
+            .findFirst()
+            .orElse(0);
+    if (!holds(manifest) || first == 0 || storage.commitMark().index() >= manifest.lastIndex()) {
+      return Future.succeededFuture(holds(manifest));
+    }
+    Lineage lineage = manifest.history().lineage();
+    return GuardedCalls.guarded(() -> storage.read(first, first, 1))
+        .map(
+            read ->
+                !lineage.contradicts(
+                    manifest.lastIndex(), manifest.lastTerm(), read.get(0).termId()));
+  }
+
+  /** Adopts the snapshot's term, and with {@code anew} resets the log to start after it. */
+  private Future<Void> fitLog(SnapshotManifest manifest, boolean anew) {
     HardState before = log.hardState();
     boolean newTerm = before.term() < manifest.term();
     // If this member had voted in that term, the vote would have been persisted.
     HardState hardState = newTerm ? new HardState(manifest.term(), null) : before;
-    boolean anew = !holds(manifest);
     if (!anew && !newTerm) {
       return Future.succeededFuture();
     }
@@ -549,6 +576,7 @@ final class MemberRecovery {
   }
 
   private void note(SnapshotManifest chosen) {
+    compacted = chosen.history().lineage();
     if (chosen.membership().isKnown()) {
       memberships.put(chosen.lastIndex(), chosen.membership());
     }
@@ -578,6 +606,8 @@ final class MemberRecovery {
         toLoad,
         unreadable,
         memberships,
-        metadata);
+        metadata,
+        compacted == null ? Lineage.of(log.prevTerm(), log.firstIndex() - 1, 0) : compacted,
+        new ArrayList<>());
   }
 }

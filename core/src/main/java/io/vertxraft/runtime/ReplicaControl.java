@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.Envelope;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.spi.RaftScheduler;
@@ -29,6 +30,7 @@ public final class ReplicaControl {
    * @param committed the newest configuration that it knows to be committed
    * @param newestIndex the index of {@code newest}
    * @param newest the configuration in force
+   * @param history its log
    */
   public record Standing(
       long identity,
@@ -37,10 +39,12 @@ public final class ReplicaControl {
       long committedIndex,
       MembershipEntry committed,
       long newestIndex,
-      MembershipEntry newest) {
+      MembershipEntry newest,
+      LogHistory history) {
     /** The standing of a replica whose storage has not been opened. */
     public static final Standing NONE =
-        new Standing(0, 0, 0, 0, MembershipEntry.UNKNOWN, 0, MembershipEntry.UNKNOWN);
+        new Standing(
+            0, 0, 0, 0, MembershipEntry.UNKNOWN, 0, MembershipEntry.UNKNOWN, LogHistory.UNKNOWN);
   }
 
   private final RaftScheduler scheduler;
@@ -83,7 +87,8 @@ public final class ReplicaControl {
         log.committedIndex(core.commitIndex()),
         log.at(core.commitIndex()),
         log.index(),
-        log.inForce());
+        log.inForce(),
+        core.histories().own());
   }
 
   /** Campaigns at once, unless the replica knows a leader. */

@@ -68,6 +68,7 @@ final class ViewPublisher {
         || view.hasOlderFormat() != hasOlderFormat.getAsBoolean()
         || view.readOnly() != isReadOnly.getAsBoolean()
         || view.isolated() != core.eligibility().isIsolated()
+        || view.hasConflict() != core.histories().hasConflicts()
         || view.identity() != identity.origin().groupId();
   }
 
@@ -102,7 +103,9 @@ final class ViewPublisher {
             hasOlderFormat.getAsBoolean(),
             isReadOnly.getAsBoolean(),
             core.eligibility().isIsolated(),
-            divergence);
+            divergence,
+            core.log().lineage(),
+            core.histories().hasConflicts());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

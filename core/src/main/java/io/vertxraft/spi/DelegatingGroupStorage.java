@@ -1,6 +1,7 @@
 package io.vertxraft.spi;
 
 import io.vertx.core.Future;
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.LogEntry;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,16 @@ public abstract class DelegatingGroupStorage implements GroupStorage {
   @Override
   public Future<Void> putMetadata(String key, long value) {
     return delegate.putMetadata(key, value);
+  }
+
+  @Override
+  public CommitMark commitMark() {
+    return delegate.commitMark();
+  }
+
+  @Override
+  public void markCommitted(CommitMark mark) {
+    delegate.markCommitted(mark);
   }
 
   @Override

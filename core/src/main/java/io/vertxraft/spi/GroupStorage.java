@@ -1,6 +1,7 @@
 package io.vertxraft.spi;
 
 import io.vertx.core.Future;
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.LogEntry;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,24 @@ public interface GroupStorage {
   default Future<Void> putMetadata(String key, long value) {
     return Future.succeededFuture();
   }
+
+  /**
+   * Returns a mark that was passed to {@link #markCommitted} before the group was opened; the last
+   * one if the storage was closed since.
+   *
+   * <p>The member never discards the entries up to the mark, which protects them from directories
+   * that were rolled back. A storage that keeps none, which is the default, protects only the
+   * entries of its snapshots across a restart.
+   */
+  default CommitMark commitMark() {
+    return CommitMark.NONE;
+  }
+
+  /**
+   * Stores the commit mark without an fsync. Called at most once a second, and before {@link
+   * #close}. Returns immediately and reports no failure, because an older mark is still true.
+   */
+  default void markCommitted(CommitMark mark) {}
 
   /**
    * Writes atomically and durably: after a crash, either all of {@code write} is present or none of

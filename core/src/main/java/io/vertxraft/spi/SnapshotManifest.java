@@ -9,6 +9,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.IndexGap;
+import io.vertxraft.protocol.Lineage;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.UnknownFormatException;
@@ -34,11 +36,12 @@ import java.util.TreeSet;
  *     of this term, which may be later than {@code lastTerm}
  * @param configuration the configuration at that entry, with both voter sets during joint consensus
  * @param sessions the encoded session table at that entry; may be empty
- * @param savedAtMs the wall-clock time in milliseconds since the epoch; for display only
+ * @param savedAtMs the wall-clock time in milliseconds since the epoch
  * @param files the files, in creation order
  * @param membership the membership that the log had recorded at that entry
  * @param skippedIndexes the {@linkplain IndexGap gap} between the state in the files and {@code
  *     lastIndex}; 0 except in the first snapshot after a restore or a forced recovery
+ * @param lineage the terms of the included entries; {@link Lineage#NONE} if they were not recorded
  */
 public record SnapshotManifest(
     String clusterId,
@@ -51,7 +54,8 @@ public record SnapshotManifest(
     long savedAtMs,
     List<SnapshotFile> files,
     MembershipEntry membership,
-    long skippedIndexes) {
+    long skippedIndexes,
+    Lineage lineage) {
   /** The version of the encoded form in a group that was never restored or force-recovered. */
   public static final int FORMAT_VERSION = 1;
 
@@ -86,6 +90,12 @@ public record SnapshotManifest(
       throw new IllegalArgumentException(
           format("a snapshot at index %d cannot skip %d indexes", lastIndex, skippedIndexes));
     }
+    if (!lineage.isEmpty()
+        && !(lineage.lastTerm() == lastTerm && lineage.upTo(lastIndex).equals(lineage))) {
+      throw new IllegalArgumentException(
+          format(
+              "the lineage %s does not end at index %d of term %d", lineage, lastIndex, lastTerm));
+    }
     files = List.copyOf(files);
     Set<String> names = new TreeSet<>();
     for (SnapshotFile file : files) {
@@ -94,6 +104,34 @@ public record SnapshotManifest(
         throw new IllegalArgumentException(format("the snapshot lists '%s' twice", file.name()));
       }
     }
+  }
+
+  /** Creates a manifest without a lineage. */
+  public SnapshotManifest(
+      String clusterId,
+      String groupId,
+      long lastIndex,
+      long lastTerm,
+      long term,
+      Configuration configuration,
+      Buffer sessions,
+      long savedAtMs,
+      List<SnapshotFile> files,
+      MembershipEntry membership,
+      long skippedIndexes) {
+    this(
+        clusterId,
+        groupId,
+        lastIndex,
+        lastTerm,
+        term,
+        configuration,
+        sessions,
+        savedAtMs,
+        files,
+        membership,
+        skippedIndexes,
+        Lineage.NONE);
   }
 
   /** Creates the manifest of a snapshot that skips no indexes. */
@@ -159,7 +197,23 @@ public record SnapshotManifest(
         savedAtMs,
         newFiles,
         membership,
-        skippedIndexes);
+        skippedIndexes,
+        lineage);
+  }
+
+  /** Returns whether this snapshot was {@linkplain #restoredAs imported} from a backup. */
+  public boolean isImport() {
+    return skippedIndexes > 0 && !membership.isKnown();
+  }
+
+  /**
+   * Returns what is known of the included entries. An import begins a lineage: all its entries
+   * count as one term, whose id is the last index, because that follows from the backup's digest.
+   */
+  public LogHistory history() {
+    Lineage known =
+        isImport() ? Lineage.of(lastTerm, 1, lastIndex) : Lineage.of(lastTerm, lastIndex, 0);
+    return new LogHistory(lineage.isEmpty() ? known : lineage, lastIndex, lastIndex);
   }
 
   /**
@@ -265,6 +319,9 @@ public record SnapshotManifest(
     if (skippedIndexes > 0) {
       json.put("skippedIndexes", skippedIndexes);
     }
+    if (!lineage.isEmpty()) {
+      json.put("lineage", lineage.encode());
+    }
     Buffer text = json.toBuffer();
     return Buffer.buffer(MAGIC + formatVersion() + " " + sha256(text) + "\n").appendBuffer(text);
   }
@@ -346,7 +403,8 @@ public record SnapshotManifest(
         json.containsKey("membership")
             ? MembershipCodec.decode(ByteBuffer.wrap(json.getBinary("membership")))
             : MembershipEntry.UNKNOWN,
-        json.getLong("skippedIndexes", 0L));
+        json.getLong("skippedIndexes", 0L),
+        Lineage.decode(json.getBinary("lineage", new byte[0])));
   }
 
   private static JsonArray array(Set<String> ids) {

@@ -12,6 +12,8 @@
  *       changes are unavailable.
  *   <li>Without {@code metadata()}, {@code putMetadata()}: A restart forgets the protection against
  *       a second bootstrap and the length of the last lease promise.
+ *   <li>Without {@code commitMark()}, {@code markCommitted()}: A restart forgets which entries
+ *       after the last snapshot are committed, so members that were rolled back can replace them.
  *   <li>Without {@code events()}: Outage reports lose the member's history at a restart.
  *   <li>Without {@code RaftStorage.catalog()}: The storage serves plain nodes, but no {@code
  *       RaftHost}.

@@ -55,7 +55,11 @@ final class GroupOpener {
       LongSupplier idle = found == null ? () -> 0 : opened.directory()::lockedNanos;
       provenance =
           new LevelDbGroup.Provenance(
-              record.incarnation(), record.groupIdentity(), record.metadata(), idle);
+              record.incarnation(),
+              record.groupIdentity(),
+              record.metadata(),
+              storage.commitMarks().read(state.number, record.incarnation()),
+              idle);
       if (found != null) {
         state.found = null;
         lookForSnapshots(database, state, meta, found);

@@ -20,6 +20,7 @@ import io.vertxraft.leveldb.impl.log.RunReader;
 import io.vertxraft.leveldb.impl.log.Watermark;
 import io.vertxraft.leveldb.impl.snapshot.GroupSnapshots;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.HardState;
@@ -55,10 +56,15 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
    * @param incarnation the incarnation of the replica
    * @param groupIdentity the group identity recorded in the directory; 0 if there is none
    * @param metadata the group's metadata when it was opened
+   * @param commitMark its commit mark at that time
    * @param idleNanos how long the group is known to have been unused before it was opened
    */
   record Provenance(
-      long incarnation, long groupIdentity, Map<String, Long> metadata, LongSupplier idleNanos) {}
+      long incarnation,
+      long groupIdentity,
+      Map<String, Long> metadata,
+      CommitMark commitMark,
+      LongSupplier idleNanos) {}
 
   private static final System.Logger LOG = Logs.of(LevelDbGroup.class);
 
@@ -210,6 +216,19 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   @Override
   public Future<Void> putMetadata(String key, long value) {
     return inDirectory((directory, record) -> directory.putMetadata(record, key, value));
+  }
+
+  @Override
+  public CommitMark commitMark() {
+    return provenance.commitMark();
+  }
+
+  /** Uses the reader thread, which the closing waits for. On the writer it would split a batch. */
+  @Override
+  public void markCommitted(CommitMark mark) {
+    if (closed == null) {
+      storage.read(() -> storage.commitMarks().write(number, incarnation(), mark));
+    }
   }
 
   @Override

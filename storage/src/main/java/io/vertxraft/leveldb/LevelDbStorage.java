@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.SharedResource;
 import io.vertxraft.leveldb.impl.compat.RequiredFormat;
+import io.vertxraft.leveldb.impl.directory.CommitMarks;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
@@ -76,6 +77,7 @@ public final class LevelDbStorage implements RaftStorage {
   private final SharedResource ownership;
   private final Deletions deletions;
   private final EventFiles events;
+  private final CommitMarks commitMarks;
   private volatile boolean closing;
 
   private volatile Room room = Room.UNLIMITED;
@@ -97,6 +99,7 @@ public final class LevelDbStorage implements RaftStorage {
     this.compactor = Threads.single("raft-log-compactor " + home);
     this.snapshotThread = new SnapshotThread("raft-snapshots " + home);
     this.events = new EventFiles(home, () -> room.low());
+    this.commitMarks = new CommitMarks(home);
     this.deletions = new Deletions(this, snapshotFiles);
     this.ownership =
         SharedResource.ofCaller(() -> !openGroups.isEmpty(), this::beginClose, released.future());
@@ -215,6 +218,10 @@ public final class LevelDbStorage implements RaftStorage {
 
   EventFiles events() {
     return events;
+  }
+
+  CommitMarks commitMarks() {
+    return commitMarks;
   }
 
   boolean isOpen(String groupId) {
@@ -502,6 +509,7 @@ public final class LevelDbStorage implements RaftStorage {
     compactor.shutdown();
     Threads.awaitEnd(reader);
     Threads.awaitEnd(compactor);
+    commitMarks.close();
     events.close();
     try {
       if (opened != null) {

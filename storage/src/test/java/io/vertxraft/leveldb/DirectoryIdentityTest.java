@@ -2,6 +2,7 @@ package io.vertxraft.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -84,6 +85,23 @@ class DirectoryIdentityTest {
 
     LevelDbStorage again = LevelDbStorage.create(TestLog.options(directory));
     assertThat(TestLog.open(again).groupIdentity()).isEqualTo(GROUP_IDENTITY);
+    TestLog.await(again.close());
+  }
+
+  @Test
+  void theLastCommitMarkOutlastsAReopeningAndARestart() throws Exception {
+    CommitMark last = new CommitMark(4, 2, 77);
+    LevelDbStorage storage = LevelDbStorage.create(TestLog.options(directory));
+    GroupStorage group = TestLog.open(storage);
+    assertThat(group.commitMark()).isEqualTo(CommitMark.NONE);
+    group.markCommitted(new CommitMark(2, 2, 77));
+    group.markCommitted(last);
+    TestLog.await(group.close());
+    assertThat(TestLog.open(storage).commitMark()).isEqualTo(last);
+    TestLog.await(storage.close());
+
+    LevelDbStorage again = LevelDbStorage.create(TestLog.options(directory));
+    assertThat(TestLog.open(again).commitMark()).isEqualTo(last);
     TestLog.await(again.close());
   }
 

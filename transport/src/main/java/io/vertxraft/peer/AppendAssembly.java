@@ -77,6 +77,11 @@ public final class AppendAssembly {
 
   /** Returns the message with the entries added so far. */
   public AppendEntries build() {
-    return new AppendEntries(term, prevLogIndex, prevLogTerm, leaderCommit, entries);
+    return build(0);
+  }
+
+  /** Returns the message with the entries added so far, and the id of the previous term. */
+  public AppendEntries build(long prevLogTermId) {
+    return new AppendEntries(term, prevLogIndex, prevLogTerm, leaderCommit, entries, prevLogTermId);
   }
 }

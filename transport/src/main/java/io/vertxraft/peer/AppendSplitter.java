@@ -20,7 +20,6 @@ final class AppendSplitter {
   static List<AppendEntries> cut(AppendEntries append, long bytesMax) {
     List<AppendEntries> parts = new ArrayList<>();
     List<LogEntry> entries = append.entries();
-    long prevTerm = append.prevLogTerm();
     int from = 0;
     while (from < entries.size()) {
       int to = from + 1;
@@ -28,14 +27,15 @@ final class AppendSplitter {
       while (to < entries.size() && (bytes += MessageCodec.bytesMax(entries.get(to))) <= bytesMax) {
         to++;
       }
+      long prev = append.prevLogIndex() + from;
       parts.add(
           new AppendEntries(
               append.term(),
-              append.prevLogIndex() + from,
-              prevTerm,
+              prev,
+              append.termAt(prev),
               append.leaderCommit(),
-              entries.subList(from, to)));
-      prevTerm = entries.get(to - 1).term();
+              entries.subList(from, to),
+              append.termIdAt(prev)));
       from = to;
     }
     return parts;

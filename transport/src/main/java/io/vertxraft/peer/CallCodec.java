@@ -67,36 +67,51 @@ final class CallCodec {
     } else if (call instanceof SnapshotReply m) {
       envelope.setSnapshotReply(encodeSnapshotReply(m));
     } else if (call instanceof IntroductionRequest m) {
-      envelope
-          .getIntroductionRequestBuilder()
-          .setRequestId(m.requestId())
-          .setFounded(m.founded())
-          .setLastIndex(m.lastIndex())
-          .setContradicts(m.contradicts())
-          .setClaim(ConsensusCodec.encodeMembers(m.claim()))
-          .addAllStrays(m.strays());
+      encodeIntroduction(envelope, m);
     } else if (call instanceof IntroductionReply m) {
-      envelope
-          .getIntroductionReplyBuilder()
-          .setRequestId(m.requestId())
-          .setFounded(m.founded())
-          .setTerm(m.term())
-          .setHeldIndex(m.heldIndex())
-          .setHeldTerm(m.heldTerm())
-          .setLeads(m.leads())
-          .setSampleFirstIndex(m.sample().firstIndex())
-          .setSampleLastIndex(m.sample().lastIndex())
-          .setSampleLastTerm(m.sample().lastTerm())
-          .setSampleHash(m.sample().hash())
-          .setBeganAnewFrom(m.ancestry().from())
-          .addAllFormerGroupIdentities(m.ancestry().formerIds())
-          .setCommitIndex(m.commitIndex())
-          .setCommitTerm(m.commitTerm())
-          .addAllTerms(m.terms().stream().map(TermStart::term).toList())
-          .addAllTermFirstIndexes(m.terms().stream().map(TermStart::firstIndex).toList());
+      encodeIntroductionReply(envelope, m);
     } else {
       throw new IllegalArgumentException("no wire form for " + call.getClass().getName());
     }
+  }
+
+  private static void encodeIntroduction(Envelope.Builder envelope, IntroductionRequest m) {
+    var request =
+        envelope
+            .getIntroductionRequestBuilder()
+            .setRequestId(m.requestId())
+            .setFounded(m.founded())
+            .setLastIndex(m.lastIndex())
+            .setContradicts(m.contradicts())
+            .setClaim(ConsensusCodec.encodeMembers(m.claim()))
+            .addAllStrays(m.strays())
+            .setMinTerm(m.minTerm());
+    ConsensusCodec.encodeHistory(m.history(), request::setHistory);
+  }
+
+  @SuppressWarnings("deprecation") // the sample is part of the wire format
+  private static void encodeIntroductionReply(Envelope.Builder envelope, IntroductionReply m) {
+    var reply =
+        envelope
+            .getIntroductionReplyBuilder()
+            .setRequestId(m.requestId())
+            .setFounded(m.founded())
+            .setTerm(m.term())
+            .setHeldIndex(m.heldIndex())
+            .setHeldTerm(m.heldTerm())
+            .setLeads(m.leads())
+            .setSampleFirstIndex(m.sample().firstIndex())
+            .setSampleLastIndex(m.sample().lastIndex())
+            .setSampleLastTerm(m.sample().lastTerm())
+            .setSampleHash(m.sample().hash())
+            .setBeganAnewFrom(m.ancestry().from())
+            .addAllFormerGroupIdentities(m.ancestry().formerIds())
+            .setCommitIndex(m.commitIndex())
+            .setCommitTerm(m.commitTerm())
+            .addAllTerms(m.terms().stream().map(TermStart::term).toList())
+            .addAllTermFirstIndexes(m.terms().stream().map(TermStart::firstIndex).toList())
+            .setMembers(ConsensusCodec.encodeMembers(m.members()));
+    ConsensusCodec.encodeHistory(m.history(), reply::setHistory);
   }
 
   private static void encodeReadIndexReply(Envelope.Builder envelope, ReadIndexReply m) {
@@ -194,29 +209,36 @@ final class CallCodec {
             number("last_index", m.getLastIndex()),
             m.getContradicts(),
             ConsensusCodec.members(m.getClaim()),
-            m.getStraysList());
+            m.getStraysList(),
+            ConsensusCodec.history(m.hasHistory(), m.getHistory()),
+            number("min_term", m.getMinTerm()));
       }
-      case INTRODUCTION_REPLY -> {
-        var m = envelope.getIntroductionReply();
-        yield new IntroductionReply(
-            m.getRequestId(),
-            m.getFounded(),
-            number("term", m.getTerm()),
-            number("held_index", m.getHeldIndex()),
-            number("held_term", m.getHeldTerm()),
-            m.getLeads(),
-            new LogSample(
-                number("sample_first_index", m.getSampleFirstIndex()),
-                number("sample_last_index", m.getSampleLastIndex()),
-                number("sample_last_term", m.getSampleLastTerm()),
-                m.getSampleHash()),
-            new MembershipEntry.Ancestry(m.getBeganAnewFrom(), m.getFormerGroupIdentitiesList()),
-            number("commit_index", m.getCommitIndex()),
-            number("commit_term", m.getCommitTerm()),
-            terms(m));
-      }
+      case INTRODUCTION_REPLY -> decodeIntroductionReply(envelope.getIntroductionReply());
       default -> throw new IllegalArgumentException(envelope.getMessageCase() + " is not an RPC");
     };
+  }
+
+  @SuppressWarnings("deprecation") // the sample is part of the wire format
+  private static IntroductionReply decodeIntroductionReply(
+      io.vertxraft.grpc.proto.IntroductionReply m) {
+    return new IntroductionReply(
+        m.getRequestId(),
+        m.getFounded(),
+        number("term", m.getTerm()),
+        number("held_index", m.getHeldIndex()),
+        number("held_term", m.getHeldTerm()),
+        m.getLeads(),
+        new LogSample(
+            number("sample_first_index", m.getSampleFirstIndex()),
+            number("sample_last_index", m.getSampleLastIndex()),
+            number("sample_last_term", m.getSampleLastTerm()),
+            m.getSampleHash()),
+        new MembershipEntry.Ancestry(m.getBeganAnewFrom(), m.getFormerGroupIdentitiesList()),
+        number("commit_index", m.getCommitIndex()),
+        number("commit_term", m.getCommitTerm()),
+        terms(m),
+        ConsensusCodec.history(m.hasHistory(), m.getHistory()),
+        ConsensusCodec.members(m.getMembers()));
   }
 
   private static List<TermStart> terms(io.vertxraft.grpc.proto.IntroductionReply m) {

@@ -5,6 +5,7 @@ import static io.vertxraft.peer.Checked.number;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertxraft.grpc.proto.Envelope;
+import io.vertxraft.grpc.proto.History;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.CorruptEntryException;
@@ -13,7 +14,9 @@ import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.InstallSnapshotReply;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
@@ -23,6 +26,7 @@ import io.vertxraft.protocol.RaftMessage;
 import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
+import java.util.function.Consumer;
 
 /** Encodes and decodes the consensus messages. See {@link MessageCodec}. */
 final class ConsensusCodec {
@@ -48,7 +52,8 @@ final class ConsensusCodec {
           .setSentAtNanos(m.sentAtNanos())
           .setHealIndex(m.healIndex())
           .setLeaseUnused(!m.leaseInUse())
-          .setQuiesceIndex(m.quiesceIndex());
+          .setQuiesceIndex(m.quiesceIndex())
+          .setCommitTermId(m.commitTermId());
     } else if (message instanceof HeartbeatReply m) {
       envelope
           .getHeartbeatReplyBuilder()
@@ -61,13 +66,15 @@ final class ConsensusCodec {
           .setPromiseNanos(m.promiseNanos())
           .setProtocolLevel(m.protocolLevel());
     } else if (message instanceof InstallSnapshot m) {
-      envelope
-          .getInstallSnapshotBuilder()
-          .setTerm(m.term())
-          .setLastIndex(m.lastIndex())
-          .setLastTerm(m.lastTerm())
-          .setMinIndex(m.minIndex())
-          .setMembers(encodeMembers(m.members()));
+      var offer =
+          envelope
+              .getInstallSnapshotBuilder()
+              .setTerm(m.term())
+              .setLastIndex(m.lastIndex())
+              .setLastTerm(m.lastTerm())
+              .setMinIndex(m.minIndex())
+              .setMembers(encodeMembers(m.members()));
+      encodeHistory(m.history(), offer::setHistory);
     } else if (message instanceof InstallSnapshotReply m) {
       envelope
           .getInstallSnapshotReplyBuilder()
@@ -87,7 +94,8 @@ final class ConsensusCodec {
           .getPreVoteRequestBuilder()
           .setTerm(m.term())
           .setLastLogIndex(m.lastLogIndex())
-          .setLastLogTerm(m.lastLogTerm());
+          .setLastLogTerm(m.lastLogTerm())
+          .setLineage(encodeLineage(m.lineage()));
     } else if (message instanceof PreVoteReply m) {
       envelope
           .getPreVoteReplyBuilder()
@@ -100,7 +108,8 @@ final class ConsensusCodec {
           .setTerm(m.term())
           .setLastLogIndex(m.lastLogIndex())
           .setLastLogTerm(m.lastLogTerm())
-          .setTransfer(m.transfer());
+          .setTransfer(m.transfer())
+          .setLineage(encodeLineage(m.lineage()));
     } else if (message instanceof VoteReply m) {
       envelope.getVoteReplyBuilder().setTerm(m.term()).setGranted(m.granted());
     } else if (message instanceof TimeoutNow m) {
@@ -116,7 +125,8 @@ final class ConsensusCodec {
             .setTerm(m.term())
             .setPrevLogIndex(m.prevLogIndex())
             .setPrevLogTerm(m.prevLogTerm())
-            .setLeaderCommit(m.leaderCommit());
+            .setLeaderCommit(m.leaderCommit())
+            .setPrevLogTermId(m.prevLogTermId());
     for (LogEntry entry : m.entries()) {
       append.addEntries(UnsafeByteOperations.unsafeWrap(entry.encoded()));
     }
@@ -141,7 +151,8 @@ final class ConsensusCodec {
             m.getSentAtNanos(),
             number("heal_index", m.getHealIndex()),
             !m.getLeaseUnused(),
-            number("quiesce_index", m.getQuiesceIndex()));
+            number("quiesce_index", m.getQuiesceIndex()),
+            m.getCommitTermId());
       }
       case HEARTBEAT_REPLY -> {
         var m = envelope.getHeartbeatReply();
@@ -162,7 +173,8 @@ final class ConsensusCodec {
             number("last_index", m.getLastIndex()),
             number("last_term", m.getLastTerm()),
             number("min_index", m.getMinIndex()),
-            members(m.getMembers()));
+            members(m.getMembers()),
+            history(m.hasHistory(), m.getHistory()));
       }
       case INSTALL_SNAPSHOT_REPLY -> {
         var m = envelope.getInstallSnapshotReply();
@@ -193,6 +205,39 @@ final class ConsensusCodec {
     }
   }
 
+  private static ByteString encodeLineage(Lineage lineage) {
+    return UnsafeByteOperations.unsafeWrap(lineage.encode());
+  }
+
+  private static Lineage lineage(ByteString bytes) {
+    try {
+      return Lineage.decode(bytes.toByteArray());
+    } catch (CorruptEntryException e) {
+      throw new ProtocolException(e.getMessage());
+    }
+  }
+
+  static void encodeHistory(LogHistory history, Consumer<History> field) {
+    if (history.isKnown()) {
+      field.accept(
+          History.newBuilder()
+              .setLineage(encodeLineage(history.lineage()))
+              .setLastIndex(history.lastIndex())
+              .setMarkIndex(history.markIndex())
+              .build());
+    }
+  }
+
+  static LogHistory history(boolean isPresent, History m) {
+    long lastIndex = number("last_index", m.getLastIndex());
+    if (number("mark_index", m.getMarkIndex()) > lastIndex) {
+      throw new ProtocolException("mark_index is beyond last_index");
+    }
+    return isPresent
+        ? new LogHistory(lineage(m.getLineage()), lastIndex, m.getMarkIndex())
+        : LogHistory.UNKNOWN;
+  }
+
   private static Message decodeElection(Envelope envelope) {
     return switch (envelope.getMessageCase()) {
       case PRE_VOTE_REQUEST -> {
@@ -200,7 +245,8 @@ final class ConsensusCodec {
         yield new PreVoteRequest(
             number("term", m.getTerm()),
             number("last_log_index", m.getLastLogIndex()),
-            number("last_log_term", m.getLastLogTerm()));
+            number("last_log_term", m.getLastLogTerm()),
+            lineage(m.getLineage()));
       }
       case PRE_VOTE_REPLY -> {
         var m = envelope.getPreVoteReply();
@@ -215,7 +261,8 @@ final class ConsensusCodec {
             number("term", m.getTerm()),
             number("last_log_index", m.getLastLogIndex()),
             number("last_log_term", m.getLastLogTerm()),
-            m.getTransfer());
+            m.getTransfer(),
+            lineage(m.getLineage()));
       }
       case VOTE_REPLY -> {
         var m = envelope.getVoteReply();
@@ -241,7 +288,7 @@ final class ConsensusCodec {
     for (ByteString bytes : m.getEntriesList()) {
       append.add(bytes.toByteArray());
     }
-    return append.build();
+    return append.build(m.getPrevLogTermId());
   }
 
   private static AppendEntriesReply decodeAppendReply(

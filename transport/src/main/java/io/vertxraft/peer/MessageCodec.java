@@ -6,18 +6,22 @@ import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
+import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PeerRpc;
+import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.protocol.RaftMessage;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.protocol.StatusReply;
+import io.vertxraft.protocol.VoteRequest;
 
 /**
  * Encodes and decodes peer messages; see {@code vertxraft.proto}. Stateless.
@@ -29,7 +33,7 @@ public final class MessageCodec {
   static final int ENVELOPE_OVERHEAD_BYTES = 176;
 
   /** Upper bound of everything in an AppendEntries but its entries. */
-  static final int APPEND_OVERHEAD_BYTES = ENVELOPE_OVERHEAD_BYTES + 48;
+  static final int APPEND_OVERHEAD_BYTES = ENVELOPE_OVERHEAD_BYTES + 57;
 
   /** Upper bound of one number in a list. */
   private static final int NUMBER_BYTES_MAX = 10;
@@ -157,11 +161,14 @@ public final class MessageCodec {
       return ENVELOPE_OVERHEAD_BYTES + m.data().length;
     }
     if (message instanceof InstallSnapshot m) {
-      return ENVELOPE_OVERHEAD_BYTES + MembershipCodec.bytesMax(m.members());
+      return ENVELOPE_OVERHEAD_BYTES
+          + MembershipCodec.bytesMax(m.members())
+          + bytesMax(m.history());
     }
     if (message instanceof IntroductionRequest m) {
       return ENVELOPE_OVERHEAD_BYTES
           + MembershipCodec.bytesMax(m.claim())
+          + bytesMax(m.history())
           + m.strays().stream()
               .mapToLong(id -> NUMBER_BYTES_MAX + BYTES_PER_CHAR_MAX * id.length())
               .sum();
@@ -173,9 +180,21 @@ public final class MessageCodec {
           + ENTRY_OVERHEAD_BYTES
           + BYTES_PER_CHAR_MAX * m.ancestry().from().length()
           + Long.BYTES * m.ancestry().epoch()
-          + 2 * NUMBER_BYTES_MAX * m.terms().size();
+          + 2 * NUMBER_BYTES_MAX * m.terms().size()
+          + MembershipCodec.bytesMax(m.members())
+          + bytesMax(m.history());
     }
-    return ENVELOPE_OVERHEAD_BYTES;
+    if (message instanceof VoteRequest m) {
+      return ENVELOPE_OVERHEAD_BYTES + m.lineage().encode().length;
+    }
+    if (message instanceof PreVoteRequest m) {
+      return ENVELOPE_OVERHEAD_BYTES + m.lineage().encode().length;
+    }
+    return ENVELOPE_OVERHEAD_BYTES + (message instanceof Heartbeat ? NUMBER_BYTES_MAX : 0);
+  }
+
+  private static long bytesMax(LogHistory history) {
+    return 4L * NUMBER_BYTES_MAX + history.lineage().encode().length;
   }
 
   /** Returns an upper bound of the encoded size of a message between hosts. */

@@ -115,7 +115,7 @@ final class FrameParser {
       in.readBytes(entry);
       append.add(entry);
     }
-    return append.build();
+    return append.build(idBehindOrigin(in, 0));
   }
 
   private static AppendEntriesReply appendReply(ByteBuf in) {
@@ -135,7 +135,8 @@ final class FrameParser {
         in.readLong(),
         number("heal_index", in.readLong()),
         isLeaseInUse(in),
-        behindOrigin(in, 1, "quiesce_index"));
+        behindOrigin(in, 1, "quiesce_index"),
+        idBehindOrigin(in, 1 + Long.BYTES));
   }
 
   /** Reads the lease flag after the origin, which members of earlier versions omit. */
@@ -158,9 +159,13 @@ final class FrameParser {
 
   /** Returns an optional number that follows the origin; 0 if the sender has left it out. */
   private static long behindOrigin(ByteBuf in, int offset, String name) {
+    return number(name, idBehindOrigin(in, offset));
+  }
+
+  private static long idBehindOrigin(ByteBuf in, int offset) {
     return in.readableBytes() < ORIGIN_BYTES + offset + Long.BYTES
         ? 0
-        : number(name, in.getLong(in.readerIndex() + ORIGIN_BYTES + offset));
+        : in.getLong(in.readerIndex() + ORIGIN_BYTES + offset);
   }
 
   /** Reads the origin after the content, which members of earlier versions omit. */

@@ -41,7 +41,12 @@ final class FrameWriter {
     Message message = item.message();
     if (message instanceof AppendEntries m) {
       gapBytes = append(out, item.groupId(), m, gaps);
-      origin(out, item.origin());
+      if (m.prevLogTermId() == 0) {
+        origin(out, item.origin());
+      } else {
+        fullOrigin(out, item.origin());
+        out.writeLong(m.prevLogTermId());
+      }
     } else if (message instanceof AppendEntriesReply m) {
       head(out, FrameType.APPEND_ENTRIES_REPLY, item.groupId());
       out.writeLong(m.term())
@@ -51,21 +56,7 @@ final class FrameWriter {
           .writeLong(m.conflictIndex());
       origin(out, item.origin());
     } else if (message instanceof Heartbeat m) {
-      head(out, FrameType.HEARTBEAT, item.groupId());
-      out.writeLong(m.term())
-          .writeLong(m.commitIndex())
-          .writeLong(m.commitTerm())
-          .writeLong(m.sentAtNanos())
-          .writeLong(m.healIndex());
-      if (m.quiesceIndex() != 0) {
-        fullOrigin(out, item.origin());
-        out.writeByte(m.leaseInUse() ? 0 : LEASE_UNUSED).writeLong(m.quiesceIndex());
-      } else if (m.leaseInUse()) {
-        origin(out, item.origin());
-      } else {
-        fullOrigin(out, item.origin());
-        out.writeByte(LEASE_UNUSED);
-      }
+      heartbeat(out, item, m);
     } else if (message instanceof HeartbeatReply m) {
       head(out, FrameType.HEARTBEAT_REPLY, item.groupId());
       out.writeLong(m.term())
@@ -94,6 +85,28 @@ final class FrameWriter {
   /** Writes a frame without content. */
   static void writeEmpty(ByteBuf out, byte type) {
     out.writeInt(1).writeByte(type);
+  }
+
+  private static void heartbeat(ByteBuf out, Outgoing item, Heartbeat m) {
+    head(out, FrameType.HEARTBEAT, item.groupId());
+    out.writeLong(m.term())
+        .writeLong(m.commitIndex())
+        .writeLong(m.commitTerm())
+        .writeLong(m.sentAtNanos())
+        .writeLong(m.healIndex());
+    boolean hasIndex = m.quiesceIndex() != 0 || m.commitTermId() != 0;
+    if (m.leaseInUse() && !hasIndex) {
+      origin(out, item.origin());
+      return;
+    }
+    fullOrigin(out, item.origin());
+    out.writeByte(m.leaseInUse() ? 0 : LEASE_UNUSED);
+    if (hasIndex) {
+      out.writeLong(m.quiesceIndex());
+    }
+    if (m.commitTermId() != 0) {
+      out.writeLong(m.commitTermId());
+    }
   }
 
   /** Returns the bytes that were left out. */

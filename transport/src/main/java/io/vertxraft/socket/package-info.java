@@ -51,10 +51,11 @@
  * identity and the u64 incarnation of the sender's directory. It is omitted if both are 0 and
  * nothing follows. Earlier versions omit the origin and the features.
  *
- * <p>After the origin, a heartbeat has a u8 of 1 if the leader's lease is not in use. If it asks
- * the follower to quiesce, that u8 is always present, and a u64 with the index follows. A heartbeat
- * reply has a u64 with the sender's window in bytes, a u64 with its lease promise in nanoseconds,
- * and a u32 with its protocol level. A field that is omitted counts as 0.
+ * <p>After the origin, AppendEntries has a u64 with the id of the previous term. A heartbeat has a
+ * u8 of 1 if the leader's lease is not in use, a u64 with the index at which the follower is to
+ * quiesce, and a u64 with the id of the commit term. A heartbeat reply has a u64 with the sender's
+ * window in bytes, a u64 with its lease promise in nanoseconds, and a u32 with its protocol level.
+ * A field that is omitted counts as 0.
  *
  * <p>Frames of other types are dropped and trailing bytes are ignored, so that later versions can
  * add both.

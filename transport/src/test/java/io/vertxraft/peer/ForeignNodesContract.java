@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of another deployment that use the same cluster, group and node ids. */
+@SuppressWarnings("deprecation") // handshake replies have a sample
 public abstract class ForeignNodesContract extends ContractTest {
   private static final long OURS = 7;
   private static final long THEIRS = -8;

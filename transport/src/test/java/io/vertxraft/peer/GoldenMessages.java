@@ -12,6 +12,8 @@ import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.Lineage;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
@@ -30,10 +32,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Every message, and every variant of its form, for the golden files of all wire formats. */
+@SuppressWarnings("deprecation") // handshake replies have a sample
 public final class GoldenMessages {
   public static final String GROUP = "orders";
 
   private static final EntryCodec CODEC = new EntryCodec(GROUP);
+  private static final Lineage LINEAGE =
+      Lineage.of(List.of(new Lineage.Term(5, 1, 55), new Lineage.Term(6, 250, -66)));
+  private static final LogHistory HISTORY = new LogHistory(LINEAGE, 300, 298);
 
   public static final List<Message> ALL =
       List.of(
@@ -85,7 +91,37 @@ public final class GoldenMessages {
               List.of("n1")),
           new Heartbeat(7, 300, 7, -5, 0, true, 300),
           new Heartbeat(7, 300, 7, -5, 0, false, 300),
-          new HeartbeatReply(7, -5, 99, 0, 3, 0, 1_000_000_000, 2));
+          new HeartbeatReply(7, -5, 99, 0, 3, 0, 1_000_000_000, 2),
+          new PreVoteRequest(7, 300, 6, LINEAGE),
+          new VoteRequest(7, 300, 6, false, LINEAGE),
+          new AppendEntries(
+              7,
+              300,
+              6,
+              298,
+              List.of(
+                  CODEC.seal(
+                      EntryCodec.withTermId(EntryCodec.allocate(0), 77), 301, 7, EntryType.NO_OP)),
+              -66),
+          new Heartbeat(7, 298, 6, -5, 0, true, 0, -66),
+          new InstallSnapshot(7, 200, 5, 180, MembershipEntry.UNKNOWN, HISTORY),
+          new IntroductionRequest(
+              18, true, 0, false, MembershipEntry.UNKNOWN, List.of(), HISTORY, 1_007),
+          new IntroductionReply(
+              18,
+              true,
+              7,
+              0,
+              0,
+              false,
+              LogSample.NONE,
+              MembershipEntry.Ancestry.NONE,
+              298,
+              6,
+              List.of(),
+              HISTORY,
+              new MembershipEntry(
+                  42, List.of(MembershipEntry.Member.voter("n1", 5, "h1", 7100, 1)))));
 
   private GoldenMessages() {}
 

@@ -13,7 +13,9 @@ import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Random;
 
 /** Well-formed messages of every type with random contents, small numbers and extreme ones. */
+@SuppressWarnings("deprecation") // handshake replies have a sample
 public final class RandomMessages {
   /** One above the largest argument of {@link #ofType}. */
   public static final int TYPES = 21;
@@ -50,9 +53,9 @@ public final class RandomMessages {
 
   public Message ofType(int type) {
     return switch (type) {
-      case 0 -> new PreVoteRequest(number(), number(), number());
+      case 0 -> new PreVoteRequest(number(), number(), number(), lineage());
       case 1 -> new PreVoteReply(number(), number(), random.nextBoolean());
-      case 2 -> new VoteRequest(number(), number(), number(), random.nextBoolean());
+      case 2 -> new VoteRequest(number(), number(), number(), random.nextBoolean(), lineage());
       case 3 -> new VoteReply(number(), random.nextBoolean());
       case 4 -> append(random.nextInt(20), 200);
       case 5 ->
@@ -77,7 +80,8 @@ public final class RandomMessages {
               number(),
               number(),
               number(),
-              random.nextBoolean() ? MembershipEntry.UNKNOWN : members());
+              random.nextBoolean() ? MembershipEntry.UNKNOWN : members(),
+              history());
       case 16 ->
           new InstallSnapshotReply(number(), random.nextBoolean(), number(), number(), number());
       case 17 -> snapshotRequest();
@@ -89,7 +93,9 @@ public final class RandomMessages {
               number(),
               random.nextBoolean(),
               random.nextBoolean() ? MembershipEntry.UNKNOWN : members(),
-              List.of("n1", "node-2").subList(0, random.nextInt(3)));
+              List.of("n1", "node-2").subList(0, random.nextInt(3)),
+              history(),
+              number());
       case 20 ->
           new IntroductionReply(
               random.nextLong(),
@@ -135,7 +141,26 @@ public final class RandomMessages {
           codec.encode(
               prevIndex + i, term, types[random.nextInt(types.length)], bytes(payloadBytesMax)));
     }
-    return new AppendEntries(term + random.nextInt(3), prevIndex, prevTerm, number(), entries);
+    return new AppendEntries(
+        term + random.nextInt(3), prevIndex, prevTerm, number(), entries, termId());
+  }
+
+  private long termId() {
+    return random.nextBoolean() ? 0 : random.nextLong();
+  }
+
+  private Lineage lineage() {
+    List<Lineage.Term> terms = new ArrayList<>();
+    int count = random.nextInt(4);
+    for (long i = 1; i <= count; i++) {
+      terms.add(new Lineage.Term(i << 40, i << 50, termId()));
+    }
+    return Lineage.of(terms);
+  }
+
+  private LogHistory history() {
+    long last = number();
+    return random.nextBoolean() ? LogHistory.UNKNOWN : new LogHistory(lineage(), last, last / 2);
   }
 
   private ForwardReply forwardReply() {
@@ -241,7 +266,8 @@ public final class RandomMessages {
         random.nextLong(),
         number(),
         random.nextBoolean(),
-        random.nextBoolean() ? 0 : number());
+        random.nextBoolean() ? 0 : number(),
+        termId());
   }
 
   private HeartbeatReply heartbeatReply() {

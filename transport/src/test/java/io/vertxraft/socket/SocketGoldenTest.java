@@ -9,6 +9,8 @@ import io.vertx.core.MultiMap;
 import io.vertxraft.peer.GoldenMessages;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.ReceivingGroup;
+import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.spi.GroupIdentity;
 import java.io.IOException;
@@ -55,7 +57,11 @@ class SocketGoldenTest {
     ReceivingGroup group = new ReceivingGroup(GoldenMessages.GROUP);
     for (Message message : GoldenMessages.ALL) {
       byte[] frame = RawSocket.frame(GoldenMessages.GROUP, message);
-      if (frame[Integer.BYTES] != FrameType.ENVELOPE) {
+      // A frame may omit its last fields only if nothing follows.
+      boolean omitsId =
+          (message instanceof Heartbeat beat && beat.commitTermId() == 0)
+              || (message instanceof AppendEntries append && append.prevLogTermId() == 0);
+      if (frame[Integer.BYTES] != FrameType.ENVELOPE && !omitsId) {
         ByteBuf longer = Unpooled.buffer().writeBytes(frame).writeLong(42);
         longer.skipBytes(Integer.BYTES);
         new FrameParser(group.reader(message)).read(longer, longer.readableBytes());

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.LogEntry;
@@ -296,6 +297,20 @@ public final class InMemoryStorage implements RaftStorage {
     @Override
     public Future<Void> putMetadata(String key, long value) {
       return change(() -> log.putMetadata(key, value));
+    }
+
+    @Override
+    public CommitMark commitMark() {
+      synchronized (data) {
+        return log.commitMark();
+      }
+    }
+
+    @Override
+    public void markCommitted(CommitMark mark) {
+      synchronized (data) {
+        log.markCommitted(mark);
+      }
     }
 
     @Override

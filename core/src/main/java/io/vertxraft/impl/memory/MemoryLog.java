@@ -2,6 +2,7 @@ package io.vertxraft.impl.memory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 final class MemoryLog {
   private final List<LogEntry> entries = new ArrayList<>();
   private final Map<String, Long> metadata = new TreeMap<>();
+  private CommitMark commitMark = CommitMark.NONE;
   private long firstIndex = 1;
   private long prevTerm;
   private HardState hardState = HardState.INITIAL;
@@ -69,6 +71,14 @@ final class MemoryLog {
 
   void putMetadata(String key, long value) {
     metadata.put(key, value);
+  }
+
+  CommitMark commitMark() {
+    return commitMark;
+  }
+
+  void markCommitted(CommitMark mark) {
+    commitMark = mark;
   }
 
   void apply(StorageWrite write) {

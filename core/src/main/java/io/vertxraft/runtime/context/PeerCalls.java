@@ -9,7 +9,6 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.IntroductionReply;
-import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.PeerRpc;
 import io.vertxraft.protocol.ReadIndexReply;
 import io.vertxraft.protocol.ReadIndexRequest;
@@ -143,13 +142,8 @@ public final class PeerCalls {
   }
 
   /** Sends the startup handshake, which asks a peer what it knows of this member. */
-  public Future<IntroductionReply> introduce(
-      String peer, boolean founded, long lastIndex, boolean contradicts) {
-    return ask(
-            peer,
-            IntroductionReply.class,
-            id -> new IntroductionRequest(id, founded, lastIndex, contradicts))
-        .map(IntroductionReply.class::cast);
+  public Future<IntroductionReply> introduce(String peer, LongFunction<PeerRpc> request) {
+    return ask(peer, IntroductionReply.class, request).map(IntroductionReply.class::cast);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.context;
 
 import io.vertxraft.NodeState;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import java.util.List;
 
@@ -25,6 +26,8 @@ import java.util.List;
  * @param readOnly whether it has applied read-only mode
  * @param isolated whether its state has diverged, so that it must not lead
  * @param divergence how its state differs from that of other members, or null
+ * @param lineage the last terms of its log
+ * @param hasConflict whether a peer has another history
  */
 public record ReplicaView(
     NodeState state,
@@ -45,7 +48,9 @@ public record ReplicaView(
     boolean hasOlderFormat,
     boolean readOnly,
     boolean isolated,
-    String divergence) {
+    String divergence,
+    Lineage lineage,
+    boolean hasConflict) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -67,7 +72,9 @@ public record ReplicaView(
           false,
           false,
           false,
-          null);
+          null,
+          Lineage.NONE,
+          false);
 
   /** Returns the view after the replica has stopped or failed. */
   public ReplicaView ended(NodeState end, String why) {
@@ -90,6 +97,8 @@ public record ReplicaView(
         false,
         readOnly,
         isolated,
-        null);
+        null,
+        lineage,
+        hasConflict);
   }
 }

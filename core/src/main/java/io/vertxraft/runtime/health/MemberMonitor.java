@@ -15,6 +15,7 @@ import io.vertxraft.consensus.PeerTroubles;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.StrictRestart;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Configuration;
@@ -336,6 +337,15 @@ final class MemberMonitor {
               + " an existing group: start the members that have data, or create a new group with"
               + " `raftctl bootstrap`",
           core.nodeId());
+    }
+    StrictRestart strict = core.introductions().strict();
+    if (strict.isPending() || !strict.awaited().isEmpty()) {
+      return format(
+          "restartCheck is STRICT, so %s waits for %s of %s: start or connect them. If they are lost, or"
+              + " cannot lead, and no volume was rolled back, restart %1$s with restartCheck BEST_EFFORT",
+          core.nodeId(),
+          strict.isPending() ? "the answers" : "the entries",
+          String.join(", ", strict.awaited()));
     }
     Configuration configuration = core.configuration();
     if (core.bootstrap().isImported()) {

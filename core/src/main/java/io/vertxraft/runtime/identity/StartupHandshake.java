@@ -4,19 +4,16 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.consensus.LogView;
-import io.vertxraft.consensus.Quorum;
+import io.vertxraft.RestartCheck;
+import io.vertxraft.consensus.Histories;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.protocol.Configuration;
+import io.vertxraft.consensus.StrictRestart;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
-import io.vertxraft.protocol.LogEntry;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.RaftMessage;
-import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.spi.RaftScheduler;
@@ -24,7 +21,6 @@ import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.Transport;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,14 +32,11 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the startup handshake, and keeps apart logs that do not belong together: those of two groups
- * of the same name, and those restored from two backups. A member accepts nothing from a peer
- * before it knows that both have the same history. Confined to the node's context.
+ * Runs the startup handshake, and stops a member whose directory belongs to another group or
+ * another {@linkplain Histories history}. A member that starts with entries accepts nothing from a
+ * peer before the core has compared their logs. Confined to the node's context.
  */
 public final class StartupHandshake {
-  /** Election timeouts for which a peer's report of conflicting histories remains valid. */
-  private static final int ACCUSED_TIMEOUTS = 4;
-
   private final MemberContext parts;
   private final RaftCore core;
   private final MemberIdentity identity;
@@ -51,29 +44,18 @@ public final class StartupHandshake {
   private final ForeignGroups foreignGroups;
   private final LongConsumer claimed;
 
-  /** The peers whose messages are dropped, each with the reason and the remedy. */
-  private final Map<String, String> strangers = new TreeMap<>();
+  private final CommitMarker marker;
 
-  /**
-   * The peers that report conflicting histories, with the time of their last report. Reports expire
-   * because the other side may have been given a new directory, so a peer repeats its report for as
-   * long as it sees the conflict.
-   */
-  private final Map<String, Long> accusedAt = new HashMap<>();
+  /** The peers whose group was forced to continue without this member, each with the details. */
+  private final Map<String, String> successors = new TreeMap<>();
 
   /** The members whose logs have the same history as the local one. */
   private final Set<String> known = new TreeSet<>();
-
-  /** The last replies of the known members whose logs ended among the compacted local entries. */
-  private final Map<String, IntroductionReply> outdated = new HashMap<>();
 
   /** The origin of the last message that was admitted from each node. */
   private final Map<String, Origin> origins = new HashMap<>();
 
   private final Map<String, Long> askedAt = new HashMap<>();
-
-  /** The index at which to compare a member's log, if not the end of the local log. */
-  private final Map<String, Long> comparedAt = new HashMap<>();
 
   private final Promise<Void> done = Promise.promise();
 
@@ -92,9 +74,6 @@ public final class StartupHandshake {
   private boolean hasHadLeader;
 
   private boolean isEnding;
-
-  /** Whether this member is certain to fail because it has another history. */
-  private boolean isExposed;
 
   /** The error to report if the group was forced to continue without this member, or null. */
   private String leftBehind;
@@ -116,6 +95,7 @@ public final class StartupHandshake {
     this.parts = parts;
     this.core = parts.core();
     this.identity = identity;
+    this.marker = new CommitMarker(parts);
     this.failureSink = failureSink;
   }
 
@@ -132,12 +112,28 @@ public final class StartupHandshake {
       core.bootstrap()
           .listenUntil(parts.scheduler().nanoTime() + 2 * (endpoint.redialNanos() + heartbeat));
     }
+    if (parts.options().getRestartCheck() == RestartCheck.STRICT) {
+      requireStrictCheck();
+    }
     askAll();
   }
 
-  /** Records whether this member has a leader; called at the end of each turn. */
+  private void requireStrictCheck() {
+    if (core.introductions().incarnation() == 0) {
+      throw new IllegalStateException(
+          "restartCheck is STRICT, but the storage or the transport does not support incarnations:"
+              + " use one that does, or set restartCheck to BEST_EFFORT");
+    }
+    if (!core.introductions().isSkipped()) {
+      core.introductions().strict().require();
+    }
+  }
+
+  /** Follows the leader, the commit mark and the conflicts; called at the end of each turn. */
   public void turnEnded() {
     hasHadLeader = hasHadLeader || core.leaderId() != null;
+    marker.turnEnded();
+    endIfOutvoted();
   }
 
   /**
@@ -150,6 +146,7 @@ public final class StartupHandshake {
 
   public void stop() {
     stopped = true;
+    marker.stop();
     done.tryComplete();
     if (timer != null) {
       timer.cancel();
@@ -166,23 +163,29 @@ public final class StartupHandshake {
     completeIfOver(now);
     boolean areOver = core.introductions().areOver(now);
     // Keep querying late peers for as long as that may help to elect a leader.
-    List<String> asked =
+    boolean needsLatePeers = compares && core.leaderId() == null;
+    List<String> late =
         core.configuration().members().stream()
             .filter(id -> !id.equals(core.nodeId()))
-            .filter(id -> !areOver || !core.introductions().hasAnswered(id))
+            .filter(id -> !areOver || (needsLatePeers && !core.introductions().hasAnswered(id)))
             .toList();
-    if (stopped || (areOver && (asked.isEmpty() || core.leaderId() != null || !compares))) {
+    StrictRestart strict = core.introductions().strict();
+    boolean isStrict = strict.isPending() || !strict.awaited().isEmpty();
+    if (stopped || (areOver && late.isEmpty() && !isStrict)) {
       return;
     }
     parts.host().step(raft -> raft.introductions().lookAround(now));
-    if (areOver && waitsForLatePeers()) {
+    Set<String> asked = new TreeSet<>(areOver && waitsForLatePeers() ? List.of() : late);
+    if (areOver && asked.isEmpty() && !isStrict) {
       return;
     }
+    strict.awaited().stream().filter(core.configuration()::isMember).forEach(asked::add);
     asked.forEach(member -> ask(member, now));
     boolean polls =
-        core.bootstrap().awaitsFirstEntry()
-            && core.introductions().isOver(now)
-            && !core.bootstrap().isListening(now);
+        core.introductions().isOver(now)
+            && (core.bootstrap().awaitsFirstEntry()
+                ? !core.bootstrap().isListening(now)
+                : waitsForLatePeers());
     long pauseMs =
         polls
             ? parts.options().getElectionTimeoutMs() / 2
@@ -210,15 +213,13 @@ public final class StartupHandshake {
 
   private void ask(String member, long now) {
     askedAt.put(member, now);
-    long last = core.log().durableIndex();
-    long index = Math.min(last, comparedAt.getOrDefault(member, last));
-    long committed = core.commitIndex();
+    int round = core.introductions().strict().round();
     peerCalls
-        .introduce(member, core.isFounded(), index, strangers.containsKey(member))
-        .onSuccess(answer -> compare(member, index, committed, answer));
+        .introduce(member, id -> core.introductions().request(id, member, core.isFounded()))
+        .onSuccess(answer -> answered(member, round, answer));
   }
 
-  private void compare(String member, long asked, long committed, IntroductionReply answer) {
+  private void answered(String member, int round, IntroductionReply answer) {
     if (identity.origin().groupId() == 0
         && !core.introductions().isNew()
         && answer.ancestry().leftBehind(0)) {
@@ -226,64 +227,23 @@ public final class StartupHandshake {
       leftBehind(member, answer.ancestry());
       return;
     }
-    LogSample theirs = answer.sample();
-    long common = CommonHistory.lastIndex(core.log(), answer);
-    if (common == CommonHistory.CONTRADICTED) {
-      contradicted(member, theirs.lastIndex(), theirs.lastTerm(), answer.leads());
-      return;
-    }
-    if (CommonHistory.lacksCommitted(core.log(), answer)
-        || CommonHistory.contradictsCommitted(core.log(), committed, core.term(), answer)
-        || core.bootstrap().hasOtherImport(origins.getOrDefault(member, Origin.NONE), answer)) {
-      contradicted(member, answer.commitIndex(), answer.commitTerm(), answer.leads());
-      return;
-    }
-    boolean isFurtherUp = theirs.lastIndex() > common && asked > common;
-    if (common != CommonHistory.NOTHING && isFurtherUp) {
-      comparedAt.put(member, common);
-      ask(member, parts.scheduler().nanoTime());
-      return;
-    }
-    if (!isComparable(theirs)) {
-      introduced(member, answer);
-      return;
-    }
-    read(theirs.firstIndex(), theirs.lastIndex())
-        .onSuccess(
-            entries -> {
-              // The entries may have been replaced during the read.
-              if (LogSample.of(entries).equals(theirs) || !isComparable(theirs)) {
-                introduced(member, answer);
-              } else {
-                contradicted(member, theirs.lastIndex(), theirs.lastTerm(), answer.leads());
-              }
-            });
-  }
-
-  /** Returns whether the local log holds the sampled range and has the same term at its end. */
-  private boolean isComparable(LogSample theirs) {
-    LogView log = core.log();
-    return theirs.firstIndex() > 0
-        && theirs.firstIndex() >= log.firstIndex()
-        && theirs.lastIndex() <= log.durableIndex()
-        && log.termAt(theirs.lastIndex()) == theirs.lastTerm();
-  }
-
-  private void introduced(String member, IntroductionReply answer) {
     long now = parts.scheduler().nanoTime();
-    known.add(member);
-    long end = Math.max(answer.sample().lastIndex(), answer.commitIndex());
-    if (end < core.log().firstIndex() - 1) {
-      outdated.put(member, answer);
-    } else {
-      outdated.remove(member);
-    }
-    comparedAt.remove(member);
-    isLed |= answer.leads();
-    strangers.remove(member);
-    accusedAt.remove(member);
     Origin origin = origins.getOrDefault(member, Origin.NONE);
-    parts.host().step(raft -> raft.introductions().answered(member, origin, answer, now));
+    StrictRestart strict = core.introductions().strict();
+    int before = strict.round();
+    parts.host().step(raft -> raft.introductions().answered(member, origin, answer, round, now));
+    if (core.histories().conflictsWith(member)) {
+      endIfOutvoted();
+      return;
+    }
+    known.add(member);
+    isLed |= answer.leads();
+    successors.remove(member);
+    if (strict.round() != before) {
+      strict.awaited().stream()
+          .filter(core.configuration()::isMember)
+          .forEach(voter -> ask(voter, now));
+    }
     if (waitsForLatePeers()) {
       // The host may have delayed a campaign for lack of this peer.
       parts.host().lookAtDeadline();
@@ -300,46 +260,25 @@ public final class StartupHandshake {
 
   // --- replies ----------------------------------------------------------------------------------
 
-  /** Answers a starting peer with what this member knows of it, and with a log sample. */
+  /** Compares the log of a starting peer, and answers with what this member knows of it. */
   public void answer(String from, Origin sender, IntroductionRequest request) {
-    IntroductionReply answer = core.introduce(request.requestId(), from, sender.incarnation());
-    if (request.contradicts()) {
-      strangers.put(from, "it reports that its log conflicts with the local log");
-      accusedAt.put(from, parts.scheduler().nanoTime());
-    } else {
-      strangers.remove(from);
-      accusedAt.remove(from);
+    long now = parts.scheduler().nanoTime();
+    parts.host().step(raft -> raft.introductions().requested(from, sender, request, now));
+    successors.remove(from);
+    // Without a history in the request, only a reply shows whether a conflict has begun or ended.
+    boolean isUnclear =
+        !request.history().isKnown()
+            && request.contradicts() != core.histories().conflictsWith(from);
+    boolean isLate =
+        waitsForLatePeers()
+            && !core.introductions().hasAnswered(from)
+            && !core.histories().conflictsWith(from);
+    if ((isUnclear || isLate) && core.configuration().isMember(from) && isDue(from)) {
+      ask(from, now);
     }
-    boolean isPeer = core.configuration().isMember(from) && !strangers.containsKey(from);
-    if (waitsForLatePeers() && isPeer && !core.introductions().hasAnswered(from) && isDue(from)) {
-      ask(from, parts.scheduler().nanoTime());
+    if (core.introductions().mayAnswer(request)) {
+      endpoint.send(from, core.introduce(request.requestId(), from, sender.incarnation()));
     }
-    LogView log = core.log();
-    long last = Math.min(request.lastIndex(), log.durableIndex());
-    long first = Math.max(log.firstIndex(), last - LogSample.ENTRIES_MAX + 1);
-    if (core.introductions().incarnation() == 0 || last < first) {
-      endpoint.send(from, answer);
-      return;
-    }
-    sample(first, last)
-        .onComplete(
-            read -> endpoint.send(from, read.succeeded() ? answer.with(read.result()) : answer));
-  }
-
-  /** Samples a range, or only its last entry if the range is too large or unreadable. */
-  private Future<LogSample> sample(long first, long last) {
-    return read(first, last)
-        .compose(
-            entries ->
-                entries.get(entries.size() - 1).index() == last
-                    ? Future.succeededFuture(entries)
-                    : read(last, last),
-            unreadable -> read(last, last))
-        .map(LogSample::of);
-  }
-
-  private Future<List<LogEntry>> read(long first, long last) {
-    return GuardedCalls.guarded(() -> parts.storage().read(first, last, LogSample.BYTES_MAX));
   }
 
   // --- conflicting peers ------------------------------------------------------------------------
@@ -350,7 +289,9 @@ public final class StartupHandshake {
       foreign(from, sender, message);
       return false;
     }
-    noteOrigin(from, sender);
+    if (sender.incarnation() != 0) {
+      origins.put(from, sender);
+    }
     foreignGroups.heardOwn(from);
     if (!(message instanceof RaftMessage)) {
       if (identity.origin().groupId() == 0 || core.introductions().isNew()) {
@@ -360,20 +301,14 @@ public final class StartupHandshake {
       }
       return true;
     }
-    if (isExposed) {
-      return false;
-    }
-    if (strangers.containsKey(from) && !isForgiven(from)) {
-      if (!accusedAt.containsKey(from) && isDue(from)) {
-        ask(from, parts.scheduler().nanoTime());
-      }
-      return false;
-    }
     // A member that was added while this one was down cannot be queried until the log has its
-    // address. It has queried this member, and does the comparison itself.
-    boolean canBeAsked = core.configuration().isMember(from);
-    boolean isKnown = known.contains(from) && !isUncheckedLeader(from, message);
-    if (!compares || sender.incarnation() == 0 || isKnown || !canBeAsked) {
+    // address. The core still refuses its entries if they contradict the commit mark.
+    boolean isCompared =
+        !compares
+            || sender.incarnation() == 0
+            || known.contains(from)
+            || !core.configuration().isMember(from);
+    if (isCompared && !isStranger(from)) {
       return true;
     }
     if (isDue(from)) {
@@ -382,45 +317,17 @@ public final class StartupHandshake {
     return false;
   }
 
-  /**
-   * Returns whether this member's first leader has to be queried again. Its log was too short to
-   * compare, which is normal for a follower, but not for the leader of a later term.
-   */
-  private boolean isUncheckedLeader(String from, Message message) {
-    IntroductionReply answer = hasHadLeader ? null : outdated.get(from);
-    return answer != null
-        && MemberIdentity.isOfLeader(message)
-        && message instanceof RaftMessage ofLeader
-        && ofLeader.term() >= core.term()
-        && !(answer.leads() && answer.term() == ofLeader.term());
+  private boolean isStranger(String peer) {
+    return core.histories().conflictsWith(peer) || successors.containsKey(peer);
   }
 
-  /** Returns whether a peer's report of conflicting histories has expired, and if so drops it. */
-  private boolean isForgiven(String member) {
-    Long at = accusedAt.get(member);
-    long patience =
-        TimeUnit.MILLISECONDS.toNanos(ACCUSED_TIMEOUTS * parts.options().getElectionTimeoutMs());
-    if (at == null || parts.scheduler().nanoTime() - at < patience) {
-      return false;
-    }
-    accusedAt.remove(member);
-    strangers.remove(member);
-    // Compare its log again.
-    known.remove(member);
-    return true;
-  }
-
-  /** Records a peer's origin. A new incarnation clears any conflict with the old directory. */
-  private void noteOrigin(String member, Origin origin) {
-    Origin before = origins.get(member);
-    if (origin.incarnation() == 0 || origin.equals(before)) {
-      return;
-    }
-    origins.put(member, origin);
-    boolean isOther = before != null && before.incarnation() != origin.incarnation();
-    if (isOther && strangers.remove(member) != null) {
-      known.remove(member);
-    }
+  /** Returns the peers whose messages are dropped, each with the reason and the remedy. */
+  private Map<String, String> strangers() {
+    Map<String, String> texts = new TreeMap<>(successors);
+    core.histories()
+        .conflicts()
+        .forEach((peer, conflict) -> texts.put(peer, ConflictTexts.ofPeer(parts, conflict)));
+    return texts;
   }
 
   /** Returns whether a heartbeat interval has passed since the last request to a member. */
@@ -470,7 +377,7 @@ public final class StartupHandshake {
    * is never told to discard its data.
    */
   private void leftBehind(String member, MembershipEntry.Ancestry ancestry) {
-    strangers.put(member, ancestry.words());
+    successors.put(member, ancestry.words());
     leftBehind(ancestry);
   }
 
@@ -486,57 +393,23 @@ public final class StartupHandshake {
     endSoon(() -> leftBehind, () -> !isLed && core.leaderId() == null);
   }
 
-  private void contradicted(String member, long index, long term, boolean leads) {
-    comparedAt.remove(member);
-    String where = format("up to entry %d of term %d", index, term);
-    boolean isNews = !strangers.containsKey(member);
-    stranger(
-        member,
-        leads,
-        format(
-            "its log and the local log have different entries %s, as after a restore from"
-                + " two backups",
-            where),
-        format(
-            "has different entries %s from that of %%s, as after a restore from two backups"
-                + " of group '%s'",
-            where, parts.options().getGroupId()));
-    if (isNews && !stopped) {
-      // Notify the peer of the conflict.
-      ask(member, parts.scheduler().nanoTime());
+  /** Fails this member if a quorum has elected a leader of another history. */
+  private void endIfOutvoted() {
+    if (core.histories().hasConflicts() && !isEnding && !stopped && rivalLeader() != null) {
+      endSoon(() -> ConflictTexts.ofOwn(parts, rivalLeader()), () -> rivalLeader() != null);
     }
   }
 
-  /**
-   * Stops exchanging messages with a member. If a majority or an elected leader conflicts with this
-   * member, this member is the one with the wrong directory, and fails.
-   *
-   * @param there the problem, worded for the peer
-   * @param here the problem, worded for the local directory, with a placeholder for the peers
-   */
-  private void stranger(String member, boolean leads, String there, String here) {
-    boolean isNews =
-        strangers.put(
-                member,
-                there + ": check which directory is the wrong one, and " + ForeignGroups.MOVE_AWAY)
-            == null;
-    Configuration own = core.configuration();
-    if (!own.isMember(member)) {
-      return;
+  /** Returns a conflicting peer that leads; null if there is none, or this member has a leader. */
+  private Map.Entry<String, Histories.Conflict> rivalLeader() {
+    String leader = core.leaderId();
+    if (leader != null && !core.histories().conflictsWith(leader)) {
+      return null;
     }
-    List<String> members = strangers.keySet().stream().filter(own::isMember).toList();
-    boolean most = members.size() >= Quorum.majority(own.members().size());
-    if ((isNews || leads) && (leads || most)) {
-      // A failure that is already scheduled can still be cancelled, so it proves nothing.
-      isExposed |= !isEnding;
-      String others = String.join(" and ", members);
-      endSoon(
-          () ->
-              format(
-                  "the storage directory of '%s' %s, and is unchanged: %s",
-                  core.nodeId(), String.format(Locale.ROOT, here, others), ForeignGroups.MOVE_AWAY),
-          () -> true);
-    }
+    return core.histories().conflicts().entrySet().stream()
+        .filter(peer -> peer.getValue().leads())
+        .findFirst()
+        .orElse(null);
   }
 
   /**
@@ -560,7 +433,7 @@ public final class StartupHandshake {
     long now = parts.scheduler().nanoTime();
     if (!stopped && now < deadline) {
       // Only a handshake reply shows whether their group has continued without this member.
-      strangers.keySet().stream().filter(this::isDue).toList().forEach(from -> ask(from, now));
+      strangers().keySet().stream().filter(this::isDue).toList().forEach(from -> ask(from, now));
       long pause = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
       parts
           .scheduler()
@@ -581,7 +454,10 @@ public final class StartupHandshake {
    * suspects its own directory and is about to fail.
    */
   public String trouble(String member) {
-    return isEnding ? null : strangers.getOrDefault(member, foreignGroups.trouble(member));
+    if (isEnding) {
+      return null;
+    }
+    return isStranger(member) ? strangers().get(member) : foreignGroups.trouble(member);
   }
 
   /** Returns the text of an alarm for each node whose messages are not accepted, by its id. */
@@ -591,12 +467,13 @@ public final class StartupHandshake {
       return Map.of();
     }
     Map<String, String> alarms = foreignGroups.alarms();
-    strangers.forEach(
-        (id, why) -> {
-          if (core.configuration().isMember(id)) {
-            alarms.put(id, id + " is ignored: " + why);
-          }
-        });
+    strangers()
+        .forEach(
+            (id, why) -> {
+              if (core.configuration().isMember(id)) {
+                alarms.put(id, id + " is ignored: " + why);
+              }
+            });
     return alarms;
   }
 }

@@ -6,6 +6,7 @@ import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.protocol.InstallSnapshot;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
@@ -55,6 +56,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
   private final Listener listener;
   private final String leader;
   private final long term;
+  private final LogHistory ofLeader;
   private final ArrayDeque<String> sources;
   private final ChunkWindow window = new ChunkWindow();
   private final SilenceTimer silence;
@@ -97,6 +99,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
     this.listener = listener;
     this.leader = leader;
     this.term = offer.term();
+    this.ofLeader = offer.history();
     this.minIndex = offer.minIndex();
     this.sources = new ArrayDeque<>(sources);
     this.source = sources.get(0);
@@ -265,6 +268,12 @@ final class SnapshotDownload implements DownloadWriter.Listener {
     if (manifest.lastIndex() < minIndex && manifests < MANIFESTS_MAX) {
       // It was recent enough when requested, but the leader now needs a newer one.
       askManifest();
+      return;
+    }
+    LogHistory offered = manifest.history();
+    if (offered.isDivergedFrom(parts.core().histories().own())
+        || offered.isDivergedFrom(ofLeader)) {
+      nextSource(format("the snapshot of %s contradicts the committed entries", source));
       return;
     }
     String refusal = ManifestChunks.refusal(parts, source, manifest, minIndex);

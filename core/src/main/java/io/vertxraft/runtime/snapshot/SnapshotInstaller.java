@@ -310,7 +310,11 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
             raft -> {
               if (raft.snapshots()
                   .installed(
-                      index, manifest.lastTerm(), manifest.term(), manifest.membership(), now)) {
+                      index,
+                      manifest.history().lineage(),
+                      manifest.term(),
+                      manifest.membership(),
+                      now)) {
                 installing = index;
               }
             });

@@ -217,7 +217,8 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
             parts.scheduler().wallMillis(),
             List.of(),
             membership,
-            gapEnd == 0 ? 0 : gapEnd - forcedAt);
+            gapEnd == 0 ? 0 : gapEnd - forcedAt,
+            parts.core().log().lineage().upTo(index));
     guard =
         new CallbackGuard(
             parts.stateMachineContext(), cause -> parts.scheduler().execute(() -> giveUp(cause)));

@@ -33,6 +33,7 @@ public final class BugBank {
     all.addAll(SessionBugs.all());
     all.addAll(SkipBugs.all());
     all.addAll(DirectoryBugs.all());
+    all.addAll(RollbackBugs.all());
     all.addAll(MembershipBugs.all());
     all.addAll(ChangeOutcomeBugs.all());
     all.addAll(RecoveryBugs.all());

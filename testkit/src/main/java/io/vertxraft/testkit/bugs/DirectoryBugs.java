@@ -30,16 +30,13 @@ final class DirectoryBugs {
           "true;");
 
   private static final SourceEdit NOTHING_COMPARED =
-      SourceEdits.runtime(
-          "identity/StartupHandshake",
-          "LogSample theirs = answer.sample();\n",
-          """
-          LogSample theirs = answer.sample();
-              if (peerCalls != null) {
-                introduced(member, answer);
-                return;
-              }
-          """);
+      new SourceEdit(
+          "io.vertxraft.protocol.Lineage",
+          "return term != otherTerm || (id != otherId && id != 0 && otherId != 0);",
+          "return false;");
+
+  private static final SourceEdit IGNORES_MARKS_OF_PEERS =
+      consensus("Histories", "ahead.put(from, theirs);", "");
 
   private static final PlantedBug EMPTIED_DISK_VOTES =
       new PlantedBug(
@@ -61,7 +58,7 @@ final class DirectoryBugs {
           "classic",
           "A member restored from an older backup votes for candidates that lack"
               + " entries it acknowledged.",
-          List.of(NO_FLOOR),
+          List.of(NO_FLOOR, IGNORES_MARKS_OF_PEERS),
           DirectoryBugs::aDiskIsPutBack,
           "I5");
 
@@ -71,11 +68,7 @@ final class DirectoryBugs {
           "classic",
           "A member restored from an older backup is checked against its acknowledged"
               + " entries but not its committed ones.",
-          List.of(
-              consensus(
-                  "Introductions",
-                  "&& covers(lastLogTerm, lastLogIndex, committedTerm, committedIndex)",
-                  "")),
+          List.of(IGNORES_MARKS_OF_PEERS),
           DirectoryBugs::theDiskOfALeaderIsPutBack,
           "I5");
 
@@ -84,7 +77,7 @@ final class DirectoryBugs {
           "second-founding",
           "classic",
           "Members with wiped disks bootstrap a new group beside one that has data.",
-          List.of(NO_FLOOR, IGNORES_EXISTING_GROUP),
+          List.of(NO_FLOOR, IGNORES_MARKS_OF_PEERS, IGNORES_EXISTING_GROUP),
           DirectoryBugs::twoDisksAreEmptied,
           "I5");
 

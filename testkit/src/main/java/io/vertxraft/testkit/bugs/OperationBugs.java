@@ -81,8 +81,12 @@ final class OperationBugs {
       new PlantedBug(
           "figure-eight-taken-for-restore",
           SOURCE,
-          "The startup handshake requires a committed entry of every log with a later last term.",
-          List.of(runtime("identity.CommonHistory", "&& log.lastTerm() >= answer.term()", "")),
+          "The startup handshake requires a peer's committed entries of every log.",
+          List.of(
+              consensus(
+                  "Histories",
+                  "Math.min(own.markIndex(), theirs.markIndex())",
+                  "theirs.markIndex()")),
           () -> play(false, at(1_500, FaultKind.FIGURE_EIGHT, 0, "n1")),
           "I24");
 

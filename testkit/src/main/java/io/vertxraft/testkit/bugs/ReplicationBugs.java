@@ -13,8 +13,9 @@ import java.util.List;
 final class ReplicationBugs {
   private static final String PREV_CHECK =
       """
-          if (prev >= log.firstIndex() - 1 && log.termAt(prev) != message.prevLogTerm()) {
-            refuseConflict(from, prev);
+          if (prev >= log.firstIndex() - 1
+              && !log.matches(prev, message.prevLogTerm(), message.prevLogTermId())) {
+            refuseConflict(from, prev, message.prevLogTerm());
             return;
           }
       """;
@@ -58,7 +59,7 @@ final class ReplicationBugs {
           List.of(
               consensus(
                   "Follower",
-                  "AppendEntriesReply.accepted(state.term(), verifiedIndex)",
+                  "AppendEntriesReply.accepted(state.term(), Math.min(verifiedIndex, limit))",
                   "AppendEntriesReply.accepted(state.term(), log.lastIndex())")),
           ReplicationBugs::anOldLeaderAnswersAProbeBeforeACommit,
           "I7");
@@ -79,10 +80,11 @@ final class ReplicationBugs {
           "A follower truncates its log at every received entry, even one that it"
               + " already holds.",
           List.of(
-              consensus("Follower", " || log.termAt(entry.index()) == entry.term()", ""),
+              consensus(
+                  "Follower", "|| log.matches(entry.index(), entry.term(), entry.termId())", ""),
               consensus(
                   "Follower",
-                  "entry.index() > state.commitIndex() && entry.index() > verifiedIndex,",
+                  "entry.index() > Math.max(state.histories().markIndex(), verifiedIndex),",
                   "true,")),
           ReplicationBugs::anAppendIsRepeatedAfterALaterOne,
           "R-16");

@@ -22,7 +22,7 @@ final class SnapshotBugs {
                   "if (state.isLeader()) {"),
               consensus(
                   "Snapshots",
-                  "if (log.contains(lastIndex) && log.termAt(lastIndex) == lastTerm) {",
+                  "if (log.contains(lastIndex) && log.matches(lastIndex, lastTerm, lineage.idAt(lastIndex))) {",
                   "if (log.lastIndex() == lastIndex && log.lastTerm() == lastTerm) {")),
           SnapshotStories::aDownloadIsOvertakenByEntries,
           Stories.SELF);
@@ -36,7 +36,7 @@ final class SnapshotBugs {
           List.of(
               consensus(
                   "Snapshots",
-                  "if (log.contains(lastIndex) && log.termAt(lastIndex) == lastTerm) {",
+                  "if (log.contains(lastIndex) && log.matches(lastIndex, lastTerm, lineage.idAt(lastIndex))) {",
                   "if (log.contains(lastIndex)) {")),
           SnapshotStories::anOldLeaderWithEntriesOfItsOwnGetsASnapshot,
           "I7");
@@ -83,8 +83,7 @@ final class SnapshotBugs {
           "#16",
           "A member whose snapshot is ahead of its log after a crash does not start.",
           List.of(
-              runtime(
-                  "MemberRecovery", "boolean anew = !holds(manifest);", "boolean anew = false;")),
+              runtime("MemberRecovery", "fitLog(manifest, !continues)", "fitLog(manifest, false)")),
           SnapshotStories::aMemberCrashesBeforeItsLogIsReplaced,
           "I7");
 
@@ -96,8 +95,8 @@ final class SnapshotBugs {
           List.of(
               consensus(
                   "Follower",
-                  "      verifyTo(log.firstIndex() - 1);\n",
-                  "      log.restartAfter(prev, message.prevLogTerm(), log.memberships().inForce());\n")),
+                  "state.reached(Mark.APPEND_BELOW_LOG);",
+                  "log.restartAfter(prev, log.lineage().upTo(prev), log.memberships().inForce());")),
           SnapshotStories::anAppendFromBeforeTheLogComesLate,
           Stories.SELF);
 

@@ -18,11 +18,7 @@ final class VoteBugs {
           "vote-without-log-check",
           "classic",
           "Votes and pre-votes go to candidates whose log is behind.",
-          List.of(
-              consensus(
-                  "MemberState",
-                  "return covers && introductions.isCoveredBy(lastLogTerm, lastLogIndex);",
-                  "return true;")),
+          List.of(consensus("MemberState", "return covers\n", "return true || covers\n")),
           VoteBugs::aMemberThatMissedACommitCampaigns,
           "I5");
 

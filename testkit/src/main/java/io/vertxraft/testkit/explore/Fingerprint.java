@@ -51,6 +51,7 @@ final class Fingerprint {
           "Follower.knowsLeaderCommit",
           "MemberState.introductions",
           "MemberState.heldEntries",
+          "MemberState.histories",
           "MemberState.receiveWindow",
           "MemberState.bootstrap",
           "MemberState.quiescence",

@@ -2,23 +2,15 @@ package io.vertxraft.testkit.explore;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
-import java.lang.reflect.Method;
 
 /**
  * The property that no healthy member is reported as foreign. No node of a search has a wrong
- * directory, so only the loser of two competing bootstraps may reject a peer. The verdicts come
- * from the runtime's own methods, which are called by reflection because they are not public.
+ * directory, so only the loser of two competing bootstraps may reject a peer.
  */
 final class ForeignRules {
-  private static final String HISTORY = "io.vertxraft.runtime.identity.CommonHistory";
-  private static final Method LAST_INDEX = method("lastIndex");
-  private static final Method LACKS_COMMITTED = method("lacksCommitted");
-
   /** Reports that a node takes a healthy member for a foreign one. */
   static final class FalseReport extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -38,36 +30,10 @@ final class ForeignRules {
     }
   }
 
-  /** Checks that the startup handshake finds no conflict in a peer's reply. */
-  static void requireSameHistory(
-      RaftCore core, String from, Origin sender, IntroductionReply reply) {
-    if ((Long) call(LAST_INDEX, core.log(), reply) < 0) {
-      throw new FalseReport(from, "a term that starts at another index");
-    }
-    if ((Boolean) call(LACKS_COMMITTED, core.log(), reply)) {
-      throw new FalseReport(from, "a committed entry of another history");
-    }
-    if (core.bootstrap().hasOtherImport(sender, reply)) {
-      throw new FalseReport(from, "imported another backup");
-    }
-  }
-
-  private static Method method(String name) {
-    try {
-      Method method =
-          Class.forName(HISTORY).getDeclaredMethod(name, LogView.class, IntroductionReply.class);
-      method.setAccessible(true);
-      return method;
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot find " + HISTORY + "." + name, e);
-    }
-  }
-
-  private static Object call(Method method, LogView log, IntroductionReply reply) {
-    try {
-      return method.invoke(null, log, reply);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot call " + method, e);
+  /** Checks that a node has found no peer whose log contradicts its commit mark. */
+  static void requireOneHistory(RaftCore core) {
+    for (String peer : core.histories().conflicts().keySet()) {
+      throw new FalseReport(peer, "the entries of another history");
     }
   }
 }

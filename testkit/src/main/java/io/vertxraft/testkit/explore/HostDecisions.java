@@ -2,6 +2,7 @@ package io.vertxraft.testkit.explore;
 
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.ReplicaControl.Standing;
 import java.lang.reflect.Constructor;
@@ -46,7 +47,8 @@ final class HostDecisions {
             proof.members(),
             List.of(),
             false,
-            false);
+            false,
+            Lineage.NONE);
     return ask(
         "lifecycle.ReplicaAudit",
         "provesRemoval",
@@ -79,7 +81,8 @@ final class HostDecisions {
         log.committedIndex(core.commitIndex()),
         log.at(core.commitIndex()),
         log.index(),
-        log.inForce());
+        log.inForce(),
+        core.histories().own());
   }
 
   private static Object create(String type, Object... components) {

@@ -7,6 +7,7 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.RandomSource;
 import io.vertxraft.consensus.Recovery;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.EntryCodec;
@@ -261,7 +262,9 @@ final class LocalMachine {
     LogView log =
         new LogView(
             1, disk.size(), 0, Arrays.copyOf(starts, runs), Arrays.copyOf(terms, runs), BYTES_MAX);
-    core = new RaftCore(settings, Recovery.of(hardState, log), bound -> bound - 1, now);
+    // Terms get the id 0: no disk is rolled back here, and ids would only multiply the states.
+    RandomSource random = bound -> bound == Long.MAX_VALUE ? -1 : bound - 1;
+    core = new RaftCore(settings, Recovery.of(hardState, log), random, now);
   }
 
   private boolean propose(int value) {

@@ -21,6 +21,7 @@ import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
@@ -163,7 +164,9 @@ final class Node implements Probe {
         this);
   }
 
-  /** Returns a group identity that no other bootstrap draws, or a wait that is already over. */
+  /**
+   * Returns a group identity or term id that no other leader draws, or a wait that is already over.
+   */
   private long random(long bound) {
     return bound > LONG_TIME ? disk.incarnation() % 1_000 * 100 + core.term() - 1 : -LONG_TIME;
   }
@@ -193,6 +196,7 @@ final class Node implements Probe {
       return false;
     }
     finishTurns();
+    ForeignRules.requireOneHistory(core);
     if (host == null && NodeEvent.of(code) != NodeEvent.HEARTBEATS) {
       // Heartbeats are an event of their own, so that they can take other routes than entries.
       sent.removeIf(transmission -> transmission.message() instanceof Heartbeat);
@@ -343,7 +347,7 @@ final class Node implements Probe {
     boolean isEmpty = disk.entries().isEmpty();
     for (String peer : core.configuration().members()) {
       if (!peer.equals(id) && (isEmpty || !core.introductions().hasAnswered(peer))) {
-        send(peer, new IntroductionRequest(1, core.isFounded(), disk.lastIndex(), false));
+        send(peer, core.introductions().request(1, peer, core.isFounded()));
       }
     }
     return !sent.isEmpty();
@@ -392,9 +396,9 @@ final class Node implements Probe {
       return;
     }
     if (message instanceof IntroductionReply reply) {
-      ForeignRules.requireSameHistory(core, from, sender, reply);
       core.introductions().answered(from, sender, reply, now);
     } else {
+      core.introductions().requested(from, sender, (IntroductionRequest) message, now);
       send(from, core.introduce(1, from, sender.incarnation()));
     }
   }
@@ -436,8 +440,11 @@ final class Node implements Probe {
       }
       if (effects.install() != null) {
         InstallSnapshot offer = effects.install().offer();
+        Lineage lineage = offer.history().lineage().upTo(offer.lastIndex());
         again |=
-            core.snapshots().installed(offer.lastIndex(), offer.lastTerm(), offer.lastTerm(), now);
+            core.snapshots()
+                .installed(
+                    offer.lastIndex(), lineage, offer.lastTerm(), MembershipEntry.UNKNOWN, now);
       }
     }
   }

@@ -6,6 +6,7 @@ import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.IndexGap;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
@@ -168,13 +169,16 @@ record NodeDisk(
         memberships.put(entry.index(), MembershipCodec.decode(entry));
       }
     }
-    return new LogView(
-        start + 1,
-        lastIndex(),
-        start == 0 ? 0 : IMPORT_TERM,
-        termStarts.values().stream().mapToLong(Long::longValue).toArray(),
-        termStarts.keySet().stream().mapToLong(Long::longValue).toArray(),
-        cacheBytesMax,
-        new MembershipLog(memberships));
+    LogView log =
+        new LogView(
+            start + 1,
+            lastIndex(),
+            start == 0 ? 0 : IMPORT_TERM,
+            termStarts.values().stream().mapToLong(Long::longValue).toArray(),
+            termStarts.keySet().stream().mapToLong(Long::longValue).toArray(),
+            cacheBytesMax,
+            new MembershipLog(memberships));
+    log.recoverLineage(start == 0 ? Lineage.NONE : Lineage.of(IMPORT_TERM, 1, start), entries);
+    return log;
   }
 }

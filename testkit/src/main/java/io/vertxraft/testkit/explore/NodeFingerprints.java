@@ -16,6 +16,8 @@ final class NodeFingerprints {
           // The log is on disk after every event, and the fingerprint holds its number.
           "LogView.cache",
           "LogView.terms",
+          "LogView.lineage",
+          "Histories.log",
           "LogView.memberships",
           "Priorities.memberships",
           // Only reports, or the event that sets them, read these.
@@ -53,6 +55,7 @@ final class NodeFingerprints {
   static final Set<String> INCLUDED =
       Set.of(
           "MemberState.introductions",
+          "MemberState.histories",
           "MemberState.bootstrap",
           "Leader.membership",
           "Progress.rounds",

@@ -38,7 +38,8 @@ record Transmission(
           instant,
           beat.healIndex(),
           beat.leaseInUse(),
-          beat.quiesceIndex());
+          beat.quiesceIndex(),
+          beat.commitTermId());
     }
     return message instanceof HeartbeatReply reply
         ? new HeartbeatReply(

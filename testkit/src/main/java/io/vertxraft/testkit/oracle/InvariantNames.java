@@ -41,6 +41,8 @@ final class InvariantNames {
       case "I26" -> "Backup Completeness";
       case "I27" -> "Ready after Catching Up";
       case "I28" -> "Finalized Upgrade";
+      case "I31" -> "Commit Mark";
+      case "I32" -> "Strict Restart";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -83,9 +83,11 @@ public final class Coverage {
                       || !mark.equals(Mark.SNAPSHOT_TOO_OLD_WHEN_INSTALLED.name()))
                   && (profile.usesSessions() || !mark.equals(WorldMark.STREAM_ANSWERED.name()));
           boolean isRequired =
-              profile == Profile.OPERATIONS
-                  ? isAboutOperations(mark)
-                  : reachable && !isAboutOperations(mark);
+              switch (profile) {
+                case OPERATIONS -> isAboutOperations(mark);
+                case ROLLBACKS -> mark.equals(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED.name());
+                default -> reachable && !isAboutOperations(mark);
+              };
           if (count == 0 && isRequired && !isTooRare(mark)) {
             missed.add(mark);
           }

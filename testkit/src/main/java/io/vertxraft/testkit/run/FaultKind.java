@@ -105,6 +105,11 @@ public enum FaultKind {
    * have advanced; value: seed of the copy.
    */
   MOUNT_TWIN_DISK(null),
+  /**
+   * The named nodes lose power, and their disks are rolled back to saved copies, whatever that
+   * loses; value: which copy, modulo their number. A plan with this fault is a {@link RollbackRun}.
+   */
+  ROLL_BACK(null),
   /** The node receives a random membership change; value: its seed. */
   CHANGE_MEMBERS(null),
   /**

@@ -3,9 +3,7 @@ package io.vertxraft.testkit.run;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.consensus.MembershipLog;
-import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.protocol.Message;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -32,24 +30,18 @@ final class HealthyMembers {
   /** Checks a cluster from now on. */
   static void watch(SimCluster cluster, SimulationPlan plan) {
     HealthyMembers members = new HealthyMembers(cluster, plan);
-    cluster.onEachSend(members::sent);
     cluster.afterEachStep(members::stepped);
   }
 
-  private void sent(String from, String to, Message message) {
-    if (message instanceof IntroductionRequest request
-        && request.contradicts()
-        && !suspect.contains(from)
-        && !suspect.contains(to)) {
-      cluster
-          .world()
-          .loop()
-          .fail(
-              "I24",
-              format(
-                  "%s reports that the log of %s conflicts with its own, but both are intact",
-                  from, to),
-              null);
+  private void checkConflicts(SimNode node) {
+    for (String peer : node.runtime().core().histories().conflicts().keySet()) {
+      if (!suspect.contains(peer) && !suspect.contains(node.nodeId())) {
+        throw cluster.violation(
+            "I24",
+            format(
+                "%s finds that the log of %s conflicts with its own, but both are intact",
+                node.nodeId(), peer));
+      }
     }
   }
 
@@ -57,6 +49,7 @@ final class HealthyMembers {
     if (node.isStranger()) {
       suspect.add(node.nodeId());
     } else if (node.isRunning()) {
+      checkConflicts(node);
       if (node.appliedIndex() > highestApplied.getOrDefault(node.nodeId(), 0L)) {
         highestApplied.put(node.nodeId(), node.appliedIndex());
       }

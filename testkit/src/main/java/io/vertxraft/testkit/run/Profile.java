@@ -53,7 +53,12 @@ public enum Profile {
    * Administrative operations in every run, such as restores, forced recoveries and read-only mode,
    * with a few other faults.
    */
-  OPERATIONS(EnumSet.complementOf(EnumSet.of(FaultFamily.DAMAGE)));
+  OPERATIONS(EnumSet.complementOf(EnumSet.of(FaultFamily.DAMAGE))),
+  /**
+   * Any disks are rolled back to any of their copies, so that histories diverge and writes may be
+   * lost; or one disk is, under the strict restart check.
+   */
+  ROLLBACKS(EnumSet.of(FaultFamily.LOSS, FaultFamily.DUPLICATION));
 
   private final Set<FaultFamily> families;
 
@@ -63,7 +68,7 @@ public enum Profile {
 
   /** Returns whether members take snapshots, in all runs or in some. */
   public boolean takesSnapshots() {
-    return isBroad() || this == MEMBERS || this == RECOVERY;
+    return changesMembers() || this == ROLLBACKS;
   }
 
   /** Returns whether clients use sessions in some runs. */

@@ -186,6 +186,19 @@ public final class Simulation {
   }
 
   private SimulationResult run() {
+    if (!RollbackRun.plays(plan)) {
+      return runWithOneHistory();
+    }
+    RollbackRun run = new RollbackRun(plan, cluster);
+    try {
+      run.run();
+      return result(null, run.acknowledgements());
+    } catch (Violation e) {
+      return result(e, run.acknowledgements());
+    }
+  }
+
+  private SimulationResult runWithOneHistory() {
     Violation violation = null;
     Succession succession = null;
     try {
@@ -220,14 +233,14 @@ public final class Simulation {
     } catch (Violation e) {
       violation = e;
     }
-    SimulationResult result = result(violation);
+    SimulationResult result = result(violation, workload.count(Outcome.APPLIED));
     return succession == null || violation != null
         ? result
         : result.followedBy(
             new Simulation(succession.plan(), null, false, recording, succession).run());
   }
 
-  private SimulationResult result(Violation violation) {
+  private SimulationResult result(Violation violation, long applied) {
     SimLoop loop = cluster.world().loop();
     probe.addTo(coverage);
     for (WorldMark mark : WorldMark.values()) {
@@ -240,7 +253,7 @@ public final class Simulation {
         loop.traceHash(),
         loop.nowNanos() / NANOS_PER_MS,
         loop.executedEvents(),
-        workload.count(Outcome.APPLIED),
+        applied,
         workload.count(Outcome.REJECTED),
         workload.count(Outcome.UNKNOWN),
         coverage);

@@ -144,6 +144,10 @@ final class Swarm {
       int size = members > 0 ? members : OperationDraw.members(seed);
       return OperationDraw.addTo(new Swarm(seed, profile).plan(ms, size));
     }
+    if (profile == Profile.ROLLBACKS) {
+      int size = members > 0 ? members : RollbackDraw.members(seed);
+      return RollbackDraw.addTo(new Swarm(seed, profile).plan(ms, size), ms == 0);
+    }
     return profile == Profile.REPLICAS
         ? ReplicaDraw.addTo(new Swarm(seed, Profile.SNAPSHOTS).plan(ms, members))
         : new Swarm(seed, profile).plan(ms, members);

@@ -18,6 +18,7 @@ final class DiskVolume {
   final DiskImage durable;
   final DiskImage accepted;
   final DiskShelf shelf;
+  final DiskMark mark = new DiskMark();
 
   /** Whether a member has opened the volume. */
   boolean used;
@@ -48,6 +49,7 @@ final class DiskVolume {
     DiskVolume copy = new DiskVolume(chains, shelf.shelf.copy());
     copy.durable.copyFrom(durable);
     copy.accepted.copyFrom(durable);
+    copy.mark.copyFrom(mark);
     copy.lostEntries = true;
     copy.used = used;
     return copy;

@@ -5,9 +5,7 @@ import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardRequest;
-import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.LogEntry;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.DelegatingGroupStorage;
@@ -84,12 +82,8 @@ public final class NewerVersion {
             message.prevLogIndex(),
             message.prevLogTerm(),
             message.leaderCommit(),
-            entries);
-  }
-
-  /** Removes the log sample, because the translation changes entry bytes, unlike a real release. */
-  private static Message withoutSample(Message message) {
-    return message instanceof IntroductionReply answer ? answer.with(LogSample.NONE) : message;
+            entries,
+            message.prevLogTermId());
   }
 
   private record NewerTransport(Transport transport) implements Transport {
@@ -122,7 +116,7 @@ public final class NewerVersion {
           origin,
           message instanceof AppendEntries append
               ? with(append, inside(append.entries(), codec))
-              : withoutSample(message));
+              : message);
     }
   }
 
@@ -135,7 +129,7 @@ public final class NewerVersion {
       } else if (!(message instanceof ForwardRequest request)
           || !SimCommand.isNewer(request.command(), 0)) {
         // The current leader may run the older version, which would reject it.
-        endpoint.send(to, withoutSample(message));
+        endpoint.send(to, message);
       }
     }
 

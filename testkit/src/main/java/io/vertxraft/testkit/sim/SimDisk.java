@@ -3,6 +3,7 @@ package io.vertxraft.testkit.sim;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.EventStore;
@@ -117,6 +118,7 @@ public final class SimDisk {
 
   /** Returns a copy of all durable data, without stopping the node. */
   public Copy copy() {
+    volumes.forEach(volume -> volume.mark.writeBack(loop.nowNanos()));
     return new Copy(volumes.copy(), diskOwner.identity(), incarnation);
   }
 
@@ -440,6 +442,7 @@ public final class SimDisk {
     pending.clear();
     unsynced.powerCut();
     events.values().forEach(DiskEvents::powerCut);
+    volumes.forEach(volume -> volume.mark.powerCut(loop.nowNanos()));
     volumes.forEach(volume -> volume.shelf.powerCut(random, loop));
   }
 
@@ -567,7 +570,12 @@ public final class SimDisk {
   void release(SimStorage handle) {
     if (lockedBy == handle) {
       lockedBy = null;
+      volumes.forEach(volume -> volume.mark.sync());
     }
+  }
+
+  void markCommitted(DiskVolume volume, CommitMark mark) {
+    volume.mark.write(mark, loop.nowNanos());
   }
 
   /** Queues a change, or a mark if {@code change} is null. */

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.LogEntry;
@@ -322,6 +323,18 @@ final class SimStorage implements RaftStorage {
     @Override
     public Future<Void> putMetadata(String key, long value) {
       return changeAtOnce(image -> image.putMetadata(key, value));
+    }
+
+    @Override
+    public CommitMark commitMark() {
+      return volume.mark.read();
+    }
+
+    @Override
+    public void markCommitted(CommitMark mark) {
+      if (refusal() == null) {
+        disk.markCommitted(volume, mark);
+      }
     }
 
     private Future<Void> changeAtOnce(Consumer<DiskImage> change) {

@@ -3,9 +3,15 @@ package io.vertxraft.scenarios.hosts;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.requireOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RestartCheck;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.spi.StorageException;
+import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import io.vertxraft.testkit.sim.SimDisk;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A host whose disk is rolled back to an older copy. */
@@ -13,6 +19,106 @@ class OlderCopyTest {
   // The invariants assume that no deleted replica returns.
   private final SimHosts hosts =
       LifecycleFixture.start(new SimHosts(1, 3, new RaftHostOptions()).withoutOracles());
+
+  /** n1 and n3 write and create a group without n2. Then both stop, and n3 is rolled back. */
+  private static void loseTheSecondCopy(SimHosts hosts) {
+    hosts.create("orders", "n1", "n2", "n3");
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    hosts.host("n2").kill();
+    SimDisk.Copy copy = hosts.host("n3").machine().disk().copy();
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    hosts.write("n1", "orders");
+    hosts.create("later", "n1", "n3");
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    hosts.host("n1").kill();
+    hosts.host("n3").kill();
+    hosts.host("n3").machine().disk().restore(copy);
+  }
+
+  @Test
+  void anIntactHostThatStartsWithTheOthersKeepsItsWritesAndItsRegistry() {
+    loseTheSecondCopy(hosts);
+
+    hosts.startAll();
+
+    assertThat(hosts.write("n2", "orders").count()).isEqualTo(2);
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    assertThat(hosts.failureOf(hosts.api("n2").createGroup("later", LifecycleFixture.on("n2"))))
+        .isNotNull();
+  }
+
+  @Test
+  void theLastCopiesOfAReplicaAndOfTheRegistryAreKept() {
+    loseTheSecondCopy(hosts.tolerate(cause -> cause instanceof StorageException));
+    hosts.host("n2").start();
+    hosts.host("n3").start();
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    assertThat(hosts.write("n2", "orders").count()).isEqualTo(1);
+    SimDisk disk = hosts.host("n1").machine().disk();
+    List<String> groups = List.of("orders", Roster.REGISTRY, "later");
+    List<Long> before = groups.stream().map(id -> disk.image(id).lastIndex()).toList();
+
+    hosts.host("n1").start();
+    hosts.run(LifecycleFixture.SETTLE_MS);
+
+    assertThat(groups.stream().map(id -> disk.image(id).lastIndex())).isEqualTo(before);
+    assertThat(hosts.await(hosts.api("n1").status()).toJson().encode())
+        .contains(RaftAlarm.REGISTRY_UNAVAILABLE, "which the group lacks");
+    assertThat(hosts.write("n1", "orders").count()).isEqualTo(2);
+    hosts.await(hosts.api("n1").createGroup("new", LifecycleFixture.on("n1", "n2")));
+
+    hosts.await(hosts.api("n1").rebuildRegistry(List.of()));
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    assertThat(hosts.await(hosts.api("n1").status()).toJson().encode())
+        .doesNotContain(RaftAlarm.REGISTRY_UNAVAILABLE);
+  }
+
+  @Test
+  void underTheStrictCheckTheOthersWaitForTheIntactHost() {
+    RaftHostOptions options = new RaftHostOptions();
+    options.getGroupDefaults().setRestartCheck(RestartCheck.STRICT);
+    SimHosts strict = LifecycleFixture.start(new SimHosts(1, 3, options).withoutOracles());
+    loseTheSecondCopy(strict);
+    strict.host("n2").start();
+    strict.host("n3").start();
+    strict.run(LifecycleFixture.SETTLE_MS);
+    assertThat(strict.leader("orders")).isNull();
+
+    strict.host("n1").start();
+    strict.run(LifecycleFixture.SETTLE_MS);
+
+    assertThat(strict.write("n2", "orders").count()).isEqualTo(2);
+    assertThat(strict.failureOf(strict.api("n2").createGroup("later", LifecycleFixture.on("n2"))))
+        .isNotNull();
+  }
+
+  @Test
+  void aReplicaThatAnotherHistoryOmitsIsDeletedOnlyOnceItIsStopped() {
+    SimHosts four = new SimHosts(1, 4, new RaftHostOptions()).withoutOracles();
+    LifecycleFixture.start(four.tolerate(cause -> cause instanceof StorageException));
+    four.create("orders", "n1", "n2", "n3");
+    four.run(LifecycleFixture.SETTLE_MS);
+    List<SimHost> rolledBack = List.of(four.host("n2"), four.host("n3"));
+    List<SimDisk.Copy> copies =
+        rolledBack.stream().map(host -> host.machine().disk().copy()).toList();
+    four.write("n1", "orders");
+    four.run(LifecycleFixture.SETTLE_MS);
+    four.host("n1").kill();
+    rolledBack.forEach(SimHost::kill);
+    for (int i = 0; i < rolledBack.size(); i++) {
+      rolledBack.get(i).machine().disk().restore(copies.get(i));
+      rolledBack.get(i).start();
+    }
+    four.run(LifecycleFixture.SETTLE_MS);
+    four.await(four.api("n2").moveReplica("orders", "n1", "n4"));
+
+    four.host("n1").start();
+    four.run(LifecycleFixture.SETTLE_MS);
+    assertThat(LifecycleFixture.holders(four, "orders")).contains("n1");
+
+    four.await(four.api("n1").stopReplica("orders"));
+    requireOn(four, "orders", "n2", "n3", "n4");
+  }
 
   @Test
   void theOnlyVoterOfAGroupThatHasMovedSinceIsDeleted() {

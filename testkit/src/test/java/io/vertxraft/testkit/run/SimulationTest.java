@@ -62,6 +62,16 @@ class SimulationTest {
   }
 
   @Test
+  void noRollbackMixesHistoriesOrDiscardsAKnownCommit() {
+    for (long seed = 1; seed <= 3; seed++) {
+      SimulationResult result = Simulation.run(seed, Profile.ROLLBACKS, 10_000);
+
+      assertThat(result.violation()).isNull();
+      assertThat(result.applied()).isPositive();
+    }
+  }
+
+  @Test
   @Tag("search")
   void everyStepOfTheRunsIsLegalByTheSpecification() {
     Map<SpecAction, Long> seen = new EnumMap<>(SpecAction.class);

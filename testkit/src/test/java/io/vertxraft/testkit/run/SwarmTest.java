@@ -21,6 +21,7 @@ class SwarmTest {
     plans.addAll(plans(Profile.DEFAULT));
     plans.addAll(plans(Profile.OPERATIONS));
     plans.add(Simulation.plan(1, Profile.REPLICAS, 60_000));
+    plans.add(Simulation.plan(1, Profile.ROLLBACKS, 60_000));
 
     assertThat(plans).extracting(SimulationPlan::members).contains(1, 2, 3, 4, 5, 6, 7);
     assertThat(plans)

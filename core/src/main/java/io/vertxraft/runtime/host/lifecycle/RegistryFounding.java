@@ -460,7 +460,8 @@ final class RegistryFounding {
     }
     Future<Void> built =
         building
-            .transform(earlier -> survey(lost))
+            .transform(earlier -> registry.removeOtherHistory())
+            .compose(removed -> survey(lost))
             .compose(
                 found -> {
                   if (needsBootstrap(found)) {

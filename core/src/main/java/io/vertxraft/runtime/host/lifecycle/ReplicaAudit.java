@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.context.ReplicaView;
@@ -159,9 +160,20 @@ public final class ReplicaAudit {
         .compose(
             own ->
                 (!isAdopted || own.identity() != 0)
+                        && (replica.isStopped() || !isOfOtherHistory(proof, own))
                         && provesRemoval(proof, parts.nodeId(), replica.record().admission(), own)
                     ? replicas.remove(replica, proof.index())
                     : Future.succeededFuture());
+  }
+
+  /**
+   * Such a replica may hold the only copy of writes, so the operator must consent by stopping it.
+   * One that leads by itself would go on serving outdated state.
+   */
+  private static boolean isOfOtherHistory(Holding.Held proof, ReplicaControl.Standing own) {
+    return own.leaderTerm() == 0
+        && own.history()
+            .isDivergedFrom(new LogHistory(proof.lineage(), proof.index(), proof.index()));
   }
 
   /**

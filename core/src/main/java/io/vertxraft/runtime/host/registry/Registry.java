@@ -100,6 +100,10 @@ public final class Registry {
     if (!parts.roster().exists()) {
       return obstacle;
     }
+    Replica own = parts.replicas().get(Roster.REGISTRY);
+    if (own != null && isOfOtherHistory(own)) {
+      return own.view().failure();
+    }
     return client.failure() == null ? null : client.failure().getMessage();
   }
 
@@ -137,6 +141,7 @@ public final class Registry {
         && !works
         && leaderless % PATIENCE_TIMEOUTS == 0
         && own.view().failure() != null
+        && !isOfOtherHistory(own)
         && replicas.mirrorsCatalog()) {
       // No operator sees this replica. To the registry this is a lost disk, which its leader
       // refills.
@@ -169,6 +174,15 @@ public final class Registry {
   /** Deletes the local replica of a registry that another one has replaced. */
   public Future<Void> removeFormerRegistry() {
     return remove(replica -> replica.identity() != parts.roster().registry(), Tombstone.DESTROYED);
+  }
+
+  /** Deletes the local replica if it has stopped with another history, so that it is refilled. */
+  public Future<Void> removeOtherHistory() {
+    return remove(Registry::isOfOtherHistory, Tombstone.SUPERSEDED);
+  }
+
+  private static boolean isOfOtherHistory(Replica replica) {
+    return replica.view().hasConflict() && replica.view().failure() != null;
   }
 
   private Future<Void> remove(Predicate<Replica> isDue, long removalIndex) {

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.replica;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.protocol.Lineage;
 import java.util.List;
 
 /**
@@ -44,6 +45,7 @@ public record Holding(
    *     configuration
    * @param isStopped whether {@code stopReplica} has stopped it
    * @param isRestored whether it comes from a backup
+   * @param lineage the terms up to that configuration, if it omits the node that has asked
    */
   public record Held(
       long identity,
@@ -55,7 +57,8 @@ public record Holding(
       List<String> members,
       List<Long> formerIdentities,
       boolean isStopped,
-      boolean isRestored) {
+      boolean isRestored,
+      Lineage lineage) {
 
     /**
      * Returns whether the replica belongs to a group, or to one that was recovered from it; 0
@@ -80,7 +83,8 @@ public record Holding(
           json.getJsonArray("members").stream().map(String.class::cast).toList(),
           identities(json.getJsonArray("former")),
           json.getBoolean("stopped", false),
-          json.getBoolean("restored", false));
+          json.getBoolean("restored", false),
+          Lineage.decode(json.getBinary("lineage", new byte[0])));
     }
 
     private JsonObject toJson() {
@@ -95,6 +99,9 @@ public record Holding(
               .put("members", new JsonArray(members))
               .put("former", new JsonArray(formerIdentities))
               .put("stopped", isStopped);
+      if (!lineage.isEmpty()) {
+        json.put("lineage", lineage.encode());
+      }
       return isRestored ? json.put("restored", true) : json;
     }
   }

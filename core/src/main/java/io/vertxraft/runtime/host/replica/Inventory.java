@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import java.util.ArrayDeque;
@@ -52,7 +53,7 @@ public final class Inventory {
     this.parts = parts;
     this.replicas = replicas;
     this.epoch = 1 + parts.scheduler().random(Long.MAX_VALUE - 1);
-    parts.calls().handle(KIND, (from, request) -> Future.succeededFuture(answer(request)));
+    parts.calls().handle(KIND, (from, request) -> Future.succeededFuture(answer(from, request)));
   }
 
   /** Returns the random number that identifies this process in its answers. */
@@ -176,12 +177,13 @@ public final class Inventory {
     }
   }
 
-  private JsonObject answer(JsonObject request) {
+  private JsonObject answer(String from, JsonObject request) {
     JsonArray groups = new JsonArray();
     for (Object each : request.getJsonArray(GROUPS)) {
       JsonObject question = (JsonObject) each;
       groups.add(
           holding(
+                  from,
                   question.getString(LifecycleCalls.GROUP),
                   question.getLong(LifecycleCalls.IDENTITY))
               .toJson());
@@ -194,7 +196,7 @@ public final class Inventory {
         .put(GROUPS, groups);
   }
 
-  private Holding holding(String groupId, long identity) {
+  private Holding holding(String from, String groupId, long identity) {
     parts.replicas().need(groupId, ReplicaTable.Need.PEER);
     List<Tombstone> tombstones = parts.replicas().tombstones(groupId);
     List<Long> destroyed = new ArrayList<>();
@@ -218,16 +220,21 @@ public final class Inventory {
         parts.options().getGroupsMax(),
         parts.liveness().isDraining(parts.nodeId()),
         deciding.getOrDefault(groupId, 0L),
-        replica == null ? null : held(replica),
+        replica == null ? null : held(replica, from),
         replicas.isDeleting(groupId),
         tombstones.size(),
         destroyed,
         moved);
   }
 
-  private static Holding.Held held(Replica replica) {
+  private static Holding.Held held(Replica replica, String from) {
     ReplicaView view = replica.view();
     MembershipEntry proof = view.committed();
+    List<String> members =
+        proof.members().stream()
+            .filter(member -> !proof.hasLeft(member))
+            .map(MembershipEntry.Member::id)
+            .toList();
     return new Holding.Held(
         replica.identity(),
         replica.record().charter(),
@@ -235,12 +242,10 @@ public final class Inventory {
         view.ready() ? view.term() : 0,
         view.leaderId(),
         view.committedIndex(),
-        proof.members().stream()
-            .filter(member -> !proof.hasLeft(member))
-            .map(MembershipEntry.Member::id)
-            .toList(),
+        members,
         proof.ancestry().formerIds(),
         replica.isStopped(),
-        replica.isRestored());
+        replica.isRestored(),
+        members.contains(from) ? Lineage.NONE : view.lineage().upTo(view.committedIndex()));
   }
 }

@@ -300,6 +300,7 @@ public final class LocalReplicas {
             .setElectionTimeoutMs(shared.getElectionTimeoutMs())
             .setHeartbeatIntervalMs(shared.getHeartbeatIntervalMs())
             .setClockDriftMaxPercent(shared.getClockDriftMaxPercent())
+            .setRestartCheck(shared.getRestartCheck())
             .setStorageStallMs(shared.getStorageStallMs())
             .setAddress(shared.getAddress())
             .setAddressPattern(shared.getAddressPattern())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import java.util.Arrays;
@@ -85,7 +86,9 @@ class PingTest {
             false,
             false,
             false,
-            null);
+            null,
+            Lineage.NONE,
+            false);
 
     assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);
   }

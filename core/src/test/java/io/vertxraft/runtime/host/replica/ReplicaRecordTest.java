@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.protocol.Lineage;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.host.lifecycle.ReplicaAudit;
@@ -74,10 +76,21 @@ class ReplicaRecordTest {
   private static boolean proves(long index, long leaderTerm, String... members) {
     Holding.Held proof =
         new Holding.Held(
-            42, CHARTER, false, leaderTerm, null, index, List.of(members), List.of(), false, false);
+            42,
+            CHARTER,
+            false,
+            leaderTerm,
+            null,
+            index,
+            List.of(members),
+            List.of(),
+            false,
+            false,
+            Lineage.NONE);
     MembershipEntry listed = CHARTER.firstEntry();
     // The replica was admitted at index 10; its log has a configuration at 20, and ends in term 3.
-    ReplicaControl.Standing own = new ReplicaControl.Standing(42, 0, 3, 10, listed, 20, listed);
+    ReplicaControl.Standing own =
+        new ReplicaControl.Standing(42, 0, 3, 10, listed, 20, listed, LogHistory.UNKNOWN);
     return ReplicaAudit.provesRemoval(proof, "n1", 10, own);
   }
 
@@ -106,7 +119,8 @@ class ReplicaRecordTest {
                     List.of("n2"),
                     List.of(),
                     false,
-                    false),
+                    false,
+                    Lineage.NONE),
                 "n1",
                 10,
                 ReplicaControl.Standing.NONE);

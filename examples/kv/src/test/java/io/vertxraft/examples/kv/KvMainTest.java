@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.Member;
+import io.vertxraft.RestartCheck;
 import io.vertxraft.leveldb.StorageEngine;
 import io.vertxraft.server.impl.ServerMain;
 import io.vertxraft.server.impl.cli.NumberFlag;
@@ -150,6 +151,17 @@ class KvMainTest {
     assertThat(run(Map.of())).isEqualTo(ServerMain.USAGE);
     assertThat(text(err))
         .contains("--bootstrap is '" + typed + "'; expected auto", "never", "RAFT_KV_BOOTSTRAP");
+  }
+
+  @Test
+  void the_restart_check_is_configured_by_a_flag() {
+    for (String typed : List.of("best-effort", "BEST_EFFORT", "strict")) {
+      assertThat(run(Map.of("--restart-check", typed))).isEqualTo(ServerMain.STOPPED);
+    }
+    assertThat(started.get().raft().getRestartCheck()).isEqualTo(RestartCheck.STRICT);
+
+    assertThat(run(Map.of("--restart-check", "none"))).isEqualTo(ServerMain.USAGE);
+    assertThat(text(err)).contains("--restart-check is 'none'; expected best-effort or strict");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RestartCheck;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.spi.PeerResolver;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ final class MemberArguments {
   static final String ADDRESS = "--address";
   static final String PATTERN = "--address-pattern";
   static final String BOOTSTRAP = "--bootstrap";
+  static final String RESTART_CHECK = "--restart-check";
   static final String DIVERGENCE_ACTION = "--divergence-action";
 
   private MemberArguments() {}
@@ -145,11 +147,20 @@ final class MemberArguments {
         given, DIVERGENCE_ACTION, RaftOptions.DEFAULT_DIVERGENCE_ACTION, "auto, alarm or isolate");
   }
 
+  /**
+   * Returns how this member checks its directory at a start.
+   *
+   * @throws IllegalArgumentException naming the option, its value and what is allowed
+   */
+  static RestartCheck restartCheck(GivenOptions given) {
+    return choice(given, RESTART_CHECK, RaftOptions.DEFAULT_RESTART_CHECK, "best-effort or strict");
+  }
+
   private static <E extends Enum<E>> E choice(
       GivenOptions given, String option, E byDefault, String allowed) {
     String typed = given.text(option, byDefault.name()).strip();
     for (E value : byDefault.getDeclaringClass().getEnumConstants()) {
-      if (value.name().equalsIgnoreCase(typed)) {
+      if (value.name().equalsIgnoreCase(typed.replace('-', '_'))) {
         return value;
       }
     }

@@ -86,6 +86,33 @@ public final class ServerArguments {
             .toList());
   }
 
+  /** Adds the options for what a member does with an empty, outdated or diverged state. */
+  private static void addPolicies(CommandSpec spec) {
+    add(
+        spec,
+        MemberArguments.BOOTSTRAP,
+        "<auto|never>",
+        false,
+        "Whether this node may create a new group by itself while --data is empty. Use never in"
+            + " production: an empty node then waits for the existing group, or for 'raftctl"
+            + " bootstrap'. Default: auto. Allowed: auto, never.");
+    add(
+        spec,
+        MemberArguments.RESTART_CHECK,
+        "<best-effort|strict>",
+        false,
+        "With strict, a starting member counts only once enough voters have answered, so that the"
+            + " rollback of one volume loses nothing. A group of three then needs all members for a"
+            + " restart. Default: best-effort. Allowed: best-effort, strict.");
+    add(
+        spec,
+        MemberArguments.DIVERGENCE_ACTION,
+        "<auto|alarm|isolate>",
+        false,
+        "What this member does when its state differs from the majority's. With isolate or auto it rejects reads and"
+            + " does not lead until it is repaired; with alarm it keeps serving. Default: auto. Allowed: auto, alarm, isolate.");
+  }
+
   /** Adds the options for the member's identity and addresses. */
   private static void addMember(CommandSpec spec) {
     String about =
@@ -99,21 +126,7 @@ public final class ServerArguments {
         true,
         "The initial members and their peer addresses; the same list on every node. Add later"
             + " members with 'raftctl members'. No default. Allowed ports: 1 to 65535.");
-    add(
-        spec,
-        MemberArguments.BOOTSTRAP,
-        "<auto|never>",
-        false,
-        "Whether this node may create a new group by itself while --data is empty. Use never in"
-            + " production: an empty node then waits for the existing group, or for 'raftctl"
-            + " bootstrap'. Default: auto. Allowed: auto, never.");
-    add(
-        spec,
-        MemberArguments.DIVERGENCE_ACTION,
-        "<auto|alarm|isolate>",
-        false,
-        "What this member does when its state differs from the majority's. With isolate or auto it rejects reads and"
-            + " does not lead until it is repaired; with alarm it keeps serving. Default: auto. Allowed: auto, alarm, isolate.");
+    addPolicies(spec);
     add(
         spec,
         MemberArguments.ADDRESS,
@@ -248,6 +261,7 @@ public final class ServerArguments {
     return raft.setAddress(address)
         .setAddressPattern(pattern)
         .setBootstrap(MemberArguments.bootstrap(given))
+        .setRestartCheck(MemberArguments.restartCheck(given))
         .setDivergenceAction(MemberArguments.divergenceAction(given))
         .setMembers(
             MemberArguments.parse(

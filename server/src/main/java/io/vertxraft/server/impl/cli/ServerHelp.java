@@ -23,7 +23,7 @@ public final class ServerHelp {
     MEMBER(
         "Member, group and data directory",
         "--id|--members|--bootstrap|--address|--http|--data|--storage-engine|--cluster-id"
-            + "|--shards|--replicas|--start-timeout-s|--config|--help|--version"),
+            + "|--restart-check|--shards|--replicas|--start-timeout-s|--config|--help|--version"),
     PEERS("Peer addresses and TLS", "--bind|--tls-.*"),
     SECURITY(
         "HTTPS, credentials and proxies",

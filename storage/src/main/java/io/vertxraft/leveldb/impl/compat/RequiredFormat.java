@@ -34,7 +34,10 @@ public final class RequiredFormat {
             manifest.sessions(),
             manifest.savedAtMs(),
             manifest.files(),
-            manifest.membership());
+            manifest.membership(),
+            0,
+            // A release that ignores the lineage only checks less.
+            manifest.lineage());
     if (!understood.equals(manifest)
         || manifest.formatVersion() > SnapshotManifest.FORMAT_VERSION) {
       return DirectoryFormat.WITH_GAPS;

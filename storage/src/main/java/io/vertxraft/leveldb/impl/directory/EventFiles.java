@@ -46,6 +46,9 @@ public final class EventFiles implements AutoCloseable {
   /** Limits the events that wait for the writer. Each group adds at most a mark and its reads. */
   private static final int WAITING_BYTES_MAX = 16 << 20;
 
+  /** The first groups keep their marks in files of their own, which older releases read. */
+  private static final int OWN_FILES = 16;
+
   private static final int EVENT_OVERHEAD_BYTES = 64;
 
   @FunctionalInterface
@@ -89,7 +92,7 @@ public final class EventFiles implements AutoCloseable {
     this.writer = Threads.single("raft-events " + home);
     this.groupFiles = new GroupEventFiles(directory);
     this.log = new EventLog(directory, groupBytesMax, bytesMax, groupFiles::deleteEvents);
-    this.marks = new MarkFile(directory);
+    this.marks = new MarkFile(directory.resolve(MarkFile.NAME));
   }
 
   /** Names the groups whose stored events are kept. Call before {@link #of}. */
@@ -167,8 +170,9 @@ public final class EventFiles implements AutoCloseable {
     events.removeIf(event -> !live.contains(event.group()));
     attempt(() -> log.append(events));
     for (Map.Entry<Integer, byte[]> mark : newMarks.entrySet()) {
-      if (live.contains(mark.getKey()) && !marks.write(mark.getKey(), mark.getValue())) {
-        groupFiles.writeMark(mark.getKey(), mark.getValue());
+      int group = mark.getKey();
+      if (live.contains(group) && (group <= OWN_FILES || !marks.write(group, mark.getValue()))) {
+        groupFiles.writeMark(group, mark.getValue());
       }
     }
   }
@@ -177,7 +181,7 @@ public final class EventFiles implements AutoCloseable {
     open();
     attempt(() -> found.addAll(groupFiles.events(group)));
     found.addAll(log.read(group));
-    byte[] shared = marks.read(group);
+    byte[] shared = group <= OWN_FILES ? null : marks.read(group);
     found.addAll(shared == null ? groupFiles.mark(group) : List.of(shared));
   }
 

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /**
- * The last-alive marks of many groups in one file, so that refreshing them dirties one page per 64
- * groups instead of one each. The first groups keep their own files, which older releases read.
+ * One small record for each of many groups in one file, so that refreshing them dirties one page
+ * per 64 groups instead of one each. It holds last-alive marks, or {@link CommitMarks}.
  *
  * <pre>
  *   64 bytes per slot: u8 version (1), u32 group number, u32 CRC32C of the mark, u8 length, mark
@@ -18,7 +18,6 @@ import java.util.Arrays;
  */
 final class MarkFile implements AutoCloseable {
   static final String NAME = "marks";
-  private static final int OWN_FILES = 16;
   private static final byte VERSION = 1;
   private static final int SLOT_BYTES = 64;
   private static final int CRC_AT = 5;
@@ -27,8 +26,8 @@ final class MarkFile implements AutoCloseable {
   private final Path file;
   private FileChannel channel;
 
-  MarkFile(Path directory) {
-    this.file = directory.resolve(NAME);
+  MarkFile(Path file) {
+    this.file = file;
   }
 
   private FileChannel channel() throws IOException {
@@ -40,11 +39,8 @@ final class MarkFile implements AutoCloseable {
     return channel;
   }
 
-  /** Replaces the mark of a group. Returns false if it belongs in a file of its own. */
+  /** Replaces the mark of a group. Returns false, and clears it, if it is too long. */
   boolean write(int group, byte[] mark) throws IOException {
-    if (group <= OWN_FILES) {
-      return false;
-    }
     boolean fits = mark.length <= SLOT_BYTES - HEADER_BYTES;
     ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
     if (fits) {
@@ -57,9 +53,6 @@ final class MarkFile implements AutoCloseable {
 
   /** Returns the mark of a group, or null if this file has none. */
   byte[] read(int group) throws IOException {
-    if (group <= OWN_FILES) {
-      return null;
-    }
     ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
     channel().read(slot, position(group));
     slot.clear();
@@ -87,6 +80,13 @@ final class MarkFile implements AutoCloseable {
 
   private static long position(int group) {
     return (GroupNumbers.slot(group) - 1L) * SLOT_BYTES;
+  }
+
+  /** Makes the marks durable. */
+  void sync() throws IOException {
+    if (channel != null) {
+      channel.force(true);
+    }
   }
 
   @Override

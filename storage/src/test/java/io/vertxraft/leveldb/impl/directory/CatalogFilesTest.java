@@ -42,7 +42,7 @@ class CatalogFilesTest {
     CatalogFiles files = new CatalogFiles(home);
     files.rewrite(RECORDS.subList(0, 3), HOST);
     files.append(RECORDS.subList(3, 5), null);
-    try (MarkFile marks = new MarkFile(home)) {
+    try (MarkFile marks = new MarkFile(home.resolve(MarkFile.NAME))) {
       marks.write(17, HOST);
     }
   }
@@ -60,7 +60,7 @@ class CatalogFilesTest {
     assertThat(home.resolve("catalog.copy")).hasBinaryContent(golden("catalog-1.bin"));
     assertThat(home.resolve("marks")).hasBinaryContent(golden("marks-1.bin"));
     assertComplete(new CatalogFiles(home));
-    try (MarkFile marks = new MarkFile(home)) {
+    try (MarkFile marks = new MarkFile(home.resolve(MarkFile.NAME))) {
       assertThat(marks.read(17)).isEqualTo(HOST);
       assertThat(marks.read(17 + GroupNumbers.GENERATION)).isNull();
     }

@@ -1,0 +1,215 @@
+package io.vertxraft.consensus;
+
+import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.protocol.CommitMark;
+import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.InstallSnapshot;
+import io.vertxraft.protocol.Lineage;
+import io.vertxraft.protocol.LogHistory;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.RaftMessage;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Keeps apart the histories that arise when volumes are restored from snapshots.
+ *
+ * <p><b>Invariant.</b> A member never discards an entry up to its commit mark, and neither votes
+ * for a log that lacks one nor acknowledges its entries. Raft guarantees this by itself, so no
+ * check here takes effect unless a directory has been rolled back or replaced.
+ *
+ * <p>The mark is stored, but it may be stale after a crash, and so never decides what is applied.
+ * For the same reason, entries beyond it are kept if their term has had two leaders: that proves a
+ * rollback, after which they may be the only copy of acknowledged writes.
+ */
+public final class Histories {
+  /**
+   * A peer whose log belongs to another history.
+   *
+   * @param forkIndex the first index at which the logs are known to differ
+   * @param markIndex the peer's commit mark
+   * @param leads whether the peer has been elected
+   */
+  public record Conflict(long forkIndex, long markIndex, boolean leads) {}
+
+  private final MemberState state;
+  private final LogView log;
+  private final long storedIndex;
+  private final Map<String, Conflict> conflicts = new TreeMap<>();
+
+  /** The last reports of the members whose commit mark is beyond the local one. */
+  private final Map<String, LogHistory> ahead = new TreeMap<>();
+
+  Histories(MemberState state, LogView log, CommitMark stored) {
+    this.state = state;
+    this.log = log;
+    // The log may be corrupt, or an earlier release may have replaced it.
+    boolean isHeld =
+        log.contains(stored.index()) && log.matches(stored.index(), stored.term(), stored.termId());
+    this.storedIndex = isHeld ? stored.index() : 0;
+  }
+
+  /** Returns the last index that this member knows to be committed, also from before its start. */
+  public long markIndex() {
+    return Math.max(storedIndex, state.commitIndex());
+  }
+
+  /**
+   * Returns the index of the mark that may be stored. The term in which its commit was learned is
+   * durable, because the leader of an earlier term may lack the entry.
+   */
+  public long durableMarkIndex() {
+    return Math.min(Math.max(storedIndex, state.releasedIndex()), log.durableIndex());
+  }
+
+  /** Returns the mark that may be stored. */
+  public CommitMark durableMark() {
+    long index = durableMarkIndex();
+    return log.contains(index)
+        ? new CommitMark(index, log.termAt(index), log.lineage().idAt(index))
+        : CommitMark.NONE;
+  }
+
+  /** Returns the history of the local log. */
+  public LogHistory own() {
+    return new LogHistory(log.lineage(), log.lastIndex(), Math.min(markIndex(), log.lastIndex()));
+  }
+
+  /** Returns the peers whose messages are ignored, terms included, by id. */
+  public Map<String, Conflict> conflicts() {
+    return Collections.unmodifiableMap(conflicts);
+  }
+
+  /** Returns whether any peer has another history. */
+  public boolean hasConflicts() {
+    return !conflicts.isEmpty();
+  }
+
+  /** Returns whether a peer's messages are ignored. */
+  public boolean conflictsWith(String peer) {
+    return conflicts.containsKey(peer);
+  }
+
+  /**
+   * Compares the report of a peer, which replaces its previous one.
+   *
+   * @param leaderTerm the term that the peer leads; 0 if it does not
+   */
+  void compare(String from, Origin origin, LogHistory theirs, long leaderTerm, long now) {
+    LogHistory own = own();
+    long fork = own.forkIndex(theirs);
+    // From the term of a commit on, every leader has the entry.
+    long bound =
+        leaderTerm > 0 && leaderTerm >= state.term()
+            ? own.markIndex()
+            : Math.min(own.markIndex(), theirs.markIndex());
+    ahead.remove(from);
+    conflicts.remove(from);
+    if (fork <= bound || (fork != LogHistory.NO_FORK && reusesTerm(origin, theirs.lineage()))) {
+      conflicts.put(from, new Conflict(fork, theirs.markIndex(), leaderTerm > 0));
+    } else if (theirs.markIndex() > own.markIndex() && state.configuration().isMember(from)) {
+      ahead.put(from, theirs);
+      boolean campaigns = !state.isLeader() && !(state.role() instanceof Follower);
+      if (campaigns && !areAllIn(own)) {
+        state.becomeFollower(state.term(), null, from + " has committed more entries", now);
+      }
+    }
+  }
+
+  /** Compares the report in a request, which does not say whether its sender leads. */
+  void compare(String from, Origin origin, LogHistory theirs, long now) {
+    Conflict known = conflicts.get(from);
+    compare(from, origin, theirs, known != null && known.leads() ? state.term() : 0, now);
+  }
+
+  /** Returns whether to ignore a message. Notes a leader that lacks a committed entry. */
+  boolean ignores(String from, Origin origin, RaftMessage message) {
+    if (conflictsWith(from)) {
+      return true;
+    }
+    Conflict conflict = message.term() < state.term() ? null : conflictIn(origin, message);
+    if (conflict != null) {
+      conflicts.put(from, conflict);
+    }
+    return conflict != null;
+  }
+
+  private Conflict conflictIn(Origin origin, RaftMessage message) {
+    if (message instanceof AppendEntries append) {
+      long index = firstContradicted(origin, append);
+      return index == 0 ? null : new Conflict(index, append.leaderCommit(), true);
+    } else if (message instanceof Heartbeat beat && beat.commitTermId() != 0) {
+      long index = beat.commitIndex();
+      return isContradicted(origin, index, beat.commitTerm(), beat.commitTermId())
+          ? new Conflict(index, index, true)
+          : null;
+    } else if (message instanceof InstallSnapshot offer) {
+      LogHistory theirs = offer.history();
+      long fork = own().forkIndex(theirs);
+      return fork <= markIndex()
+              || (fork != LogHistory.NO_FORK && reusesTerm(origin, theirs.lineage()))
+          ? new Conflict(fork, theirs.markIndex(), true)
+          : null;
+    }
+    return null;
+  }
+
+  /** Returns the first index at which a message is of another history; 0 if there is none. */
+  private long firstContradicted(Origin origin, AppendEntries append) {
+    long last = Math.min(append.lastIndex(), log.lastIndex());
+    for (long index = append.prevLogIndex(); index <= last; index++) {
+      boolean mayDiffer =
+          index == append.prevLogIndex()
+              || index == markIndex()
+              || index == last
+              || append.termAt(index) != append.termAt(index - 1);
+      if (mayDiffer
+          && isContradicted(origin, index, append.termAt(index), append.termIdAt(index))) {
+        return index;
+      }
+    }
+    return 0;
+  }
+
+  private boolean isContradicted(Origin origin, long index, long term, long termId) {
+    return index <= log.lastIndex()
+        && log.lineage().contradicts(index, term, termId)
+        && (index <= markIndex() || reusesTerm(origin, Lineage.of(term, index, termId)));
+  }
+
+  /** Two bootstraps may use the same term, until one of them has given the group its identity. */
+  private boolean reusesTerm(Origin origin, Lineage theirs) {
+    return origin.groupId() != 0 && state.groupId() != 0 && log.lineage().reusesTermOf(theirs);
+  }
+
+  /**
+   * Returns whether a candidate's log has the entries that this member knows to be committed. That
+   * cannot be shown if the candidate's lineage has dropped all of the local log, so this member
+   * then needs a leader first, as after the loss of its disk.
+   */
+  boolean areAllIn(LogHistory candidate) {
+    LogHistory own = own();
+    return candidate.containsMarkOf(own)
+        && !(own.markIndex() > 0 && candidate.hasForgotten(own.lastIndex()))
+        && ahead.values().stream()
+            .allMatch(report -> candidate.containsMarkOf(report) || isRival(report, own));
+  }
+
+  /**
+   * Returns whether the local log has continued in another way than a peer's. That peer cannot get
+   * this member's vote, so waiting for its entries would leave the group without a leader.
+   */
+  private boolean isRival(LogHistory report, LogHistory own) {
+    return own.isDivergedFrom(report)
+        || (own.forkIndex(report) <= report.markIndex()
+            && !log.isCoveredBy(report.lastTerm(), report.lastIndex()));
+  }
+
+  /** Forgets the reports that the local mark has reached. */
+  void turnEnded() {
+    if (!ahead.isEmpty()) {
+      ahead.values().removeIf(report -> report.markIndex() <= markIndex());
+    }
+  }
+}
