@@ -27,6 +27,7 @@ public final class Eligibility {
   private int applicationVersion;
   private int formatVersion;
   private BooleanSupplier draining = () -> false;
+  private boolean isNeededToLead;
   private boolean asked;
   private long askedUntil;
 
@@ -179,9 +180,19 @@ public final class Eligibility {
     return asked && now - askedUntil < 0;
   }
 
+  /** Lets this member campaign whatever its priority, because a peer waits for its entries. */
+  void neededToLead() {
+    isNeededToLead = true;
+  }
+
+  /** Records that there is a leader. */
+  void leaderFound() {
+    isNeededToLead = false;
+  }
+
   /** Returns whether this member's priority and condition allow it to campaign. */
   boolean isElectable() {
-    return priorities.mayLead() && !isDamaged() && !leaving && !fenced;
+    return (priorities.mayLead() || isNeededToLead) && !isDamaged() && !leaving && !fenced;
   }
 
   /** Sets the condition under which this member's host is drained, so that it campaigns last. */

@@ -451,6 +451,7 @@ final class Follower extends Role {
     lastLeaderContact = now;
     electionDeadline = now + state.waits().forLeader();
     state.waits().leaderFound();
+    state.eligibility().leaderFound();
     state.eligibility().keepSilent(now);
   }
 }

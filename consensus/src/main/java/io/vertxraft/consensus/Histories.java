@@ -9,6 +9,7 @@ import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.RaftMessage;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,13 +34,22 @@ public final class Histories {
    */
   public record Conflict(long forkIndex, long markIndex, boolean leads) {}
 
+  /** A peer's report, and when the peer was last heard. */
+  private record Report(LogHistory history, long heardAt) {}
+
+  /** Election timeouts for which a vote waits for a better choice than a doubtful one. */
+  private static final int PATIENCE_TIMEOUTS = 10;
+
   private final MemberState state;
   private final LogView log;
   private final long storedIndex;
   private final Map<String, Conflict> conflicts = new TreeMap<>();
 
   /** The last reports of the members whose commit mark is beyond the local one. */
-  private final Map<String, LogHistory> ahead = new TreeMap<>();
+  private final Map<String, Report> ahead = new TreeMap<>();
+
+  /** Since when candidates that cannot be compared have been refused; null if none has. */
+  private Long doubtedSince;
 
   Histories(MemberState state, LogView log, CommitMark stored) {
     this.state = state;
@@ -108,10 +118,12 @@ public final class Histories {
     conflicts.remove(from);
     if (fork <= bound || (fork != LogHistory.NO_FORK && reusesTerm(origin, theirs.lineage()))) {
       conflicts.put(from, new Conflict(fork, theirs.markIndex(), leaderTerm > 0));
-    } else if (theirs.markIndex() > own.markIndex() && state.configuration().isMember(from)) {
-      ahead.put(from, theirs);
+    } else if (theirs.markIndex() > own.markIndex()
+        && state.configuration().isMember(from)
+        && isComparable(theirs)) {
+      ahead.put(from, new Report(theirs, now));
       boolean campaigns = !state.isLeader() && !(state.role() instanceof Follower);
-      if (campaigns && !areAllIn(own)) {
+      if (campaigns && !holdsAll()) {
         state.becomeFollower(state.term(), null, from + " has committed more entries", now);
       }
     }
@@ -124,7 +136,8 @@ public final class Histories {
   }
 
   /** Returns whether to ignore a message. Notes a leader that lacks a committed entry. */
-  boolean ignores(String from, Origin origin, RaftMessage message) {
+  boolean ignores(String from, Origin origin, RaftMessage message, long now) {
+    ahead.computeIfPresent(from, (peer, report) -> new Report(report.history(), now));
     if (conflictsWith(from)) {
       return true;
     }
@@ -183,17 +196,61 @@ public final class Histories {
     return origin.groupId() != 0 && state.groupId() != 0 && log.lineage().reusesTermOf(theirs);
   }
 
-  /**
-   * Returns whether a candidate's log has the entries that this member knows to be committed. That
-   * cannot be shown if the candidate's lineage has dropped all of the local log, so this member
-   * then needs a leader first, as after the loss of its disk.
-   */
-  boolean areAllIn(LogHistory candidate) {
+  /** Returns whether a candidate's log has the entries that this member knows to be committed. */
+  boolean areAllIn(LogHistory candidate, long now) {
     LogHistory own = own();
     return candidate.containsMarkOf(own)
-        && !(own.markIndex() > 0 && candidate.hasForgotten(own.lastIndex()))
+        && (isComparable(candidate) || hasWaitedForOthers(now))
         && ahead.values().stream()
-            .allMatch(report -> candidate.containsMarkOf(report) || isRival(report, own));
+            .allMatch(
+                report ->
+                    candidate.containsMarkOf(report.history())
+                        || isRival(report.history(), own)
+                        || hasYielded(report, candidate, now));
+  }
+
+  /** Returns whether the local log has the entries that peers know to be committed. */
+  boolean holdsAll() {
+    return awaited().isEmpty();
+  }
+
+  /** Returns the peers that have reported committed entries which the local log lacks. */
+  public List<String> awaited() {
+    LogHistory own = own();
+    return ahead.keySet().stream()
+        .filter(peer -> !own.containsMarkOf(ahead.get(peer).history()))
+        .filter(peer -> !isRival(ahead.get(peer).history(), own))
+        .toList();
+  }
+
+  /** Returns whether a lineage reaches back to the local log, or there is nothing to protect. */
+  boolean isComparable(LogHistory theirs) {
+    return markIndex() == 0 || !theirs.hasForgotten(log.lastIndex());
+  }
+
+  /**
+   * Such a candidate is either far ahead or of another history. If it is the latter, the intact
+   * members elect one of their own meanwhile.
+   */
+  private boolean hasWaitedForOthers(long now) {
+    doubtedSince = doubtedSince == null ? now : doubtedSince;
+    return now - doubtedSince >= patienceNanos();
+  }
+
+  /**
+   * Of two peers with conflicting commits, this member cannot tell which is right, and supports
+   * neither. Returns whether the operator has decided by stopping the peer of this report.
+   */
+  private boolean hasYielded(Report report, LogHistory candidate, long now) {
+    return now - report.heardAt() >= patienceNanos()
+        && ahead.values().stream()
+            .map(Report::history)
+            .anyMatch(
+                other -> other.isDivergedFrom(report.history()) && candidate.containsMarkOf(other));
+  }
+
+  private long patienceNanos() {
+    return PATIENCE_TIMEOUTS * state.settings().electionTimeoutNanos();
   }
 
   /**
@@ -206,10 +263,13 @@ public final class Histories {
             && !log.isCoveredBy(report.lastTerm(), report.lastIndex()));
   }
 
-  /** Forgets the reports that the local mark has reached. */
+  /** Forgets the reports that the local mark has reached, and all doubts once there is a leader. */
   void turnEnded() {
     if (!ahead.isEmpty()) {
-      ahead.values().removeIf(report -> report.markIndex() <= markIndex());
+      ahead.values().removeIf(report -> report.history().markIndex() <= markIndex());
+    }
+    if (doubtedSince != null && state.leaderId() != null) {
+      doubtedSince = null;
     }
   }
 }

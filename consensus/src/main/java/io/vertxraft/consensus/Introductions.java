@@ -3,6 +3,7 @@ package io.vertxraft.consensus;
 import io.vertxraft.consensus.compat.EarlierHistories;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import java.util.List;
@@ -35,6 +36,11 @@ public final class Introductions {
   private long heldIndex;
 
   private long heldTerm;
+
+  /** The most up-to-date log of a voter that has answered, and until when it is preferred. */
+  private LogHistory longest = LogHistory.UNKNOWN;
+
+  private long preferredUntil;
 
   /** This member may have voted in any term up to this one, even if its disk records no vote. */
   private long spentTerm;
@@ -118,13 +124,17 @@ public final class Introductions {
         MembershipEntry.UNKNOWN,
         List.of(),
         state.histories().own(),
-        strict.minTerm());
+        strict.minTerm(),
+        !strict.isPending() && strict.awaited().contains(peer));
   }
 
   /** Processes a peer's request. */
   public void requested(String from, Origin origin, IntroductionRequest request, long now) {
     if (request.history().isKnown()) {
       state.histories().compare(from, origin, request.history(), now);
+    }
+    if (request.awaitsEntries() && state.leaderId() == null) {
+      state.eligibility().neededToLead();
     }
     if (request.minTerm() > state.term() && !state.histories().conflictsWith(from)) {
       state.becomeFollower(
@@ -186,6 +196,7 @@ public final class Introductions {
       state.eligibility().promiseSilence(now);
     }
     spentTerm = Math.max(spentTerm, reply.term());
+    prefer(from, reply, now);
     if (reply.term() > state.term()) {
       state.becomeFollower(reply.term(), null, "that term is known at " + from, now);
     }
@@ -201,6 +212,29 @@ public final class Introductions {
         state.effects().notice(new Effects.OlderCopyFound(from, heldIndex));
       }
     }
+  }
+
+  private void prefer(String from, IntroductionReply reply, long now) {
+    LogHistory theirs = reply.history();
+    Priorities priorities = state.eligibility().priorities();
+    if (reply.counts()
+        && priorities.of(from) > 0
+        && state.histories().isComparable(theirs)
+        && covers(theirs.lastTerm(), theirs.lastIndex(), longest.lastTerm(), longest.lastIndex())) {
+      long levels = state.configuration().voters().stream().map(priorities::of).distinct().count();
+      longest = theirs;
+      preferredUntil = now + 2 * (levels + 1) * state.settings().electionTimeoutNanos();
+    }
+  }
+
+  /**
+   * Returns whether a log is as up to date as those of the voters that have answered, or these have
+   * had their time to campaign. Their entries beyond a stale commit mark may be acknowledged ones
+   * that this member has lost.
+   */
+  boolean isPreferred(long lastLogTerm, long lastLogIndex, long now) {
+    return covers(lastLogTerm, lastLogIndex, longest.lastTerm(), longest.lastIndex())
+        || now - preferredUntil >= 0;
   }
 
   /**
@@ -247,7 +281,7 @@ public final class Introductions {
   /** Returns whether the local log covers the entries that peers reported. */
   boolean hasAll() {
     return isCoveredBy(state.log().lastTerm(), state.log().lastIndex())
-        && state.histories().areAllIn(state.histories().own());
+        && state.histories().holdsAll();
   }
 
   static boolean covers(long lastTerm, long lastIndex, long term, long index) {

@@ -34,6 +34,10 @@ final class Leader extends Role {
   private final LeadershipTransfer transfer;
   private final MembershipDriver membership;
   private final LeaderQuiescence quiescence;
+
+  /** Whether this member has priority 0, and leads only to pass on its entries. */
+  private final boolean isStandIn;
+
   private long nextHeartbeat;
   private AppendEntries lastBuilt;
 
@@ -43,6 +47,7 @@ final class Leader extends Role {
   Leader(MemberState state, long now) {
     super(state);
     this.codec = new EntryCodec(state.settings().groupId());
+    this.isStandIn = !state.eligibility().priorities().mayLead();
     this.firstOwnIndex = state.log().lastIndex() + 1;
     this.nextHeartbeat = now + state.settings().heartbeatNanos();
     MembershipEntry known = state.log().memberships().inForce();
@@ -224,6 +229,9 @@ final class Leader extends Role {
       return;
     }
     transfer.tick(now);
+    if (isStandIn && state.isReady()) {
+      transfer.makeWay(now);
+    }
     commitBeforeLeaving();
     updateMembership(now);
     long stuckSince = now - state.settings().electionTimeoutNanos();

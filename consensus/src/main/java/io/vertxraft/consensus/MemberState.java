@@ -378,7 +378,9 @@ final class MemberState {
           && !introductions.strict().isPending()
           && bootstrap.mayBootstrap(now);
     }
-    if (!introductions.hasAll() || bootstrap.replaysUnboundSeat()) {
+    if (!introductions.hasAll()
+        || !introductions.isPreferred(log.lastTerm(), log.lastIndex(), now)
+        || bootstrap.replaysUnboundSeat()) {
       return false;
     }
     if (voters.countsSelf()) {
@@ -452,13 +454,15 @@ final class MemberState {
    * Returns whether a log that ends with the given entry is at least as up to date as the local log
    * (§5.4.1), and has the entries that are known to be committed or acknowledged.
    */
-  boolean isUpToDate(long lastLogTerm, long lastLogIndex, Lineage lineage) {
+  boolean isUpToDate(long lastLogTerm, long lastLogIndex, Lineage lineage, long now) {
     boolean covers =
         lastLogTerm > log.lastTerm()
             || (lastLogTerm == log.lastTerm() && lastLogIndex >= log.lastIndex());
     return covers
         && introductions.isCoveredBy(lastLogTerm, lastLogIndex)
-        && histories.areAllIn(EarlierHistories.ofCandidate(lineage, lastLogTerm, lastLogIndex));
+        && introductions.isPreferred(lastLogTerm, lastLogIndex, now)
+        && histories.areAllIn(
+            EarlierHistories.ofCandidate(lineage, lastLogTerm, lastLogIndex), now);
   }
 
   /**
@@ -567,6 +571,7 @@ final class MemberState {
       bootstrapTerm = term;
     }
     waits.leaderFound();
+    eligibility.leaderFound();
     if (isLoneVoter()) {
       reached(Mark.LONE_VOTER_ELECTED);
     }

@@ -82,7 +82,7 @@ public final class RaftCore {
     if (!isHeard(from, message) || (!isAnswer(message) && isOfUnknownBootstrap(from, origin))) {
       return;
     }
-    if (state.histories().ignores(from, origin, message)) {
+    if (state.histories().ignores(from, origin, message, now)) {
       return;
     }
     state.hears(origin);
@@ -509,7 +509,10 @@ public final class RaftCore {
         log.contains(commitIndex) ? log.termAt(commitIndex) : 0,
         log.lastTerms(),
         state.histories().own(),
-        log.memberships().inForce());
+        log.memberships().inForce(),
+        state.voters().countsSelf()
+            && !state.bootstrap().awaitsFirstEntry()
+            && !state.eligibility().isDamaged());
   }
 
   /** Returns whether this node has evidence that the group exists. */

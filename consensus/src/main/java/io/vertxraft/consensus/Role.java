@@ -157,7 +157,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
    */
   final void onPreVoteRequest(String from, PreVoteRequest request, long now) {
     boolean upToDate =
-        state.isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage());
+        state.isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage(), now);
     boolean leaderIsAlive = state.owesSilence(now);
     boolean granted =
         request.term() > state.term()
@@ -185,7 +185,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
   void onVoteRequest(String from, VoteRequest request, long now) {
     boolean free = state.votedFor() == null || state.votedFor().equals(from);
     boolean upToDate =
-        state.isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage());
+        state.isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage(), now);
     boolean ready =
         from.equals(state.votedFor()) || state.mayVote(request.term(), request.lastLogIndex(), now);
     boolean granted = free && upToDate && ready && !state.eligibility().isDamaged();

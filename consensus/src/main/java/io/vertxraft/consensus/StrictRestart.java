@@ -41,6 +41,9 @@ public final class StrictRestart {
   /** The voters for which the second round has begun; null in the first. */
   private Set<String> surveyed;
 
+  /** Whether the directory was unused at the start. */
+  private boolean wasEmpty;
+
   private int round;
   private long fenceTerm;
   private boolean isPending;
@@ -52,6 +55,7 @@ public final class StrictRestart {
   /** Turns the check on. Call before the first turn. */
   public void require() {
     isPending = true;
+    wasEmpty = state.log().lastIndex() == 0;
   }
 
   /** Returns whether this member does not count yet. */
@@ -78,7 +82,9 @@ public final class StrictRestart {
       return reports.keySet().stream().filter(id -> !isHeld(reports.get(id))).toList();
     }
     Set<String> voters = otherVoters();
-    voters.removeAll(voters.equals(surveyed) ? confirmed : reports.keySet());
+    Set<String> answered = voters.equals(surveyed) ? confirmed : reports.keySet();
+    // A voter that is being refilled will count later.
+    voters.removeIf(id -> answered.contains(id) && EarlierHistories.counts(reports.get(id)));
     return List.copyOf(voters);
   }
 
@@ -116,7 +122,7 @@ public final class StrictRestart {
     if (!voters.equals(surveyed)) {
       return;
     }
-    if (!haveAll && fenceTerm == 0) {
+    if (!haveAll && fenceTerm == 0 && mayHaveVoted()) {
       fenceTerm = state.term() + FENCE_TERMS;
       state.becomeFollower(fenceTerm, null, "a voter is silent in the strict restart check", now);
       state.stepped(Probe.Step.INTRODUCED);
@@ -125,6 +131,7 @@ public final class StrictRestart {
       isPending = false;
       reports.keySet().retainAll(confirmed);
       reports.keySet().retainAll(voters);
+      reports.values().removeIf(report -> !EarlierHistories.counts(report));
     }
   }
 
@@ -132,6 +139,15 @@ public final class StrictRestart {
   boolean isCoveredBy(long lastTerm, long lastIndex) {
     return !isPending
         && reports.values().stream().allMatch(report -> covers(lastTerm, lastIndex, report));
+  }
+
+  /** An empty directory that no reported configuration knows is new, and not rolled back. */
+  private boolean mayHaveVoted() {
+    long incarnation = state.introductions().incarnation();
+    return !wasEmpty
+        || reports.values().stream()
+            .map(IntroductionReply::members)
+            .anyMatch(members -> !members.isKnown() || members.counts(state.nodeId(), incarnation));
   }
 
   private boolean isHeld(IntroductionReply report) {
@@ -143,12 +159,19 @@ public final class StrictRestart {
     return Introductions.covers(lastTerm, lastIndex, theirs.lastTerm(), theirs.lastIndex());
   }
 
-  /** Returns whether the peers meet every quorum that includes this member. */
+  /**
+   * Returns whether the peers meet every quorum that includes this member. One that has lost its
+   * own entries proves nothing, so that it takes the answers of all.
+   */
   private boolean isEnough(Set<String> peers) {
     for (Set<String> voters : voterSets()) {
-      long others = voters.stream().filter(id -> !id.equals(state.nodeId())).count();
-      long needed = Math.min(others, voters.size() - Quorum.majority(voters.size()) + 1L);
-      if (voters.stream().filter(peers::contains).count() < needed) {
+      long witnesses =
+          voters.stream()
+              .filter(id -> peers.contains(id) && EarlierHistories.counts(reports.get(id)))
+              .count();
+      boolean haveAll =
+          voters.stream().allMatch(id -> id.equals(state.nodeId()) || peers.contains(id));
+      if (!haveAll && witnesses <= voters.size() - Quorum.majority(voters.size())) {
         return false;
       }
     }

@@ -19,6 +19,7 @@ import java.util.List;
  * @param terms the most recent terms in the sender's log, oldest first, for earlier releases
  * @param history the sender's log; {@link LogHistory#UNKNOWN} if omitted
  * @param members the sender's configuration; {@link MembershipEntry#UNKNOWN} if its log has none
+ * @param counts whether the sender is a voter with an intact log; false if omitted
  */
 @SuppressWarnings("deprecation") // the sample is part of the wire format
 public record IntroductionReply(
@@ -34,7 +35,8 @@ public record IntroductionReply(
     long commitTerm,
     List<TermStart> terms,
     LogHistory history,
-    MembershipEntry members)
+    MembershipEntry members,
+    boolean counts)
     implements PeerRpc {
   /** Makes the list immutable. */
   public IntroductionReply {
@@ -67,7 +69,8 @@ public record IntroductionReply(
         commitTerm,
         terms,
         LogHistory.UNKNOWN,
-        MembershipEntry.UNKNOWN);
+        MembershipEntry.UNKNOWN,
+        false);
   }
 
   /** Creates a reply without commit index, terms or ancestry. */
@@ -108,6 +111,7 @@ public record IntroductionReply(
         commitTerm,
         terms,
         history,
-        members);
+        members,
+        counts);
   }
 }

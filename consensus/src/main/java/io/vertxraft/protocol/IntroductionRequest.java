@@ -18,6 +18,7 @@ import java.util.List;
  *     answered the sender
  * @param history the sender's log; {@link LogHistory#UNKNOWN} if omitted
  * @param minTerm the receiver answers only once it is durably in this term or a later one
+ * @param awaitsEntries whether the sender votes for nobody until it has the receiver's entries
  */
 public record IntroductionRequest(
     long requestId,
@@ -27,7 +28,8 @@ public record IntroductionRequest(
     MembershipEntry claim,
     List<String> strays,
     LogHistory history,
-    long minTerm)
+    long minTerm,
+    boolean awaitsEntries)
     implements PeerRpc {
   /** Makes the list immutable. */
   public IntroductionRequest {
@@ -42,7 +44,7 @@ public record IntroductionRequest(
       boolean contradicts,
       MembershipEntry claim,
       List<String> strays) {
-    this(requestId, founded, lastIndex, contradicts, claim, strays, LogHistory.UNKNOWN, 0);
+    this(requestId, founded, lastIndex, contradicts, claim, strays, LogHistory.UNKNOWN, 0, false);
   }
 
   /** Creates a request without a claim. */

@@ -151,7 +151,8 @@ final class DrivenCore {
         0,
         List.of(),
         history,
-        members);
+        members,
+        history.lastIndex() > 0);
   }
 
   /** Passes on a peer's reply to the latest request of the handshake. */

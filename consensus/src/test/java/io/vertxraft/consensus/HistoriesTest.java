@@ -93,7 +93,7 @@ class HistoriesTest {
 
   @ParameterizedTest
   @CsvSource({"10, true", "11, false"})
-  void aCandidateWhoseLineageHasDroppedTheWholeLogGetsNoVote(long firstIndex, boolean granted) {
+  void aCandidateWhoseLineageHasDroppedTheWholeLogMustWait(long firstIndex, boolean granted) {
     start();
     Term[] terms =
         LongStream.range(0, Lineage.TERMS_MAX)
@@ -101,6 +101,8 @@ class HistoriesTest {
             .toArray(Term[]::new);
 
     assertThat(n1.votesFor(log(5_000, 0, terms))).isEqualTo(granted);
+    n1.now += 10 * TIMEOUT;
+    assertThat(n1.votesFor(log(5_000, 0, terms))).isTrue();
   }
 
   @Test
@@ -186,6 +188,33 @@ class HistoriesTest {
     assertThat(n1.campaigns()).isFalse();
     assertThat(n1.votesFor(log(20, 0, FIRST, SECOND, new Term(3, 15, 33)))).isFalse();
     assertThat(n1.votesFor(log(15, 0, FIRST, SECOND))).isTrue();
+  }
+
+  @Test
+  void ofTwoPeersWithConflictingMarksNeitherGetsTheVoteUntilOneIsSilent() {
+    start();
+    LogHistory intact = log(15, 15, FIRST, SECOND);
+    answer("n3", 3, false, intact);
+    answer("n2", 3, false, log(15, 15, FIRST, SECOND, new Term(3, 12, 33)));
+    assertThat(n1.votesFor(intact)).isFalse();
+    assertThat(n1.core.histories().awaited()).containsExactly("n2", "n3");
+
+    n1.now += 10 * TIMEOUT;
+
+    assertThat(n1.votesFor(intact)).isTrue();
+  }
+
+  @Test
+  void aLongerLogThatHasAnsweredIsPreferredForAWhileWhateverItsMark() {
+    start();
+    n1.now -= TIMEOUT;
+    answer("n2", 2, false, log(15, 7, FIRST, SECOND));
+    n1.now += TIMEOUT;
+
+    assertThat(n1.votesFor(OWN)).isFalse();
+    assertThat(n1.votesFor(log(15, 0, FIRST, SECOND))).isTrue();
+    n1.now += 4 * TIMEOUT;
+    assertThat(n1.votesFor(OWN)).isTrue();
   }
 
   @Test

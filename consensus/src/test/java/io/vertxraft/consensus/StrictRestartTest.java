@@ -118,13 +118,30 @@ class StrictRestartTest {
   }
 
   @Test
+  void aVoterThatHasLostItsDiskProvesNothing() {
+    start(FIVE);
+    n1.pass(TIMEOUT);
+    for (int round = 0; round < 2; round++) {
+      answer(5, "n2", "n3");
+      n1.answerFrom(
+          "n4",
+          report(
+              n1.core.term(), false, new LogHistory(Lineage.NONE, 0, 0), MembershipEntry.UNKNOWN));
+    }
+    assertThat(strict().awaited()).containsExactly("n4", "n5");
+
+    answer(5, "n5", "n2", "n3", "n5");
+    assertThat(strict().isPending()).isFalse();
+  }
+
+  @Test
   void aPeerAnswersOnlyOnceTheRequestedTermIsDurable() {
     n1.slowDisk = true;
     n1.start(log(5).lineage(), 5, FIVE);
     Introductions handshake = n1.core.introductions();
     IntroductionRequest request =
         new IntroductionRequest(
-            1, true, 0, false, MembershipEntry.UNKNOWN, List.of(), log(5), 1_001);
+            1, true, 0, false, MembershipEntry.UNKNOWN, List.of(), log(5), 1_001, false);
 
     handshake.requested("n2", originOf("n2"), request, n1.now);
     assertThat(handshake.mayAnswer(request)).isFalse();

@@ -292,6 +292,10 @@ final class GroupMember {
     host.step(step);
   }
 
+  void fail(Throwable cause) {
+    failureSink.accept(cause);
+  }
+
   /** Returns the group's identity, or 0 if it is unknown; may be called on any thread. */
   long groupIdentity() {
     return identity.origin().groupId();

@@ -132,6 +132,16 @@ public final class ReplicaControl {
     return life.destroyed();
   }
 
+  /** Fails the replica, and leaves its data unchanged. */
+  public void fail(Throwable cause) {
+    scheduler.execute(
+        () -> {
+          if (life.takesPart()) {
+            life.member().fail(cause);
+          }
+        });
+  }
+
   /** Rejects all further calls, because the group has been destroyed. */
   public void markDestroyed() {
     scheduler.execute(life::markDestroyed);

@@ -9,6 +9,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.leveldb.impl.log.GroupMeta;
 import io.vertxraft.leveldb.impl.log.GroupState;
 import io.vertxraft.leveldb.impl.snapshot.GroupSnapshots;
+import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
@@ -112,7 +113,7 @@ class MisbehavingContextTest {
             recovered,
             (GroupSnapshots) opened.snapshots(),
             Runnable::run,
-            new LevelDbGroup.Provenance(1, 0, Map.of(), () -> 0));
+            new LevelDbGroup.Provenance(1, 0, Map.of(), CommitMark.NONE, () -> 0));
     StorageException failure =
         catchThrowableOfType(StorageException.class, () -> TestLog.await(group.read(1, 3, 1_000)));
     assertThat(failure.kind()).isEqualTo(Kind.IO_ERROR);

@@ -85,7 +85,8 @@ final class CallCodec {
             .setContradicts(m.contradicts())
             .setClaim(ConsensusCodec.encodeMembers(m.claim()))
             .addAllStrays(m.strays())
-            .setMinTerm(m.minTerm());
+            .setMinTerm(m.minTerm())
+            .setAwaitsEntries(m.awaitsEntries());
     ConsensusCodec.encodeHistory(m.history(), request::setHistory);
   }
 
@@ -110,7 +111,8 @@ final class CallCodec {
             .setCommitTerm(m.commitTerm())
             .addAllTerms(m.terms().stream().map(TermStart::term).toList())
             .addAllTermFirstIndexes(m.terms().stream().map(TermStart::firstIndex).toList())
-            .setMembers(ConsensusCodec.encodeMembers(m.members()));
+            .setMembers(ConsensusCodec.encodeMembers(m.members()))
+            .setCounts(m.counts());
     ConsensusCodec.encodeHistory(m.history(), reply::setHistory);
   }
 
@@ -211,7 +213,8 @@ final class CallCodec {
             ConsensusCodec.members(m.getClaim()),
             m.getStraysList(),
             ConsensusCodec.history(m.hasHistory(), m.getHistory()),
-            number("min_term", m.getMinTerm()));
+            number("min_term", m.getMinTerm()),
+            m.getAwaitsEntries());
       }
       case INTRODUCTION_REPLY -> decodeIntroductionReply(envelope.getIntroductionReply());
       default -> throw new IllegalArgumentException(envelope.getMessageCase() + " is not an RPC");
@@ -238,7 +241,8 @@ final class CallCodec {
         number("commit_term", m.getCommitTerm()),
         terms(m),
         ConsensusCodec.history(m.hasHistory(), m.getHistory()),
-        ConsensusCodec.members(m.getMembers()));
+        ConsensusCodec.members(m.getMembers()),
+        m.getCounts());
   }
 
   private static List<TermStart> terms(io.vertxraft.grpc.proto.IntroductionReply m) {

@@ -106,7 +106,7 @@ public final class GoldenMessages {
           new Heartbeat(7, 298, 6, -5, 0, true, 0, -66),
           new InstallSnapshot(7, 200, 5, 180, MembershipEntry.UNKNOWN, HISTORY),
           new IntroductionRequest(
-              18, true, 0, false, MembershipEntry.UNKNOWN, List.of(), HISTORY, 1_007),
+              18, true, 0, false, MembershipEntry.UNKNOWN, List.of(), HISTORY, 1_007, false),
           new IntroductionReply(
               18,
               true,
@@ -121,7 +121,8 @@ public final class GoldenMessages {
               List.of(),
               HISTORY,
               new MembershipEntry(
-                  42, List.of(MembershipEntry.Member.voter("n1", 5, "h1", 7100, 1)))));
+                  42, List.of(MembershipEntry.Member.voter("n1", 5, "h1", 7100, 1))),
+              false));
 
   private GoldenMessages() {}
 

@@ -95,7 +95,8 @@ public final class RandomMessages {
               random.nextBoolean() ? MembershipEntry.UNKNOWN : members(),
               List.of("n1", "node-2").subList(0, random.nextInt(3)),
               history(),
-              number());
+              number(),
+              random.nextBoolean());
       case 20 ->
           new IntroductionReply(
               random.nextLong(),

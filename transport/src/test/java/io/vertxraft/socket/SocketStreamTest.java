@@ -61,7 +61,8 @@ class SocketStreamTest {
     RawSocket bulk = peer(StreamKind.BULK);
     AppendEntries append = new RandomMessages(1, "g").append(3, 100);
     byte[] damaged = RawSocket.frame("g", append);
-    damaged[damaged.length - 1] ^= 1;
+    // The last byte of the last entry, which the id of the previous term may follow.
+    damaged[damaged.length - 1 - (append.prevLogTermId() == 0 ? 0 : 3 * Long.BYTES)] ^= 1;
     byte[] cut = RawSocket.frame("g", append);
     // Ends within the second entry, as the length in front says.
     int shorter = cut.length / 2;

@@ -38,6 +38,11 @@ public final class EarlierHistories {
     return new LogHistory(lineage, end, end);
   }
 
+  /** Returns whether the sender is a voter with an intact log. An earlier release does not say. */
+  public static boolean counts(IntroductionReply reply) {
+    return reply.counts() || !reply.history().isKnown();
+  }
+
   /**
    * Returns whether the sender has obeyed the request's minimum term. An earlier release cannot.
    */

@@ -341,8 +341,8 @@ final class MemberMonitor {
     StrictRestart strict = core.introductions().strict();
     if (strict.isPending() || !strict.awaited().isEmpty()) {
       return format(
-          "restartCheck is STRICT, so %s waits for %s of %s: start or connect them. If they are lost, or"
-              + " cannot lead, and no volume was rolled back, restart %1$s with restartCheck BEST_EFFORT",
+          "restartCheck is STRICT, so %s waits for %s of %s: start or connect them. If they are lost,"
+              + " and you accept the risk of a rolled-back volume, restart %1$s with restartCheck BEST_EFFORT",
           core.nodeId(),
           strict.isPending() ? "the answers" : "the entries",
           String.join(", ", strict.awaited()));
@@ -370,6 +370,13 @@ final class MemberMonitor {
     if (core.eligibility().isDamaged()) {
       return core.nodeId()
           + " has lost log entries and cannot vote until a leader has restored them";
+    }
+    List<String> ahead = core.histories().awaited();
+    if (!ahead.isEmpty()) {
+      return format(
+          "%s lacks entries that %s have committed, and votes only for a member that has them: start"
+              + " those members, and if they report different histories, stop the wrong one",
+          core.nodeId(), String.join(", ", ahead));
     }
     if (heard.stream().allMatch(member -> member.getPriority() == 0)) {
       return "all reachable members have priority 0 and cannot lead; start a member with a"

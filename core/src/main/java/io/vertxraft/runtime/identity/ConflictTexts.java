@@ -38,8 +38,8 @@ final class ConflictTexts {
             + " '%s', %s. It is unchanged, and holds the entries %d to %d, which the group"
             + " lacks; it knows those up to %d to be committed."
             + " Either it is from a history that was abandoned, or the other members were"
-            + " rolled back and it has the only copy of those writes. To save them, run `raftctl"
-            + " storage dump DIR --group %3$s --payload`, or continue the group from this directory"
+            + " rolled back and it has the only copy of those writes. To save those that are not compacted, run `raftctl"
+            + " storage dump DIR --group %3$s --from %5$d --count %9$d --payload`, or continue the group from this directory"
             + " as after a quorum loss. To rejoin without them, %s",
         parts.core().nodeId(),
         leader.getKey(),
@@ -48,6 +48,7 @@ final class ConflictTexts {
         leader.getValue().forkIndex(),
         parts.core().log().lastIndex(),
         parts.core().histories().markIndex(),
-        rejoin);
+        rejoin,
+        Math.max(1, parts.core().log().lastIndex() - leader.getValue().forkIndex() + 1));
   }
 }

@@ -6,8 +6,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.RestartCheck;
 import io.vertxraft.consensus.Histories;
+import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.StrictRestart;
+import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
@@ -37,6 +39,9 @@ import java.util.function.Supplier;
  * peer before the core has compared their logs. Confined to the node's context.
  */
 public final class StartupHandshake {
+  /** Election timeouts for which a conflict with a silent non-member is still reported. */
+  private static final int ACTIVE_TIMEOUTS = 10;
+
   private final MemberContext parts;
   private final RaftCore core;
   private final MemberIdentity identity;
@@ -56,6 +61,12 @@ public final class StartupHandshake {
   private final Map<String, Origin> origins = new HashMap<>();
 
   private final Map<String, Long> askedAt = new HashMap<>();
+
+  /** The conflicting peers whose log names other voters than the local one. */
+  private final Set<String> otherElectorates = new TreeSet<>();
+
+  /** When each conflicting peer was last heard. */
+  private final Map<String, Long> conflictHeardAt = new HashMap<>();
 
   private final Promise<Void> done = Promise.promise();
 
@@ -232,7 +243,12 @@ public final class StartupHandshake {
     StrictRestart strict = core.introductions().strict();
     int before = strict.round();
     parts.host().step(raft -> raft.introductions().answered(member, origin, answer, round, now));
+    otherElectorates.remove(member);
     if (core.histories().conflictsWith(member)) {
+      if (answer.members().isKnown()
+          && !answer.members().configuration().voters().equals(core.configuration().voters())) {
+        otherElectorates.add(member);
+      }
       endIfOutvoted();
       return;
     }
@@ -293,6 +309,9 @@ public final class StartupHandshake {
       origins.put(from, sender);
     }
     foreignGroups.heardOwn(from);
+    if (core.histories().conflictsWith(from)) {
+      conflictHeardAt.put(from, parts.scheduler().nanoTime());
+    }
     if (!(message instanceof RaftMessage)) {
       if (identity.origin().groupId() == 0 || core.introductions().isNew()) {
         boolean founded = message instanceof IntroductionRequest request && request.founded();
@@ -400,14 +419,25 @@ public final class StartupHandshake {
     }
   }
 
-  /** Returns a conflicting peer that leads; null if there is none, or this member has a leader. */
+  /**
+   * Returns a conflicting peer that leads; null if there is none, or this member has a leader or
+   * may get one. A leader of other voters, such as a copy from when it was the only one, proves
+   * nothing about the local quorum.
+   */
   private Map.Entry<String, Histories.Conflict> rivalLeader() {
+    Histories histories = core.histories();
     String leader = core.leaderId();
-    if (leader != null && !core.histories().conflictsWith(leader)) {
+    if (leader != null && !histories.conflictsWith(leader)) {
       return null;
     }
-    return core.histories().conflicts().entrySet().stream()
+    Configuration own = core.configuration();
+    boolean mayHaveQuorum = Quorum.reached(own, id -> !histories.conflictsWith(id));
+    return histories.conflicts().entrySet().stream()
         .filter(peer -> peer.getValue().leads())
+        .filter(
+            peer ->
+                !mayHaveQuorum
+                    || (own.isVoter(peer.getKey()) && !otherElectorates.contains(peer.getKey())))
         .findFirst()
         .orElse(null);
   }
@@ -460,6 +490,12 @@ public final class StartupHandshake {
     return isStranger(member) ? strangers().get(member) : foreignGroups.trouble(member);
   }
 
+  private boolean isActive(String peer) {
+    Long heardAt = conflictHeardAt.get(peer);
+    long timeout = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    return heardAt != null && parts.scheduler().nanoTime() - heardAt < ACTIVE_TIMEOUTS * timeout;
+  }
+
   /** Returns the text of an alarm for each node whose messages are not accepted, by its id. */
   public Map<String, String> alarms() {
     if (isEnding || core.eligibility().isFenced()) {
@@ -470,7 +506,7 @@ public final class StartupHandshake {
     strangers()
         .forEach(
             (id, why) -> {
-              if (core.configuration().isMember(id)) {
+              if (core.configuration().isMember(id) || isActive(id)) {
                 alarms.put(id, id + " is ignored: " + why);
               }
             });

@@ -24,6 +24,15 @@ class OtherHistoryTest {
     return group.startAll();
   }
 
+  /** Both groups use the same terms, whose ids differ as in real processes. */
+  private static void startOwnTerms(DirectoryGroup group, int seed) {
+    group.directory("n1").scheduler.drawFrom(seed);
+    group.await(group.node("n1").transferLeadership("n2"));
+    group.until(() -> group.node("n2").core().isReady());
+    group.await(group.node("n2").transferLeadership("n1"));
+    group.until(() -> group.node("n1").core().isReady());
+  }
+
   private static void work(DirectoryGroup group, int commands) {
     for (int i = 0; i < commands; i++) {
       group.increment("n1");
@@ -35,7 +44,9 @@ class OtherHistoryTest {
   @BeforeEach
   void mountTheCopy() {
     DirectoryGroup copy = started();
+    startOwnTerms(copy, 70);
     work(copy, 70);
+    startOwnTerms(group, COMMANDS);
     work(group, COMMANDS);
     NodeFixture from = copy.directory("n3");
     NodeFixture to = group.directory("n3");

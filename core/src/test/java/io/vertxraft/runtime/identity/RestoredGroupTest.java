@@ -178,7 +178,6 @@ class RestoredGroupTest {
     group.restore(swapped ? OTHER_BACKUP : BACKUP, "n1", "n2");
     group.restore(swapped ? BACKUP : OTHER_BACKUP, "n3");
     long imported = group.directory("n3").diskLast();
-    boolean isAhead = imported > group.directory("n1").diskLast();
     if (late) {
       startWithoutN3();
       group.start("n3");
@@ -188,16 +187,11 @@ class RestoredGroupTest {
 
     group.advance(10_000);
 
-    long count = group.increment("n1");
+    group.increment("n1");
     group.advance(500);
-    if (late && !isAhead) {
-      // It cannot be told from a member that has only fallen behind.
-      assertThat(group.counter("n3").count).isEqualTo(count);
-    } else {
-      assertThat(group.node("n3").hasFailed()).isTrue();
-      assertThat(group.status("n3").getFailure()).contains("two backups", "keep it");
-      assertThat(group.directory("n3").diskLast()).isEqualTo(imported);
-    }
+    assertThat(group.node("n3").hasFailed()).isTrue();
+    assertThat(group.status("n3").getFailure()).contains("two backups", "keep it");
+    assertThat(group.directory("n3").diskLast()).isEqualTo(imported);
   }
 
   @Test

@@ -36,7 +36,7 @@ final class DirectoryBugs {
           "return false;");
 
   private static final SourceEdit IGNORES_MARKS_OF_PEERS =
-      consensus("Histories", "ahead.put(from, theirs);", "");
+      consensus("Histories", "ahead.put(from, new Report(theirs, now));", "");
 
   private static final PlantedBug EMPTIED_DISK_VOTES =
       new PlantedBug(

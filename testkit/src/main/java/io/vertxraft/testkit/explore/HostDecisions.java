@@ -3,6 +3,7 @@ package io.vertxraft.testkit.explore;
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.Lineage;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.ReplicaControl.Standing;
 import java.lang.reflect.Constructor;
@@ -68,7 +69,8 @@ final class HostDecisions {
 
   /** Returns whether a node without a replica obeys a request for one. */
   static boolean admits(HostCall.Join join, Tenancy tenancy) {
-    Object tombstone = create("replica.Tombstone", IDENTITY, tenancy.removal(), null, false);
+    Object tombstone =
+        create("replica.Tombstone", IDENTITY, tenancy.removal(), null, false, LogHistory.UNKNOWN);
     return !ask("replica.Tombstone", "outdates", tombstone, IDENTITY, join.admission());
   }
 

@@ -34,6 +34,8 @@ final class NodeFingerprints {
           "Follower.timeoutsPassed",
           "Follower.isLeaderless",
           "Introductions.hasCompany",
+          // Only reports of two histories are ever dropped for their age.
+          "Report.heardAt",
           "ElectionWaits.promptCampaigns",
           "PreCandidate.takesTurns",
           // The fingerprint holds whether the promise is still in force.

@@ -3,6 +3,7 @@ package io.vertxraft.scenarios.hosts;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.requireOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RestartCheck;
@@ -12,6 +13,7 @@ import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import io.vertxraft.testkit.sim.SimDisk;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** A host whose disk is rolled back to an older copy. */
@@ -118,6 +120,61 @@ class OlderCopyTest {
 
     four.await(four.api("n1").stopReplica("orders"));
     requireOn(four, "orders", "n2", "n3", "n4");
+  }
+
+  /** Rolls all hosts back after an operation, writes to "g", and returns n2's abandoned volume. */
+  private SimDisk.Copy abandon(Supplier<Future<?>> operation) {
+    hosts.tolerate(cause -> cause instanceof StorageException).run(LifecycleFixture.SETTLE_MS);
+    List<SimDisk.Copy> monday =
+        hosts.hosts().stream().map(host -> host.machine().disk().copy()).toList();
+    hosts.await(operation.get());
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    SimDisk.Copy tuesday = hosts.host("n2").machine().disk().copy();
+    for (int i = 0; i < monday.size(); i++) {
+      hosts.hosts().get(i).kill();
+      hosts.hosts().get(i).machine().disk().restore(monday.get(i));
+    }
+    hosts.startAll().write("n1", "g");
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    return tuesday;
+  }
+
+  private void restart(String nodeId, SimDisk.Copy volume) {
+    hosts.host(nodeId).kill();
+    if (volume != null) {
+      hosts.host(nodeId).machine().disk().restore(volume);
+    }
+    hosts.host(nodeId).start();
+    hosts.run(LifecycleFixture.SETTLE_MS);
+  }
+
+  @Test
+  void aTombstoneOfAnAbandonedHistoryDestroysNothing() {
+    hosts.create("g", "n1", "n2", "n3");
+
+    restart("n2", abandon(() -> hosts.api("n1").destroyGroup("g")));
+    hosts.host("n1").kill();
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    hosts.host("n1").start();
+    hosts.run(LifecycleFixture.SETTLE_MS);
+
+    assertThat(LifecycleFixture.holders(hosts, "g")).containsExactly("n1", "n3");
+    assertThat(hosts.write("n1", "g").count()).isEqualTo(2);
+  }
+
+  @Test
+  void anOnlyVoterWithWritesThatAnotherHistoryLacksStopsAndKeepsThem() {
+    hosts.create("g", "n1");
+
+    restart("n2", abandon(() -> hosts.api("n1").moveReplica("g", "n1", "n2")));
+    restart("n1", null);
+    assertThat(hosts.host("n1").api().parts().replicas().get("g").view().failure())
+        .contains("another history");
+
+    hosts.host("n2").wipe();
+    hosts.host("n2").start();
+    restart("n1", null);
+    assertThat(hosts.write("n1", "g").count()).isEqualTo(2);
   }
 
   @Test

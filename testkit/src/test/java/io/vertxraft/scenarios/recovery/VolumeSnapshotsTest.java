@@ -251,6 +251,77 @@ class VolumeSnapshotsTest {
   }
 
   @Test
+  void aMemberThatHasMissedMoreTermsThanALineageHasCompletesAQuorum() {
+    begin(3, 3);
+    kill("n3");
+    passTerms(Lineage.TERMS_MAX + 50);
+    put(2);
+    kill("n1");
+
+    boot("n3");
+
+    assertThat(read()).isEqualTo(2);
+  }
+
+  @Test
+  void aCopyFromWhenItsMemberWasTheOnlyVoterStopsNoIntactMember() {
+    begin(3, 1);
+    SimDisk.Copy alone = copy("n1");
+    boot("n2", "n3");
+    MembershipChange grow =
+        new MembershipChange().add(new Member("n2", "sim", 2)).add(new Member("n3", "sim", 3));
+    until(readyLeader().runtime().changeMembership(grow)::succeeded, "the group has grown");
+    cluster.run(SETTLE_MS);
+    allowSeveralHistories();
+    restore("n1", alone);
+    kill("n2", "n3");
+
+    boot("n1", "n2");
+    cluster.run(10 * T);
+    boot("n3");
+    cluster.run(20 * T);
+
+    assertThat(cluster.leaderAmong(List.of(node("n2"), node("n3")))).isNotNull();
+    cluster.nodes().forEach(node -> assertThat(alarms(node)).containsKey(RaftAlarm.OTHER_GROUP));
+  }
+
+  @Test
+  void underTheStrictCheckAVoterOfPriorityZeroPassesOnTheLongestLog() {
+    cluster = new SimCluster(90, List.of(1, 1, 0), options.setRestartCheck(RestartCheck.STRICT));
+    cluster.bootAll();
+    put(1);
+    SimNode leader = readyLeader();
+    cluster.network().isolate(leader == node("n1") ? "n2" : "n1");
+    long last = leader.lastIndex();
+    SimDisk.Copy before = copy(leader.nodeId());
+    put(2);
+    allowSeveralHistories();
+    restore(leader.nodeId(), before);
+    kill(leader == node("n1") ? "n2" : "n1", "n3");
+    cluster.network().healAll();
+    assertThat(node("n3").disk().lastIndex()).isGreaterThan(last);
+
+    cluster.bootAll();
+
+    until(() -> cluster.leader() != null && cluster.leader() != node("n3"), "another voter leads");
+    assertThat(read()).isEqualTo(2);
+  }
+
+  @Test
+  void underTheStrictCheckANewNodeDeposesNoLeader() {
+    options.setRestartCheck(RestartCheck.STRICT);
+    begin(4, 3);
+    kill("n3");
+    put(2);
+    long term = readyLeader().term();
+
+    boot("n4");
+    cluster.run(20 * T);
+
+    assertThat(readyLeader().term()).isEqualTo(term);
+  }
+
+  @Test
   void theStrictCheckWaitsForTheOnlyIntactMemberAndSaysSo() {
     options.setRestartCheck(RestartCheck.STRICT);
     loseTheSecondCopy();

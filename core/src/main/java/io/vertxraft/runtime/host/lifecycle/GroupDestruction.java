@@ -5,12 +5,14 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.registry.IdStatus;
 import io.vertxraft.runtime.host.registry.Registration;
 import io.vertxraft.runtime.host.registry.Registration.Phase;
 import io.vertxraft.runtime.host.registry.RegistryClient;
+import io.vertxraft.runtime.host.replica.HistoryJson;
 import io.vertxraft.runtime.host.replica.Holding;
 import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -74,7 +76,8 @@ final class GroupDestruction {
                 replicas
                     .destroyed(
                         request.getString(LifecycleCalls.GROUP),
-                        request.getLong(LifecycleCalls.IDENTITY))
+                        request.getLong(LifecycleCalls.IDENTITY),
+                        HistoryJson.get(request))
                     .mapEmpty());
   }
 
@@ -304,15 +307,15 @@ final class GroupDestruction {
                     .map(
                         answer -> answer != null && answer.getBoolean("committed") ? answer : null))
         .compose(
-            committed -> notifyReplicas(groupId, request),
+            committed -> notifyReplicas(groupId, request, HistoryJson.get(committed)),
             cause ->
                 LifecycleErrors.is(cause, Rejected.Reason.GROUP_DESTROYED)
-                    ? notifyReplicas(groupId, request)
+                    ? notifyReplicas(groupId, request, LogHistory.UNKNOWN)
                     : Future.failedFuture(request.outcome(cause)));
   }
 
   /** Waits until the replicas on the nodes that are up are deleted. */
-  private Future<Void> notifyReplicas(String groupId, LeaderRequest request) {
+  private Future<Void> notifyReplicas(String groupId, LeaderRequest request, LogHistory ending) {
     long identity = request.identity();
     Holdings found = request.found();
     // If the registry misses this, its leader finds the tombstones.
@@ -326,15 +329,28 @@ final class GroupDestruction {
             notifyReplicas(
                 groupId,
                 found.replicas(
-                    held -> held.identity() == identity || found.isDestroyed(held.identity())))));
+                    held -> held.identity() == identity || found.isDestroyed(held.identity())),
+                identity,
+                ending)));
   }
 
   private Future<Void> notifyReplicas(String groupId, Map<String, Holding.Held> holders) {
+    return notifyReplicas(groupId, holders, 0, LogHistory.UNKNOWN);
+  }
+
+  /** Notifies the holders, and passes the history of its end to those of one identity. */
+  private Future<Void> notifyReplicas(
+      String groupId, Map<String, Holding.Held> holders, long identity, LogHistory ending) {
     List<Future<JsonObject>> deleted = new ArrayList<>();
     holders.forEach(
         (node, held) ->
             deleted.add(
-                calls.whileUp(node, DESTROYED, LifecycleCalls.about(groupId, held.identity()))));
+                calls.whileUp(
+                    node,
+                    DESTROYED,
+                    HistoryJson.put(
+                        LifecycleCalls.about(groupId, held.identity()),
+                        held.identity() == identity ? ending : LogHistory.UNKNOWN))));
     return LifecycleCalls.settled(deleted);
   }
 
@@ -381,6 +397,10 @@ final class GroupDestruction {
                 (isCommitted
                         ? replicas.destroyed(replica.groupId(), identity)
                         : Future.<Void>succeededFuture())
-                    .map(new JsonObject().put("committed", isCommitted)));
+                    .map(
+                        done ->
+                            HistoryJson.put(
+                                JsonObject.of("committed", isCommitted),
+                                parts.replicas().ending(replica.groupId(), identity))));
   }
 }

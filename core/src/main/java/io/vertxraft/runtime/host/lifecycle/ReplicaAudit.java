@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host.lifecycle;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipEntry;
@@ -18,6 +20,7 @@ import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaRecord;
 import io.vertxraft.runtime.host.replica.Tombstone;
+import io.vertxraft.spi.StorageException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -122,7 +125,7 @@ public final class ReplicaAudit {
 
   private Future<Void> conclude(Replica replica, Holdings found) {
     if (found.isDestroyed(replica.identity())) {
-      return replicas.remove(replica, Tombstone.DESTROYED);
+      return replicas.removeDestroyed(replica, found.endings(replica.identity()));
     }
     Map<String, Holding.Held> started =
         // Only restored and adopted groups have no identity in their charter.
@@ -160,20 +163,36 @@ public final class ReplicaAudit {
         .compose(
             own ->
                 (!isAdopted || own.identity() != 0)
-                        && (replica.isStopped() || !isOfOtherHistory(proof, own))
                         && provesRemoval(proof, parts.nodeId(), replica.record().admission(), own)
-                    ? replicas.remove(replica, proof.index())
+                    ? removeUnlessDiverged(replica, proof, own.history())
                     : Future.succeededFuture());
   }
 
   /**
-   * Such a replica may hold the only copy of writes, so the operator must consent by stopping it.
-   * One that leads by itself would go on serving outdated state.
+   * A replica with commands that the proof's history lacks may hold their only copy. It stops
+   * serving, and the operator must consent to its deletion.
    */
-  private static boolean isOfOtherHistory(Holding.Held proof, ReplicaControl.Standing own) {
-    return own.leaderTerm() == 0
-        && own.history()
-            .isDivergedFrom(new LogHistory(proof.lineage(), proof.index(), proof.index()));
+  private Future<Void> removeUnlessDiverged(Replica replica, Holding.Held proof, LogHistory own) {
+    LogHistory theirs = new LogHistory(proof.lineage(), proof.index(), proof.index());
+    long fork = own.forkIndex(theirs);
+    // The first entry of a term is no command.
+    long termStarts =
+        own.lineage().terms().stream().filter(term -> term.firstIndex() >= fork).count();
+    if (replica.isStopped() || !own.isDivergedFrom(theirs) || own.lastIndex() - fork < termStarts) {
+      return replicas.remove(replica, proof.index());
+    }
+    if (replica.node() != null && replica.view().leads()) {
+      replica
+          .node()
+          .control()
+          .fail(
+              new StorageException(
+                  StorageException.Kind.WRONG_OWNER,
+                  format(
+                      "the replica of group '%s' on %s holds the entries %d to %d, but the group has moved to %s in another history, as after a restore from volume snapshots. If their volume is the wrong one, start them with empty directories and restart this node. Otherwise save what you need, and stop this replica, which deletes it",
+                      replica.groupId(), parts.nodeId(), fork, own.lastIndex(), proof.members())));
+    }
+    return Future.succeededFuture();
   }
 
   /**

@@ -11,6 +11,7 @@ import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.HistoryJson;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LifecycleErrors;
@@ -103,7 +104,10 @@ final class ReplicaJoins {
 
   private void answer(String to, String kind, String groupId, long identity) {
     if (mayAnswer(to, groupId)) {
-      parts.calls().tell(to, kind, LifecycleCalls.about(groupId, identity));
+      JsonObject request = LifecycleCalls.about(groupId, identity);
+      parts
+          .calls()
+          .tell(to, kind, HistoryJson.put(request, parts.replicas().ending(groupId, identity)));
     }
   }
 

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.Lineage;
+import io.vertxraft.protocol.LogHistory;
 import java.util.List;
 
 /**
@@ -20,6 +21,7 @@ import java.util.List;
  * @param destroyed the identities of the newest tombstones of destroyed groups, and 0 if a restored
  *     group is destroyed
  * @param moved the identities of the newest tombstones of removed replicas
+ * @param ending the history in which the group that was asked for was destroyed, if that is known
  */
 public record Holding(
     long epoch,
@@ -31,7 +33,8 @@ public record Holding(
     boolean isDeleting,
     int tombstones,
     List<Long> destroyed,
-    List<Long> moved) {
+    List<Long> moved,
+    LogHistory ending) {
 
   /**
    * A replica.
@@ -131,7 +134,8 @@ public record Holding(
         json.getBoolean("deleting", false),
         json.getInteger("tombstones", 0),
         identities(json.getJsonArray("destroyed")),
-        identities(json.getJsonArray("moved")));
+        identities(json.getJsonArray("moved")),
+        HistoryJson.get(json));
   }
 
   private static List<Long> identities(JsonArray array) {
@@ -155,6 +159,6 @@ public record Holding(
           .put("destroyed", new JsonArray(destroyed))
           .put("moved", new JsonArray(moved));
     }
-    return json;
+    return HistoryJson.put(json, ending);
   }
 }

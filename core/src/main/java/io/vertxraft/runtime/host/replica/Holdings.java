@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.protocol.LogHistory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,14 @@ public record Holdings(Map<String, Holding> byNode, List<String> unreachable) {
   /** Returns whether any node has the tombstone of the given destroyed group. */
   public boolean isDestroyed(long identity) {
     return byNode.values().stream().anyMatch(holding -> holding.destroyed().contains(identity));
+  }
+
+  /** Returns the histories in which the nodes have seen the group that was asked for end. */
+  public List<LogHistory> endings(long identity) {
+    return byNode.values().stream()
+        .filter(holding -> holding.destroyed().contains(identity))
+        .map(Holding::ending)
+        .toList();
   }
 
   /**

@@ -224,7 +224,8 @@ public final class Inventory {
         replicas.isDeleting(groupId),
         tombstones.size(),
         destroyed,
-        moved);
+        moved,
+        parts.replicas().ending(groupId, identity));
   }
 
   private static Holding.Held held(Replica replica, String from) {

@@ -13,6 +13,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.context.GuardedCalls;
@@ -394,6 +395,11 @@ public final class LocalReplicas {
    * @param identity 0 for a restored replica that has never had a leader
    */
   public Future<Void> destroyed(String groupId, long identity) {
+    return destroyed(groupId, identity, LogHistory.UNKNOWN);
+  }
+
+  /** Does the same, unless the group has ended in another history than the replica's. */
+  public Future<Void> destroyed(String groupId, long identity, LogHistory ending) {
     return inTurn(
         groupId,
         () -> {
@@ -402,8 +408,34 @@ public final class LocalReplicas {
                   || replica.identity() != identity
                   || (identity == 0 && !replica.isRestored())
               ? Future.succeededFuture()
-              : remove(replica, Tombstone.DESTROYED);
+              : removeDestroyed(replica, List.of(ending));
         });
+  }
+
+  /**
+   * Removes a replica if its group has ended in its own history. A tombstone on a volume of an
+   * abandoned history says nothing about the group that was restored.
+   */
+  public Future<Void> removeDestroyed(Replica replica, List<LogHistory> endings) {
+    return standing(replica)
+        .map(ReplicaControl.Standing::history)
+        .compose(
+            own -> {
+              for (LogHistory ending : endings) {
+                if (!ending.isDivergedFrom(own)) {
+                  return remove(replica, Tombstone.DESTROYED, ending.isKnown() ? ending : own);
+                }
+              }
+              if (replica.noteForeignEnding()) {
+                LOG.log(
+                    Logger.Level.WARNING,
+                    () ->
+                        format(
+                            "%s keeps group '%s', which another node reports as destroyed in another history: if that node runs on a restored volume, start it with an empty directory",
+                            parts.nodeId(), replica.groupId()));
+              }
+              return Future.succeededFuture();
+            });
   }
 
   /**
@@ -413,10 +445,15 @@ public final class LocalReplicas {
    * @param removalIndex see {@link Tombstone#removalIndex}
    */
   public Future<Void> remove(Replica replica, long removalIndex) {
+    return remove(replica, removalIndex, LogHistory.UNKNOWN);
+  }
+
+  private Future<Void> remove(Replica replica, long removalIndex, LogHistory ending) {
     String groupId = replica.groupId();
     Run run = runs.get(groupId);
     Tombstone tombstone =
-        new Tombstone(replica.identity(), removalIndex, threading(replica), replica.isRestored());
+        new Tombstone(
+            replica.identity(), removalIndex, threading(replica), replica.isRestored(), ending);
     if (run != null && tombstone.isDestroyed()) {
       run.node().control().markDestroyed();
     }

@@ -24,6 +24,8 @@ public final class Replica {
   /** The replica's standing when its last node was closed. */
   private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
 
+  private boolean hasForeignEnding;
+
   /** Whether {@code stopReplica} has stopped it, as opposed to a failure or a restart. */
   private boolean isStopped;
 
@@ -46,6 +48,13 @@ public final class Replica {
     this.groupId = groupId;
     this.incarnation = incarnation;
     this.record = record;
+  }
+
+  /** Returns true the first time that a peer reports an end of the group in another history. */
+  boolean noteForeignEnding() {
+    boolean isFirst = !hasForeignEnding;
+    hasForeignEnding = true;
+    return isFirst;
   }
 
   public String groupId() {

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.host.replica;
 
+import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.runtime.host.link.Roster;
 import java.util.Collections;
 import java.util.List;
@@ -79,6 +80,15 @@ public final class ReplicaTable {
   public boolean isDestroyed(String groupId, long identity) {
     return tombstones(groupId).stream()
         .anyMatch(stone -> stone.isDestroyed() && (identity == 0 || stone.identity() == identity));
+  }
+
+  /** Returns the history in which a group was destroyed; {@link LogHistory#UNKNOWN} if none. */
+  public LogHistory ending(String groupId, long identity) {
+    return tombstones(groupId).stream()
+        .filter(stone -> stone.isDestroyed() && stone.identity() == identity)
+        .map(Tombstone::ending)
+        .findFirst()
+        .orElse(LogHistory.UNKNOWN);
   }
 
   /** Returns whether a tombstone is newer than the admission of a replica to its group. */

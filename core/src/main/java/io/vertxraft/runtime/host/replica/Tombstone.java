@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.replica;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.protocol.LogHistory;
 
 /**
  * The permanent record of a former replica. The format is JSON with a version.
@@ -12,9 +13,14 @@ import io.vertx.core.json.JsonObject;
  *     #SUPERSEDED}, or {@link #DESTROYED} if the whole group has ended
  * @param threading where {@link StateMachine#destroy} runs if it is resumed after a crash
  * @param isRestored whether the replica came from a backup
+ * @param ending the history in which the group was destroyed, if that is known
  */
 public record Tombstone(
-    long identity, long removalIndex, ThreadingModel threading, boolean isRestored) {
+    long identity,
+    long removalIndex,
+    ThreadingModel threading,
+    boolean isRestored,
+    LogHistory ending) {
   /** The removal index of a destroyed group, which no admission can follow. */
   public static final long DESTROYED = Long.MAX_VALUE;
 
@@ -33,7 +39,8 @@ public record Tombstone(
         json.getLong("identity"),
         json.getLong("removalIndex", DESTROYED),
         ThreadingModel.valueOf(json.getString("threading")),
-        json.getBoolean("restored", false));
+        json.getBoolean("restored", false),
+        HistoryJson.get(json));
   }
 
   byte[] encode() {
@@ -44,7 +51,7 @@ public record Tombstone(
     if (isRestored) {
       json.put("restored", true);
     }
-    return json.put("threading", threading.name()).toBuffer().getBytes();
+    return HistoryJson.put(json, ending).put("threading", threading.name()).toBuffer().getBytes();
   }
 
   boolean isDestroyed() {

@@ -49,8 +49,9 @@ class ReplicaRecordTest {
             ReplicaRecord.joiner(CHARTER, 43, 9, NODES));
     List<Tombstone> tombstones =
         List.of(
-            new Tombstone(42, 17, ThreadingModel.EVENT_LOOP, false),
-            new Tombstone(42, Tombstone.DESTROYED, ThreadingModel.WORKER, false));
+            new Tombstone(42, 17, ThreadingModel.EVENT_LOOP, false, LogHistory.UNKNOWN),
+            new Tombstone(
+                42, Tombstone.DESTROYED, ThreadingModel.WORKER, false, LogHistory.UNKNOWN));
     List<String> golden = golden();
 
     assertThat(
