@@ -312,18 +312,6 @@ final class MemberMonitor {
   }
 
   private String whyNobodyLeads(long now) {
-    List<Member> heard = new ArrayList<>();
-    List<String> silent = new ArrayList<>();
-    for (Member member : members()) {
-      String id = member.getNodeId();
-      if (id.equals(core.nodeId())
-          || contacts.hasHeard(id, HEARD_TIMEOUTS * electionTimeoutNanos(), now)) {
-        heard.add(member);
-      } else if (core.configuration().isVoter(id)) {
-        String trouble = contacts.trouble(id);
-        silent.add(trouble == null ? id : id + " (" + trouble + ")");
-      }
-    }
     if (core.introductions().isNew() && core.bootstrap().knowsOfGroup()) {
       return format(
           "the storage of %s is empty, and it has learned that its group exists, so it waits for that"
@@ -346,6 +334,22 @@ final class MemberMonitor {
           core.nodeId(),
           strict.isPending() ? "the answers" : "the entries",
           String.join(", ", strict.awaited()));
+    }
+    return whyElectionsFail(now);
+  }
+
+  private String whyElectionsFail(long now) {
+    List<Member> heard = new ArrayList<>();
+    List<String> silent = new ArrayList<>();
+    for (Member member : members()) {
+      String id = member.getNodeId();
+      if (id.equals(core.nodeId())
+          || contacts.hasHeard(id, HEARD_TIMEOUTS * electionTimeoutNanos(), now)) {
+        heard.add(member);
+      } else if (core.configuration().isVoter(id)) {
+        String trouble = contacts.trouble(id);
+        silent.add(trouble == null ? id : id + " (" + trouble + ")");
+      }
     }
     Configuration configuration = core.configuration();
     if (core.bootstrap().isImported()) {

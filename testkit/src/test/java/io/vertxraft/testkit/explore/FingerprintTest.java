@@ -106,7 +106,8 @@ class FingerprintTest {
     named.addAll(NodeFingerprints.OF_QUIESCENCE);
     for (String name : named) {
       String[] parts = name.split("\\.", -1);
-      Class<?> type = Class.forName(RaftCore.class.getPackageName() + "." + parts[0]);
+      String owner = parts[0].equals("Report") ? "Histories$Report" : parts[0];
+      Class<?> type = Class.forName(RaftCore.class.getPackageName() + "." + owner);
       found.add(type.getSimpleName() + "." + type.getDeclaredField(parts[1]).getName());
     }
 
