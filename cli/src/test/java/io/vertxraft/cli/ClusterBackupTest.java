@@ -25,7 +25,7 @@ import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.LocalNetwork;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.registry.RegisteredGroups;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;

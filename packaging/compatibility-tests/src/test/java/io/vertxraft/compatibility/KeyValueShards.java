@@ -16,7 +16,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.runtime.host.HostRuntime;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.List;
 import java.util.Map;

@@ -38,7 +38,7 @@ final class HostDecisions {
   static boolean provesRemoval(HostCall.Proof proof, RaftCore core, Tenancy tenancy) {
     Object held =
         create(
-            "replica.Holding$Held",
+            "model.Holding$Held",
             IDENTITY,
             null,
             false,
@@ -70,8 +70,8 @@ final class HostDecisions {
   /** Returns whether a node without a replica obeys a request for one. */
   static boolean admits(HostCall.Join join, Tenancy tenancy) {
     Object tombstone =
-        create("replica.Tombstone", IDENTITY, tenancy.removal(), null, false, LogHistory.UNKNOWN);
-    return !ask("replica.Tombstone", "outdates", tombstone, IDENTITY, join.admission());
+        create("model.Tombstone", IDENTITY, tenancy.removal(), null, false, LogHistory.UNKNOWN);
+    return !ask("model.Tombstone", "outdates", tombstone, IDENTITY, join.admission());
   }
 
   private static Standing standing(RaftCore core) {

@@ -16,7 +16,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.runtime.BootstrapNotice;
 import io.vertxraft.runtime.host.HostRuntime;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.List;

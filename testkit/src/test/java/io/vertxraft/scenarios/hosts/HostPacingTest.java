@@ -15,7 +15,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.PreVoteRequest;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.HostTraffic;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;

@@ -7,7 +7,7 @@ import io.vertx.core.Future;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RestartCheck;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;

@@ -14,7 +14,7 @@ import io.vertxraft.DrainOptions;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -21,7 +21,7 @@ import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.HostTraffic;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;

@@ -71,10 +71,7 @@ class BrokenHostTest {
   void a_late_request_that_passes_the_tombstone_revives_a_destroyed_group() {
     MutantCore mutant =
         MutantCore.of(
-            directory,
-            HOST.resolve("replica/Tombstone.java"),
-            "admission <= removalIndex",
-            "false");
+            directory, HOST.resolve("model/Tombstone.java"), "admission <= removalIndex", "false");
 
     assertThat(explore(mutant, "destruction timeouts=0")).contains("resurrection", "Join[");
   }

@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.impl.release.Since;
-import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;

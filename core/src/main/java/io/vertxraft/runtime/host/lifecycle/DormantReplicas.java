@@ -2,8 +2,8 @@ package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.link.Throttle;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;

@@ -3,16 +3,16 @@ package io.vertxraft.runtime.host.lifecycle;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.host.model.GroupCharter;
+import io.vertxraft.runtime.host.model.LifecycleErrors;
+import io.vertxraft.runtime.host.model.ReplicaRecord;
 import io.vertxraft.runtime.host.registry.Registry;
-import io.vertxraft.runtime.host.replica.GroupCharter;
 import io.vertxraft.runtime.host.replica.GroupLaunch;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
-import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
-import io.vertxraft.runtime.host.replica.ReplicaRecord;
 import java.util.function.Function;
 
 /**

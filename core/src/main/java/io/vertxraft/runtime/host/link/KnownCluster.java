@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.runtime.host.model.Roster;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.link.HostCalls;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

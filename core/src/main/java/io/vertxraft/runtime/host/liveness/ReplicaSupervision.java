@@ -7,7 +7,7 @@ import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.Supervision;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.function.Consumer;
 

@@ -2,7 +2,7 @@ package io.vertxraft.runtime.host.registry;
 
 import io.vertx.core.Future;
 import io.vertxraft.runtime.NodeRuntime;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.vertxraft.runtime.host.registry;
 
 import io.vertxraft.Member;
-import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.liveness.Placement;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;
 import java.util.Collection;

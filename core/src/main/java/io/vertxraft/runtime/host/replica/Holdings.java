@@ -5,6 +5,8 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.LogHistory;
+import io.vertxraft.runtime.host.model.Holding;
+import io.vertxraft.runtime.host.model.LifecycleErrors;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.VertxScheduler;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.GroupIdentity;

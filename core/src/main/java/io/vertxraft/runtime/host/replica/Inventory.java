@@ -8,6 +8,8 @@ import io.vertxraft.Member;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.host.model.Holding;
+import io.vertxraft.runtime.host.model.Tombstone;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.Collection;

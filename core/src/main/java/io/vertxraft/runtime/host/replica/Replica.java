@@ -4,6 +4,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.host.model.ReplicaRecord;
 
 /** A replica on this host. Written on the host's context; readable from any thread. */
 public final class Replica {

@@ -9,6 +9,7 @@ import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.runtime.ReplicaControl;
+import io.vertxraft.runtime.host.model.ReplicaRecord;
 import io.vertxraft.spi.DelegatingGroupStorage;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;

@@ -1,7 +1,8 @@
 package io.vertxraft.runtime.host.replica;
 
 import io.vertxraft.protocol.LogHistory;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.model.Tombstone;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.vertxraft.testkit.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.Message;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.LogChain;
 import io.vertxraft.testkit.oracle.OracleSuite;
 import io.vertxraft.testkit.oracle.Violation;

@@ -3,7 +3,7 @@ package io.vertxraft.testkit.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.List;
 import java.util.Set;

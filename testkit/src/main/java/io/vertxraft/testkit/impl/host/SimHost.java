@@ -18,7 +18,7 @@ import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.host.HostRuntime;
 import io.vertxraft.runtime.host.link.HostContexts;
-import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;

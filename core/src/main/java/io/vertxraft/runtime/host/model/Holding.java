@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.replica;
+package io.vertxraft.runtime.host.model;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -8,7 +8,7 @@ import io.vertxraft.protocol.LogHistory;
 import java.util.List;
 
 /**
- * What one node holds under a group id, as it answers an {@link Inventory}.
+ * What one node holds under a group id, as it answers an inventory.
  *
  * @param epoch identifies the answering process
  * @param replicas the number of the node's replicas, of all groups
@@ -122,7 +122,7 @@ public record Holding(
    *
    * @param node the facts that all holdings of the answer share
    */
-  static Holding fromJson(JsonObject node, JsonObject json) {
+  public static Holding fromJson(JsonObject node, JsonObject json) {
     JsonObject replica = json.getJsonObject("replica");
     return new Holding(
         node.getLong("epoch"),
@@ -145,7 +145,7 @@ public record Holding(
   }
 
   /** Returns the facts about the group id; they are empty if the node has never seen it. */
-  JsonObject toJson() {
+  public JsonObject toJson() {
     JsonObject json = new JsonObject();
     if (deciding != 0) {
       json.put("deciding", deciding);

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.replica;
+package io.vertxraft.runtime.host.model;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -54,14 +54,14 @@ public final class LifecycleErrors {
             nodeId, groupId));
   }
 
-  static Rejected full(String nodeId, int groupsMax) {
+  public static Rejected full(String nodeId, int groupsMax) {
     return rejected(
         Rejected.Reason.HOST_FULL,
         format(
             "%s hosts groupsMax = %d groups: raise it or choose another node", nodeId, groupsMax));
   }
 
-  static Rejected unavailable(Collection<String> nodeIds) {
+  public static Rejected unavailable(Collection<String> nodeIds) {
     return rejected(
         Rejected.Reason.NODE_UNAVAILABLE,
         format(
@@ -96,7 +96,7 @@ public final class LifecycleErrors {
     return rejected(Rejected.Reason.SHUTTING_DOWN, nodeId + " is closed: call another node");
   }
 
-  static IllegalArgumentException unknownNode(String nodeId, Collection<String> known) {
+  public static IllegalArgumentException unknownNode(String nodeId, Collection<String> known) {
     return new IllegalArgumentException(
         format(
             "the node '%s' is not among the known nodes %s: correct the id, or start that node",

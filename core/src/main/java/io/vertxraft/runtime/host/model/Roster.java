@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.link;
+package io.vertxraft.runtime.host.model;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -90,7 +90,7 @@ public record Roster(
     return version > ACCEPTED && awaited.isEmpty();
   }
 
-  boolean isNewerThan(Roster other) {
+  public boolean isNewerThan(Roster other) {
     return AGE.compare(this, other) > 0;
   }
 
@@ -105,7 +105,7 @@ public record Roster(
     return nodes.containsKey(nodeId) && state(nodeId) != State.ACTIVE;
   }
 
-  Roster stamp() {
+  public Roster stamp() {
     return new Roster(cluster, generation, registry, STAMP, Map.of(), List.of(), 0, List.of());
   }
 

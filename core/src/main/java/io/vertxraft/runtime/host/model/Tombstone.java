@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.replica;
+package io.vertxraft.runtime.host.model;
 
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.buffer.Buffer;
@@ -43,7 +43,7 @@ public record Tombstone(
         HistoryJson.get(json));
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     JsonObject json = new JsonObject().put("version", VERSION).put("identity", identity);
     if (!isDestroyed()) {
       json.put("removalIndex", removalIndex);
@@ -54,12 +54,12 @@ public record Tombstone(
     return HistoryJson.put(json, ending).put("threading", threading.name()).toBuffer().getBytes();
   }
 
-  boolean isDestroyed() {
+  public boolean isDestroyed() {
     return removalIndex == DESTROYED;
   }
 
   /** Returns whether the configuration at {@code admission} is too old to create a replica. */
-  boolean outdates(long groupIdentity, long admission) {
+  public boolean outdates(long groupIdentity, long admission) {
     return identity == groupIdentity && admission <= removalIndex;
   }
 }

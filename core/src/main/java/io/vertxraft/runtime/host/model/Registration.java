@@ -1,7 +1,6 @@
-package io.vertxraft.runtime.host.registry;
+package io.vertxraft.runtime.host.model;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.runtime.host.replica.GroupCharter;
 
 /**
  * One of the groups that have had an id.
@@ -24,11 +23,11 @@ public record Registration(long identity, Phase phase, GroupCharter charter) {
   }
 
   /** Returns whether the group keeps others from using its id. */
-  boolean occupies() {
+  public boolean occupies() {
     return phase != Phase.REPLACED && phase != Phase.ENDED;
   }
 
-  static Registration fromJson(JsonObject json) {
+  public static Registration fromJson(JsonObject json) {
     JsonObject charter = json.getJsonObject("charter");
     return new Registration(
         json.getLong("identity"),
@@ -36,7 +35,7 @@ public record Registration(long identity, Phase phase, GroupCharter charter) {
         charter == null ? null : GroupCharter.fromJson(charter));
   }
 
-  JsonObject toJson() {
+  public JsonObject toJson() {
     JsonObject json = JsonObject.of("identity", identity, "phase", phase.name());
     return charter == null ? json : json.put("charter", charter.toJson());
   }

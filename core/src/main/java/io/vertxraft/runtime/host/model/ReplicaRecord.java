@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.replica;
+package io.vertxraft.runtime.host.model;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -8,7 +8,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.spi.GroupCatalog;
 import java.util.List;
 
@@ -37,7 +36,7 @@ public record ReplicaRecord(
     List<String> restoredOn,
     boolean hasTimers) {
   /** The record of a replica that a plain node has written, which the catalogue holds as empty. */
-  static final ReplicaRecord ADOPTED =
+  public static final ReplicaRecord ADOPTED =
       new ReplicaRecord(Stage.ADOPTED, GroupCharter.ADOPTED, 0, 0, List.of(), 0, List.of(), false);
 
   private static final int VERSION = 1;
@@ -84,7 +83,7 @@ public record ReplicaRecord(
    *
    * @throws IllegalStateException if a newer release has written it
    */
-  static ReplicaRecord of(GroupCatalog.Replica stored, String nodeId) {
+  public static ReplicaRecord of(GroupCatalog.Replica stored, String nodeId) {
     if (stored.record().length == 0) {
       return ADOPTED;
     }
@@ -97,7 +96,7 @@ public record ReplicaRecord(
     return json.getBoolean(TIMERS, false) ? record.withTimers() : record;
   }
 
-  ReplicaRecord withTimers() {
+  public ReplicaRecord withTimers() {
     return new ReplicaRecord(
         stage, charter, identity, admission, members, coordinatorEpoch, restoredOn, true);
   }
@@ -157,7 +156,7 @@ public record ReplicaRecord(
     return json;
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     return (hasTimers ? toJson().put(TIMERS, true) : toJson()).toBuffer().getBytes();
   }
 

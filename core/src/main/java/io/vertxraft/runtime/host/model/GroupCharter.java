@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.replica;
+package io.vertxraft.runtime.host.model;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -8,7 +8,6 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.host.link.Roster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +24,7 @@ import java.util.Set;
 public record GroupCharter(
     long identity, List<MembershipEntry.Member> founders, JsonObject overrides) {
   /** The charter of a group that plain nodes have bootstrapped. */
-  static final GroupCharter ADOPTED = new GroupCharter(0, List.of(), new JsonObject());
+  public static final GroupCharter ADOPTED = new GroupCharter(0, List.of(), new JsonObject());
 
   public GroupCharter {
     founders = List.copyOf(founders);
@@ -91,7 +90,7 @@ public record GroupCharter(
   }
 
   /** Returns the content of the group's first log entry. */
-  MembershipEntry firstEntry() {
+  public MembershipEntry firstEntry() {
     return MembershipEntry.UNKNOWN.founding(identity, founders, MembershipEntry.Ancestry.NONE);
   }
 

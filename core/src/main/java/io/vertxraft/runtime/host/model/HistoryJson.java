@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.replica;
+package io.vertxraft.runtime.host.model;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.protocol.Lineage;

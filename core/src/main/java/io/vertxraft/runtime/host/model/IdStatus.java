@@ -1,9 +1,9 @@
-package io.vertxraft.runtime.host.registry;
+package io.vertxraft.runtime.host.model;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.runtime.host.registry.Registration.Phase;
+import io.vertxraft.runtime.host.model.Registration.Phase;
 import java.util.List;
 
 /**
@@ -24,7 +24,7 @@ public record IdStatus(
     long reservedFor,
     long ticket,
     boolean isComplete) {
-  static IdStatus fromJson(JsonObject json) {
+  public static IdStatus fromJson(JsonObject json) {
     String phase = json.getString("phase");
     return new IdStatus(
         JsonLists.objects(json.getJsonArray("groups"), Registration::fromJson),
@@ -35,7 +35,7 @@ public record IdStatus(
         json.getBoolean("complete"));
   }
 
-  JsonObject toJson() {
+  public JsonObject toJson() {
     return new JsonObject()
         .put("groups", new JsonArray(groups.stream().map(Registration::toJson).toList()))
         .put("phase", phase == null ? null : phase.name())
