@@ -202,9 +202,9 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source, Regist
                       new NodeConditions(options, scheduler, nodes, liveness));
               GroupRouter router = new GroupRouter(parts);
               GroupLifecycle lifecycle = new GroupLifecycle(parts, router);
-              running =
-                  new Running(
-                      parts, router, lifecycle, new HostOperations(parts, lifecycle, attributes));
+              HostOperations operations = new HostOperations(parts, lifecycle, attributes);
+              HostHandlers.register(parts, router, lifecycle, operations);
+              running = new Running(parts, router, lifecycle, operations);
               return running;
             });
   }

@@ -22,6 +22,7 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.examples.harness.Baselines;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The JSON messages between hosts, which must stay compatible as {@code HostCalls} describes. After
+ * The JSON messages between hosts, which must stay compatible as their package describes. After
  * adding a kind or an optional field, make {@link #makeEveryCall} send it, so that the next
  * baseline includes it.
  */
@@ -140,7 +141,7 @@ class HostCallsGoldenTest {
     n1.scheduler()
         .execute(
             () -> {
-              n1.calls().tell("n2", "later.notification", new JsonObject());
+              n1.calls().tell("n2", untyped("later.notification"), new JsonObject());
               n1.endpoint().send("n2", new byte[] {99, 1, 2});
             });
 
@@ -171,6 +172,11 @@ class HostCallsGoldenTest {
         .hasMessage("why");
   }
 
+  private static HostCall<JsonObject, JsonObject> untyped(String kind) {
+    HostCall.Codec<JsonObject> plain = new HostCall.Codec<>(json -> json, json -> json);
+    return new HostCall<>(kind, plain, plain);
+  }
+
   private HostParts parts(String nodeId) {
     return hosts.host(nodeId).api().parts();
   }
@@ -181,7 +187,7 @@ class HostCallsGoldenTest {
         reply ->
             sender
                 .scheduler()
-                .execute(() -> sender.calls().call(to, kind, request).onComplete(reply)));
+                .execute(() -> sender.calls().call(to, untyped(kind), request).onComplete(reply)));
   }
 
   /** A call to the caller's own node is not transmitted, so n4 mostly calls and holds nothing. */
@@ -231,8 +237,8 @@ class HostCallsGoldenTest {
     parts("n2")
         .calls()
         .handle(
-            "later.request",
-            (from, request) ->
+            untyped("later.request"),
+            request ->
                 Future.failedFuture(
                     new RaftException.Unknown(RaftException.Unknown.Reason.DEADLINE, "why", "n2")));
     assertThat(hosts.failureOf(call("n4", "n2", "later.request", new JsonObject())))

@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.host.balancing;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
@@ -25,6 +24,7 @@ import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.EnumMap;
 import java.util.List;
@@ -33,7 +33,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Lists groups, balances leaders and drains nodes. Confined to the host's context. */
 public final class HostOperations {
-  private static final String STATUS = "status";
+  /** The components that answer other hosts. */
+  public record Servers(
+      ReplicaFeed feed,
+      LeaderOffers offers,
+      NodeDuties duties,
+      HostUpgrade upgrade,
+      HostReadOnly readOnly,
+      LostGroups lost) {}
 
   private final HostParts parts;
   private final Attributes attributes;
@@ -71,8 +78,10 @@ public final class HostOperations {
     this.upgrade = new HostUpgrade(parts, lifecycle);
     this.readOnly = new HostReadOnly(parts, census);
     this.lost = new LostGroups(parts, census);
-    parts.calls().handle(ReplicaFeed.KIND, (from, request) -> feed.page(request));
-    parts.calls().handle(STATUS, (from, request) -> status().map(HostStatus::toJson));
+  }
+
+  public Servers servers() {
+    return new Servers(feed, offers, duties, upgrade, readOnly, lost);
   }
 
   /** Starts; the host counts as starting until its replicas are {@code reopened}. */
@@ -119,7 +128,7 @@ public final class HostOperations {
     }
     operations.requireKnown(nodeId);
     operations.requireUp(nodeId);
-    return parts.calls().call(nodeId, STATUS, new JsonObject()).map(HostStatus::fromJson);
+    return parts.calls().call(nodeId, HostProtocol.STATUS, null);
   }
 
   public Future<GroupOverview> overview(boolean isLocal) {
@@ -130,7 +139,7 @@ public final class HostOperations {
     return lost.find();
   }
 
-  private Future<HostStatus> status() {
+  public Future<HostStatus> status() {
     return feed.groups().map(this::status);
   }
 

@@ -4,18 +4,18 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftHost;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.OperationMessages.Swept;
+import io.vertxraft.runtime.host.wire.OperationMessages.SwitchMode;
 
 /** Executes {@link RaftHost#setReadOnly}. Confined to the host's context. */
-final class HostReadOnly {
-  private static final String ENABLED = "enabled";
-
+public final class HostReadOnly {
   /** A sweep misses, or fails for, a group whose leadership moves meanwhile. */
   private static final int SWEEPS_MAX = 3;
 
@@ -26,12 +26,13 @@ final class HostReadOnly {
   HostReadOnly(HostParts parts, GroupCensus census) {
     this.parts = parts;
     this.census = census;
-    this.sweep =
-        new ReplicaSweep(
-            parts,
-            "readOnly",
-            (request, view) -> mayDiffer(view, request.getBoolean(ENABLED)),
-            (request, node) -> node.setReadOnly(request.getBoolean(ENABLED)));
+    this.sweep = new ReplicaSweep(parts);
+  }
+
+  public Future<Swept> batch(SwitchMode request) {
+    boolean enabled = request.isReadOnly();
+    return sweep.batch(
+        request.after(), view -> mayDiffer(view, enabled), node -> node.setReadOnly(enabled));
   }
 
   /** Only a ready leader has certainly applied the last switch. */
@@ -45,7 +46,7 @@ final class HostReadOnly {
 
   private Future<Void> set(boolean enabled, int sweeps) {
     return sweep
-        .run(JsonObject.of(ENABLED, enabled))
+        .run(HostProtocol.SWITCH_MODE, after -> new SwitchMode(enabled, after))
         .compose(
             failures ->
                 failures.isEmpty()

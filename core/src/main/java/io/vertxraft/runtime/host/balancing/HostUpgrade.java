@@ -1,16 +1,20 @@
 package io.vertxraft.runtime.host.balancing;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
+import io.vertxraft.RaftNode;
+import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.OperationMessages.Finalize;
+import io.vertxraft.runtime.host.wire.OperationMessages.Swept;
 import java.util.List;
 
 /** Executes {@link RaftHost#finalizeUpgrade}. Confined to the host's context. */
-final class HostUpgrade {
+public final class HostUpgrade {
   private final HostParts parts;
   private final GroupLifecycle lifecycle;
   private final ReplicaSweep sweep;
@@ -18,12 +22,11 @@ final class HostUpgrade {
   HostUpgrade(HostParts parts, GroupLifecycle lifecycle) {
     this.lifecycle = lifecycle;
     this.parts = parts;
-    this.sweep =
-        new ReplicaSweep(
-            parts,
-            "finalizeUpgrade",
-            (request, view) -> view.hasOlderFormat(),
-            (request, node) -> node.finalizeUpgrade());
+    this.sweep = new ReplicaSweep(parts);
+  }
+
+  public Future<Swept> batch(Finalize request) {
+    return sweep.batch(request.after(), ReplicaView::hasOlderFormat, RaftNode::finalizeUpgrade);
   }
 
   /** Returns the number of groups that this node leads and whose upgrade awaits finalization. */
@@ -33,7 +36,7 @@ final class HostUpgrade {
 
   Future<Void> run() {
     return sweep
-        .run(new JsonObject())
+        .run(HostProtocol.FINALIZE, Finalize::new)
         .compose(
             failures ->
                 failures.isEmpty()

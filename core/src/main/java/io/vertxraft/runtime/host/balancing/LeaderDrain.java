@@ -10,6 +10,7 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.OperationMessages.Offer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -101,7 +102,7 @@ final class LeaderDrain {
       batch.add(byTarget.get(target).poll());
     }
     offers
-        .offer(target, batch, LeaderOffers.DRAIN)
+        .offer(target, batch, Offer.DRAIN)
         .onSuccess(
             outcome -> {
               done += outcome.moved().size();

@@ -1,17 +1,17 @@
 package io.vertxraft.runtime.host.balancing;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.CallerFutures;
-import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.compat.EarlierHosts;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.OperationMessages.Acceptance;
+import io.vertxraft.runtime.host.wire.OperationMessages.Offer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -26,20 +26,15 @@ import java.util.function.Function;
  * The target also limits how many it takes, so that several senders cannot overfill it together.
  * Confined to the host's context.
  */
-final class LeaderOffers {
+public final class LeaderOffers {
   /** The maximum number of concurrent transfers. */
   static final int BATCH_MAX = 32;
-
-  private static final String KIND = "leaderships";
 
   /** Balancing moves a group's leadership at most once in this time. */
   private static final long REST_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** How far the follower of a busy group may be behind and still count as caught up. */
   private static final int LAG_ENTRIES_MAX = 1_024;
-
-  /** The sender's number of leaders in an offer that must be taken regardless of the numbers. */
-  static final int DRAIN = -1;
 
   /**
    * The outcome of an offer.
@@ -61,7 +56,6 @@ final class LeaderOffers {
 
   LeaderOffers(HostParts parts) {
     this.parts = parts;
-    parts.calls().handle(KIND, (from, offer) -> answer(from, offer));
   }
 
   /** Returns whether a group's leadership was moved within the last minute. */
@@ -86,27 +80,25 @@ final class LeaderOffers {
   /**
    * Offers groups to a node, and transfers those that it accepts. Never fails.
    *
-   * @param leaders the number of groups that this node leads, or {@link #DRAIN}
+   * @param leaders the number of groups that this node leads, or {@link Offer#DRAIN}
    */
   Future<Outcome> offer(String target, List<Replica> batch, int leaders) {
-    JsonObject commits = new JsonObject();
+    Map<String, Long> commits = new LinkedHashMap<>();
     batch.forEach(replica -> commits.put(replica.groupId(), replica.view().commitIndex()));
-    JsonObject offer = new JsonObject().put("leaders", leaders).put("groups", commits);
-    Future<JsonObject> answer =
+    Future<Acceptance> answer =
         parts.endpoint().isOlder(target)
-            ? Future.succeededFuture(EarlierHosts.acceptance(commits.fieldNames()))
-            : parts.calls().call(target, KIND, offer);
+            ? Future.succeededFuture(
+                new Acceptance(EarlierHosts.accepted(commits.keySet()), Map.of()))
+            : parts.calls().call(target, HostProtocol.OFFER, new Offer(leaders, commits));
     Outcome outcome = new Outcome(new ArrayList<>(), new TreeMap<>());
     return answer
         .onFailure(
-            cause ->
-                commits.fieldNames().forEach(id -> outcome.problems().put(id, cause.getMessage())))
+            cause -> commits.keySet().forEach(id -> outcome.problems().put(id, cause.getMessage())))
         .compose(
             reply -> {
-              outcome.problems().putAll(JsonLists.texts(reply.getJsonObject("refused")));
+              outcome.problems().putAll(reply.refused());
               List<Future<Void>> transfers = new ArrayList<>();
-              JsonLists.strings(reply.getJsonArray("accepted"))
-                  .forEach(id -> transfers.add(transfer(id, target, outcome)));
+              reply.accepted().forEach(id -> transfers.add(transfer(id, target, outcome)));
               return Future.join(transfers);
             })
         .transform(done -> Future.succeededFuture(outcome));
@@ -136,19 +128,19 @@ final class LeaderOffers {
 
   // --- the target -------------------------------------------------------------------------------
 
-  private Future<JsonObject> answer(String from, JsonObject offer) {
-    JsonObject groups = offer.getJsonObject("groups");
+  public Future<Acceptance> answer(String from, Offer offer) {
+    Map<String, Long> groups = offer.commitIndexes();
     List<String> ready = new ArrayList<>();
-    JsonObject refused = new JsonObject();
+    Map<String, String> refused = new LinkedHashMap<>();
     List<Future<RaftStatus>> checks = new ArrayList<>();
-    for (String id : groups.fieldNames()) {
+    for (String id : groups.keySet()) {
       checks.add(
           onReplica(id, RaftNode::status)
               .andThen(
                   status -> {
                     if (status.failed()) {
                       refused.put(id, status.cause().getMessage());
-                    } else if (isCaughtUp(status.result(), from, groups.getLong(id))) {
+                    } else if (isCaughtUp(status.result(), from, groups.get(id))) {
                       ready.add(id);
                     } else {
                       refused.put(id, "the replica on " + parts.nodeId() + " has not caught up");
@@ -158,10 +150,7 @@ final class LeaderOffers {
     return Future.join(checks)
         .transform(
             done ->
-                Future.succeededFuture(
-                    new JsonObject()
-                        .put("accepted", accept(ready, offer.getInteger("leaders")))
-                        .put("refused", refused)));
+                Future.succeededFuture(new Acceptance(accept(ready, offer.leaders()), refused)));
   }
 
   /** Returns whether a follower could serve at once as the leader. */
@@ -171,7 +160,7 @@ final class LeaderOffers {
         && replica.getAppliedIndex() + LAG_ENTRIES_MAX >= commitIndex;
   }
 
-  private JsonArray accept(List<String> ready, int senderLeaders) {
+  private List<String> accept(List<String> ready, int senderLeaders) {
     long now = parts.scheduler().nanoTime();
     awaited
         .entrySet()
@@ -185,8 +174,8 @@ final class LeaderOffers {
     // A repeated offer gets the same answer.
     ready.forEach(awaited::remove);
     int own = parts.liveness().leaders() + awaited.size();
-    int count = senderLeaders == DRAIN ? ready.size() : (senderLeaders - own) / 2;
-    JsonArray accepted = new JsonArray();
+    int count = senderLeaders == Offer.DRAIN ? ready.size() : (senderLeaders - own) / 2;
+    List<String> accepted = new ArrayList<>();
     for (String id : ready) {
       if (accepted.size() < count && !isRefusing && !parts.liveness().isDraining(parts.nodeId())) {
         accepted.add(id);

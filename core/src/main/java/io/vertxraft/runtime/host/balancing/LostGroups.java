@@ -1,14 +1,12 @@
 package io.vertxraft.runtime.host.balancing;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
-import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.registry.RegisteredGroups;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.HostProtocol;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,11 +15,7 @@ import java.util.TreeSet;
  * Finds the registered groups of which no node that answers holds a replica, and which no listing
  * therefore shows. It wakes no group. Confined to the host's context.
  */
-final class LostGroups {
-  private static final String KIND = "lostGroups";
-  private static final String FIRST = "first";
-  private static final String COUNT = "count";
-  private static final String SILENT = "silent";
+public final class LostGroups {
   private static final int NAMED_MAX = 5;
 
   private final HostParts parts;
@@ -30,24 +24,27 @@ final class LostGroups {
   LostGroups(HostParts parts, GroupCensus census) {
     this.parts = parts;
     this.census = census;
-    parts.calls().handle(KIND, (from, request) -> compare());
   }
 
   /** Asks all nodes that are up, of which the registry's leader answers. Never fails. */
   Future<GroupOverview.Lost> find() {
-    List<Future<JsonObject>> replies =
+    List<Future<GroupOverview.Lost>> replies =
         parts.nodes().all().stream()
             .map(Member::getNodeId)
             .filter(id -> parts.roster().isComplete() && parts.liveness().isUp(id))
-            .map(id -> parts.calls().call(id, KIND, new JsonObject()).otherwise(new JsonObject()))
+            .map(
+                id ->
+                    parts
+                        .calls()
+                        .call(id, HostProtocol.LOST_GROUPS, null)
+                        .otherwise(GroupOverview.Lost.NONE))
             .toList();
     return Future.all(replies)
         .map(
             all ->
                 replies.stream()
                     .map(Future::result)
-                    .filter(reply -> reply.getInteger(COUNT, 0) > 0)
-                    .map(LostGroups::decode)
+                    .filter(reply -> reply.count() > 0)
                     .findFirst()
                     .orElse(GroupOverview.Lost.NONE));
   }
@@ -56,7 +53,7 @@ final class LostGroups {
    * A replica is prepared before its group is registered, and deleted after its destruction is. A
    * group that is registered both before and after a listing must therefore be in it.
    */
-  private Future<JsonObject> compare() {
+  public Future<GroupOverview.Lost> compare() {
     Set<String> silent = new TreeSet<>();
     // Nodes answer at different times, so one listing can miss a replica that moves.
     return unlisted(RegisteredGroups.ofLeader(parts), silent)
@@ -68,7 +65,9 @@ final class LostGroups {
                     : ids.stream()
                         .filter(Set.copyOf(RegisteredGroups.ofLeader(parts))::contains)
                         .toList())
-        .map(ids -> encode(ids, silent));
+        .map(
+            ids ->
+                new GroupOverview.Lost(ids.stream().limit(NAMED_MAX).toList(), ids.size(), silent));
   }
 
   /**
@@ -88,18 +87,5 @@ final class LostGroups {
 
   private static boolean isHeld(String groupId, GroupCensus.Result all) {
     return all.answered().values().stream().anyMatch(node -> node.rows().containsKey(groupId));
-  }
-
-  private static JsonObject encode(List<String> ids, Set<String> silent) {
-    return JsonObject.of(
-            COUNT, ids.size(), FIRST, new JsonArray(ids.stream().limit(NAMED_MAX).toList()))
-        .put(SILENT, new JsonArray(List.copyOf(silent)));
-  }
-
-  private static GroupOverview.Lost decode(JsonObject reply) {
-    return new GroupOverview.Lost(
-        JsonLists.strings(reply.getJsonArray(FIRST)),
-        reply.getInteger(COUNT),
-        Set.copyOf(JsonLists.strings(reply.getJsonArray(SILENT, new JsonArray()))));
   }
 }

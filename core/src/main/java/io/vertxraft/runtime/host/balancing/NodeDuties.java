@@ -12,16 +12,19 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.logging.Logs;
-import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.registry.RegistryClient;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
+import io.vertxraft.runtime.host.wire.OperationMessages.Retire;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,11 +35,7 @@ import java.util.function.Function;
  * itself or of nodes that are down. {@link OperationCalls} sends the requests. Confined to the
  * host's context.
  */
-final class NodeDuties {
-  static final String BEGIN = "operation.begin";
-  static final String REPORT = "operation.report";
-  static final String CANCEL = "operation.cancel";
-  private static final String RETIRE = "operation.retire";
+public final class NodeDuties {
   private static final String SECTION = "operations";
   private static final Logger LOG = Logs.of(NodeDuties.class);
 
@@ -73,41 +72,6 @@ final class NodeDuties {
     rebalance =
         stored.getBoolean("rebalance", false) ? mover(Kind.REBALANCE, parts.nodeId()) : null;
     announce();
-    parts
-        .calls()
-        .handle(
-            BEGIN,
-            (from, request) ->
-                begin(kind(request), request.getString("node"), request.getBoolean("dryRun"))
-                    .map(DrainReport::toJson));
-    parts
-        .calls()
-        .handle(
-            REPORT,
-            (from, request) ->
-                Future.succeededFuture(report(kind(request), request.getString("node"))));
-    parts
-        .calls()
-        .handle(
-            CANCEL, (from, request) -> cancel(kind(request), request.getString("node")).mapEmpty());
-    parts
-        .calls()
-        .handle(
-            RETIRE,
-            (from, request) ->
-                parts
-                    .cluster()
-                    .adoptFrom(request)
-                    .compose(adopted -> retire(request.getString("node")))
-                    .mapEmpty());
-  }
-
-  static JsonObject request(Kind kind, String nodeId) {
-    return new JsonObject().put("kind", kind.name()).put("node", nodeId).put("dryRun", false);
-  }
-
-  private static Kind kind(JsonObject request) {
-    return Kind.valueOf(request.getString("kind"));
   }
 
   private Relocation mover(Kind kind, String nodeId) {
@@ -152,15 +116,14 @@ final class NodeDuties {
     return kind == Kind.REBALANCE ? rebalance : decommissions.get(nodeId);
   }
 
-  /** Returns an operation's report, or an empty object if this node does not have it. */
-  private JsonObject report(Kind kind, String nodeId) {
+  /** Returns an operation's report, if this node has the operation. */
+  public Future<Optional<DrainReport>> report(Duty duty) {
     requireOpen();
-    if (kind == Kind.DRAIN) {
-      return drain.isOn() ? drain.report(false).toJson() : new JsonObject();
-    }
-    return current(kind, nodeId) == null
-        ? new JsonObject()
-        : current(kind, nodeId).report(false).toJson();
+    return Future.succeededFuture(
+        duty.kind() == Kind.DRAIN
+            ? Optional.of(drain).filter(LeaderDrain::isOn).map(running -> running.report(false))
+            : Optional.ofNullable(current(duty.kind(), duty.nodeId()))
+                .map(running -> running.report(false)));
   }
 
   private void requireOpen() {
@@ -172,10 +135,12 @@ final class NodeDuties {
     }
   }
 
-  private Future<DrainReport> begin(Kind kind, String nodeId, boolean dryRun) {
+  public Future<DrainReport> begin(Duty duty) {
+    Kind kind = duty.kind();
+    String nodeId = duty.nodeId();
     requireOpen();
     if (kind == Kind.DRAIN) {
-      if (dryRun) {
+      if (duty.isDryRun()) {
         return Future.succeededFuture(drain.report(true));
       }
       drain.set(true);
@@ -191,7 +156,9 @@ final class NodeDuties {
         .survey()
         .compose(
             planned ->
-                dryRun ? Future.succeededFuture(mover.report(true)) : adopt(mover, kind, nodeId));
+                duty.isDryRun()
+                    ? Future.succeededFuture(mover.report(true))
+                    : adopt(mover, kind, nodeId));
   }
 
   private Future<DrainReport> adopt(Relocation mover, Kind kind, String nodeId) {
@@ -262,19 +229,20 @@ final class NodeDuties {
   }
 
   private Future<Void> announceRetirement(String nodeId) {
-    List<Future<JsonObject>> calls = new ArrayList<>();
+    List<Future<Void>> calls = new ArrayList<>();
     for (Member node : parts.nodes().all()) {
       if (parts.liveness().isUp(node.getNodeId())) {
         calls.add(
             parts
                 .calls()
-                .call(
-                    node.getNodeId(),
-                    RETIRE,
-                    JsonObject.of("node", nodeId, KnownCluster.ROSTER, parts.roster().toJson())));
+                .call(node.getNodeId(), HostProtocol.RETIRE, new Retire(nodeId, parts.roster())));
       }
     }
     return Future.join(calls).mapEmpty();
+  }
+
+  public Future<Void> retired(Retire report) {
+    return parts.cluster().adopt(report.roster()).compose(adopted -> retire(report.nodeId()));
   }
 
   private Future<Void> retire(String nodeId) {
@@ -290,7 +258,9 @@ final class NodeDuties {
   }
 
   /** Cancels a rebalance, or undrains a node. */
-  private Future<Void> cancel(Kind kind, String nodeId) {
+  public Future<Void> cancel(Duty duty) {
+    Kind kind = duty.kind();
+    String nodeId = duty.nodeId();
     requireOpen();
     return kind != Kind.REBALANCE && parts.roster().excludes(nodeId)
         ? registry.exclude(nodeId, false).compose(decided -> end(kind, nodeId))
@@ -345,7 +315,7 @@ final class NodeDuties {
         store();
       } else if (mover != null && !parts.roster().exists()) {
         // The node has returned, and takes over its own decommission.
-        parts.calls().tell(id, BEGIN, request(Kind.DECOMMISSION, id));
+        parts.calls().tell(id, HostProtocol.BEGIN, new Duty(Kind.DECOMMISSION, id));
       }
     }
   }

@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
@@ -13,6 +12,8 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
@@ -55,7 +56,6 @@ final class OperationCalls {
         kind != Kind.REBALANCE && parts.liveness().isUp(nodeId)
             ? Future.succeededFuture(nodeId)
             : findRunner(kind, nodeId).map(found -> found == null ? parts.nodeId() : found);
-    JsonObject request = NodeDuties.request(kind, nodeId).put("dryRun", options.isDryRun());
     long timeoutMs = BEGIN_TIMEOUTS * TimeUnit.NANOSECONDS.toMillis(parts.electionTimeoutNanos());
     return runner.compose(
         node ->
@@ -63,10 +63,9 @@ final class OperationCalls {
                 .calls()
                 .call(
                     node,
-                    NodeDuties.BEGIN,
-                    kind == Kind.REBALANCE ? request.put("node", node) : request,
+                    HostProtocol.BEGIN,
+                    new Duty(kind, kind == Kind.REBALANCE ? node : nodeId, options.isDryRun()),
                     timeoutMs)
-                .map(DrainReport::fromJson)
                 .compose(
                     report ->
                         options.isDryRun() || options.getWaitMs() == 0
@@ -77,15 +76,16 @@ final class OperationCalls {
   /** Returns the node on which an operation is in progress, or null. */
   private Future<String> findRunner(Kind kind, String nodeId) {
     Set<String> found = new TreeSet<>();
-    List<Future<JsonObject>> calls = new ArrayList<>();
+    List<Future<?>> calls = new ArrayList<>();
     for (String node : nodesUp()) {
       calls.add(
           parts
               .calls()
-              .call(node, NodeDuties.REPORT, NodeDuties.request(kind, nodeId))
+              .call(node, HostProtocol.REPORT, new Duty(kind, nodeId))
               .andThen(
                   reply -> {
-                    if (reply.succeeded() && !reply.result().getBoolean("finished", true)) {
+                    if (reply.succeeded()
+                        && reply.result().filter(report -> !report.finished()).isPresent()) {
                       found.add(node);
                     }
                   }));
@@ -120,11 +120,7 @@ final class OperationCalls {
   Future<Void> cancel(Kind kind, String nodeId) {
     return Future.join(
             nodesUp().stream()
-                .map(
-                    node ->
-                        parts
-                            .calls()
-                            .call(node, NodeDuties.CANCEL, NodeDuties.request(kind, nodeId)))
+                .map(node -> parts.calls().call(node, HostProtocol.CANCEL, new Duty(kind, nodeId)))
                 .toList())
         .mapEmpty();
   }
@@ -206,11 +202,11 @@ final class OperationCalls {
     private void poll() {
       parts
           .calls()
-          .call(runner, NodeDuties.REPORT, NodeDuties.request(last.kind(), last.nodeId()))
+          .call(runner, HostProtocol.REPORT, new Duty(last.kind(), last.nodeId()))
           .onComplete(
               (reply, cause) -> {
-                if (cause == null && !reply.isEmpty()) {
-                  last = DrainReport.fromJson(reply);
+                if (cause == null && reply.isPresent()) {
+                  last = reply.get();
                 } else if (cause == null
                     && !runner.equals(last.nodeId())
                     && parts.liveness().isUp(last.nodeId())) {

@@ -3,119 +3,108 @@ package io.vertxraft.runtime.host.balancing;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.HostCall;
+import io.vertxraft.runtime.host.wire.OperationMessages.Swept;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Makes a call for the groups of a whole cluster: one node after the other makes it on its
  * replicas, in batches. Confined to the host's context.
  */
 final class ReplicaSweep {
-  private static final String AFTER = "after";
-  private static final String FAILURE = "failure";
-
   /** How many groups a node wakes at a time. */
   private static final int BATCH = 64;
 
   private final HostParts parts;
-  private final String kind;
-  private final BiPredicate<JsonObject, ReplicaView> needs;
-  private final BiFunction<JsonObject, RaftNode, Future<?>> call;
+
+  ReplicaSweep(HostParts parts) {
+    this.parts = parts;
+  }
 
   /**
-   * Serves the requests of one kind.
+   * Returns the failures of nodes and groups.
    *
-   * @param needs whether a request would change a replica
+   * @param request makes the request for the batch after a group id
    */
-  ReplicaSweep(
-      HostParts parts,
-      String kind,
-      BiPredicate<JsonObject, ReplicaView> needs,
-      BiFunction<JsonObject, RaftNode, Future<?>> call) {
-    this.parts = parts;
-    this.kind = kind;
-    this.needs = needs;
-    this.call = call;
-    parts.calls().handle(kind, (from, request) -> batch(request));
-  }
-
-  /** Returns the failures of nodes and groups. */
-  Future<List<String>> run(JsonObject request) {
-    List<String> nodes = parts.nodes().all().stream().map(Member::getNodeId).toList();
+  <Q> Future<List<String>> run(HostCall<Q, Swept> kind, Function<String, Q> request) {
+    RaftOptions defaults = parts.options().getGroupDefaults();
+    long timeoutMs = defaults.getApplyTimeoutMs() + 3 * defaults.getElectionTimeoutMs();
     List<String> failures = new ArrayList<>();
-    return askEach(nodes.iterator(), request, failures).map(failures);
-  }
-
-  private Future<Void> askEach(Iterator<String> nodes, JsonObject request, List<String> failures) {
-    return nodes.hasNext()
-        ? ask(nodes.next(), request, "", failures)
-            .compose(asked -> askEach(nodes, request, failures))
-        : Future.succeededFuture();
+    Future<Void> swept = Future.succeededFuture();
+    for (Member node : parts.nodes().all()) {
+      String id = node.getNodeId();
+      Function<String, Future<Swept>> batch =
+          after ->
+              parts
+                  .calls()
+                  .call(id, kind, request.apply(after), timeoutMs, () -> parts.liveness().isUp(id));
+      swept = swept.compose(earlier -> ask(batch, "", failures));
+    }
+    return swept.map(failures);
   }
 
   /** Never fails, so that one node or group holds back no other. */
-  private Future<Void> ask(String node, JsonObject request, String after, List<String> failures) {
-    RaftOptions defaults = parts.options().getGroupDefaults();
-    long timeoutMs = defaults.getApplyTimeoutMs() + 3 * defaults.getElectionTimeoutMs();
-    return parts
-        .calls()
-        .call(
-            node,
-            kind,
-            request.copy().put(AFTER, after),
-            timeoutMs,
-            () -> parts.liveness().isUp(node))
-        .otherwise(cause -> JsonObject.of(FAILURE, cause.getMessage()))
+  private static Future<Void> ask(
+      Function<String, Future<Swept>> batch, String after, List<String> failures) {
+    return batch
+        .apply(after)
+        .otherwise(cause -> new Swept(cause.getMessage(), null))
         .compose(
             reply -> {
-              if (reply.getString(FAILURE) != null) {
-                failures.add(reply.getString(FAILURE));
+              if (reply.failure() != null) {
+                failures.add(reply.failure());
               }
-              String next = reply.getString(AFTER);
-              return next == null ? Future.succeededFuture() : ask(node, request, next, failures);
+              return reply.after() == null
+                  ? Future.succeededFuture()
+                  : ask(batch, reply.after(), failures);
             });
   }
 
-  /** Replies with the first failure, and with the id after which to continue. */
-  private Future<JsonObject> batch(JsonObject request) {
-    String after = request.getString(AFTER, "");
+  /**
+   * Makes a call on the next local replicas after a group id.
+   *
+   * @param needs whether the call would change a replica
+   */
+  Future<Swept> batch(
+      String after, Predicate<ReplicaView> needs, Function<RaftNode, Future<?>> call) {
     List<Future<?>> calls = new ArrayList<>();
-    JsonObject reply = new JsonObject();
+    List<String> failures = new ArrayList<>();
     for (Replica replica : parts.replicas().all().tailMap(after, false).values()) {
-      if (replica.isReopening()) {
-        reply.getMap().putIfAbsent(FAILURE, parts.nodeId() + " is still opening its replicas");
+      if (replica.isReopening() && failures.isEmpty()) {
+        failures.add(parts.nodeId() + " is still opening its replicas");
       }
       RaftNode node = replica.node();
-      if (node != null && needs.test(request, replica.view())) {
+      if (node != null && needs.test(replica.view())) {
         calls.add(
-            CallerFutures.completeOn(parts.scheduler(), call.apply(request, node))
-                .onFailure(cause -> reply.getMap().putIfAbsent(FAILURE, describe(replica, cause))));
+            CallerFutures.completeOn(parts.scheduler(), call.apply(node))
+                .onFailure(cause -> failures.add(describe(replica, cause))));
       }
       if (calls.size() == BATCH) {
-        reply.put(AFTER, replica.groupId());
-        break;
+        return outcome(calls, failures, replica.groupId());
       }
     }
-    return Future.join(calls)
-        .transform(
-            done -> {
-              // Such a batch points to a node that fails the further groups too, each after a wait.
-              if (calls.stream().allMatch(Future::failed)) {
-                reply.remove(AFTER);
-              }
-              return Future.succeededFuture(reply);
-            });
+    return outcome(calls, failures, null);
+  }
+
+  private static Future<Swept> outcome(List<Future<?>> calls, List<String> failures, String last) {
+    // A batch that fails as a whole points to a node that would fail the further groups too.
+    return LifecycleCalls.settled(calls)
+        .map(
+            done ->
+                new Swept(
+                    failures.isEmpty() ? null : failures.get(0),
+                    calls.stream().allMatch(Future::failed) ? null : last));
   }
 
   private static String describe(Replica replica, Throwable cause) {

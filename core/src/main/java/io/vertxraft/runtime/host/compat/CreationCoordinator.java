@@ -3,7 +3,6 @@ package io.vertxraft.runtime.host.compat;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.release.Since;
@@ -18,6 +17,11 @@ import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.CreationMessages.Confirm;
+import io.vertxraft.runtime.host.wire.CreationMessages.Coordinate;
+import io.vertxraft.runtime.host.wire.CreationMessages.Start;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.spi.StorageException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,11 +38,6 @@ import java.util.Set;
  */
 @Since("0.0.5")
 public final class CreationCoordinator {
-  /** Asks the caller whether it still waits for a creation. */
-  public static final String CONFIRM = "group.create.confirm";
-
-  static final String CREATE = "group.create";
-
   /** One attempt to create a group. */
   private record Attempt(
       String groupId, GroupOptions options, String caller, long token, boolean isEarly) {}
@@ -65,12 +64,8 @@ public final class CreationCoordinator {
     this.replicas = replicas;
   }
 
-  public void listen() {
-    parts.calls().handle(CREATE, (from, request) -> create(from, request).mapEmpty());
-  }
-
-  private Future<Void> create(String from, JsonObject request) {
-    String groupId = request.getString(LifecycleCalls.GROUP);
+  public Future<Void> create(String from, Coordinate request) {
+    String groupId = request.groupId();
     Future<Void> earlier = attempts.get(groupId);
     if (earlier != null) {
       return calls.here(earlier).transform(done -> create(from, request));
@@ -79,13 +74,8 @@ public final class CreationCoordinator {
       return Future.failedFuture(LifecycleErrors.occupied(parts.nodeId(), groupId));
     }
     Attempt attempt =
-        new Attempt(
-            groupId,
-            options(request.getJsonObject("options")),
-            from,
-            request.getLong("token"),
-            request.getBoolean("early"));
-    GroupCharter asked = GroupCharter.fromJson(request.getJsonObject("charter"));
+        new Attempt(groupId, request.options(), from, request.token(), request.isEarly());
+    GroupCharter asked = request.charter();
     long identity = 1 + parts.scheduler().random(Long.MAX_VALUE - 1);
     GroupCharter charter = new GroupCharter(identity, asked.founders(), asked.overrides());
     // Announced before the inventory, so that of two concurrent creations at least one sees the
@@ -145,7 +135,7 @@ public final class CreationCoordinator {
     }
     inventory.decided(groupId);
     return calls
-        .toAll(stale, LifecycleCalls.AUDIT, LifecycleCalls.about(groupId, 0))
+        .toAll(stale, HostProtocol.AUDIT, GroupRef.any(groupId))
         .compose(
             audited ->
                 found.hasGroup(groupId, attempt.options(), attempt.isEarly())
@@ -182,13 +172,12 @@ public final class CreationCoordinator {
   private Future<Void> prepare(Attempt attempt, GroupCharter charter) {
     String groupId = attempt.groupId();
     List<String> others = charter.founderIds().subList(1, charter.founders().size());
-    JsonObject token = new JsonObject().put("token", attempt.token());
     return launch
         .prepare(groupId, charter, others, inventory.epoch())
         .compose(
             bound ->
                 calls
-                    .whileUp(attempt.caller(), CONFIRM, token)
+                    .whileUp(attempt.caller(), HostProtocol.CONFIRM, new Confirm(attempt.token()))
                     .map(ReplicaRecord.founder(bound.with(parts.nodeId(), 0))))
         .compose(
             decision ->
@@ -219,7 +208,7 @@ public final class CreationCoordinator {
             done -> {
               inventory.decided(groupId);
               return calls.toAll(
-                  others, GroupLaunch.ABORT, LifecycleCalls.about(groupId, charter.identity()));
+                  others, HostProtocol.ABORT, new GroupRef(groupId, charter.identity()));
             })
         .transform(done -> Future.failedFuture(cause));
   }
@@ -229,8 +218,7 @@ public final class CreationCoordinator {
     String groupId = replica.groupId();
     GroupCharter charter = replica.record().charter();
     inventory.decided(groupId);
-    JsonObject request =
-        LifecycleCalls.about(groupId, charter.identity()).put("charter", charter.toJson());
+    Start request = new Start(new GroupRef(groupId, charter.identity()), charter);
     List<Future<?>> starts = new ArrayList<>();
     starts.add(
         replicas.inTurn(
@@ -239,14 +227,7 @@ public final class CreationCoordinator {
                 parts.replicas().get(groupId) == replica && replica.node() == null
                     ? replicas.run(replica, true)
                     : Future.succeededFuture()));
-    others.forEach(node -> starts.add(calls.whileUp(node, GroupLaunch.START, request)));
+    others.forEach(node -> starts.add(calls.whileUp(node, HostProtocol.START, request)));
     return launch.finish(groupId, charter, starts);
-  }
-
-  /** Skips the fields of later releases, which the constructor would reject as misspelled. */
-  private static GroupOptions options(JsonObject sent) {
-    JsonObject known = new GroupOptions().toJson();
-    known.getMap().replaceAll(sent::getValue);
-    return new GroupOptions(known);
   }
 }

@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.host.compat;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.impl.release.Since;
@@ -10,6 +9,8 @@ import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.wire.CreationMessages.Coordinate;
+import io.vertxraft.runtime.host.wire.HostProtocol;
 import java.util.List;
 
 /** The caller's side of a creation by a {@link CreationCoordinator}. */
@@ -62,13 +63,7 @@ public record UnregisteredCreation(HostParts parts, LifecycleCalls calls, Invent
 
   private Future<Void> coordinate(String groupId, GroupOptions options, long token, Call call) {
     GroupCharter charter = GroupCharter.of(0, call.founders(), options.getOverrides());
-    JsonObject message =
-        new JsonObject()
-            .put(LifecycleCalls.GROUP, groupId)
-            .put("token", token)
-            .put("early", call.isEarly())
-            .put("options", options.toJson())
-            .put("charter", charter.toJson());
-    return calls.whileUp(charter.coordinator(), CreationCoordinator.CREATE, message).mapEmpty();
+    Coordinate request = new Coordinate(groupId, token, call.isEarly(), options, charter);
+    return calls.whileUp(charter.coordinator(), HostProtocol.COORDINATE, request);
   }
 }

@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
@@ -13,13 +12,17 @@ import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
-import java.util.function.Function;
+import io.vertxraft.runtime.host.wire.CreationMessages.Elect;
+import io.vertxraft.runtime.host.wire.CreationMessages.Prepare;
+import io.vertxraft.runtime.host.wire.CreationMessages.Prepared;
+import io.vertxraft.runtime.host.wire.CreationMessages.Start;
+import io.vertxraft.runtime.host.wire.GroupRef;
 
 /**
  * Serves a {@link GroupLaunch}'s requests on a founder. Each names the creation id, so that a
  * delayed one cannot affect another creation. Confined to the host's context.
  */
-final class Founders {
+public final class Founders {
   /** How long a creation waits for the first leader, in election timeouts. */
   private static final int ELECTION_TIMEOUTS = 3;
 
@@ -42,37 +45,25 @@ final class Founders {
     this.replicas = replicas;
   }
 
-  void listen() {
-    handleInTurn(
-        GroupLaunch.PREPARE,
-        request -> parts.cluster().adoptFrom(request).compose(stored -> prepare(request)));
-    handleInTurn(GroupLaunch.ABORT, this::abort);
-    handleInTurn(GroupLaunch.START, this::start);
-    parts.calls().handle(GroupLaunch.ELECT, (from, request) -> elect(request));
-  }
-
-  private void handleInTurn(String kind, Function<JsonObject, Future<JsonObject>> handler) {
-    parts
-        .calls()
-        .handle(
-            kind,
-            (from, request) ->
-                replicas.inTurn(
-                    request.getString(LifecycleCalls.GROUP), () -> handler.apply(request)));
-  }
-
   /** Returns the replica of the creation that a request names, or null. */
-  private Replica replica(JsonObject request) {
-    Replica replica = parts.replicas().get(request.getString(LifecycleCalls.GROUP));
-    return replica != null && replica.identity() == request.getLong(LifecycleCalls.IDENTITY)
-        ? replica
-        : null;
+  private Replica replica(GroupRef group) {
+    Replica replica = parts.replicas().get(group.groupId());
+    return replica != null && replica.identity() == group.identity() ? replica : null;
   }
 
-  private Future<JsonObject> prepare(JsonObject request) {
-    String groupId = request.getString(LifecycleCalls.GROUP);
-    ReplicaRecord record = ReplicaRecord.fromJson(request.getJsonObject("record"));
-    Replica repeated = replica(request);
+  public Future<Prepared> prepare(Prepare request) {
+    return replicas.inTurn(
+        request.group().groupId(),
+        () ->
+            parts
+                .cluster()
+                .adopt(request.stamp())
+                .compose(stored -> store(request.group(), request.record())));
+  }
+
+  private Future<Prepared> store(GroupRef group, ReplicaRecord record) {
+    String groupId = group.groupId();
+    Replica repeated = replica(group);
     if (record.isFencedBy(parts.roster())) {
       return Future.failedFuture(LifecycleErrors.rebuilding());
     }
@@ -84,22 +75,29 @@ final class Founders {
         repeated == null
             ? replicas.store(groupId, record).onSuccess(registry::prepared)
             : Future.succeededFuture(repeated);
-    return stored.map(replica -> new JsonObject().put("incarnation", replica.incarnation()));
+    return stored.map(replica -> new Prepared(replica.incarnation()));
   }
 
-  private Future<JsonObject> abort(JsonObject request) {
-    Replica replica = replica(request);
-    return replica != null && replica.isPrepared()
-        ? replicas.discard(replica).mapEmpty()
-        : Future.succeededFuture();
+  public Future<Void> abort(GroupRef group) {
+    return replicas.inTurn(
+        group.groupId(),
+        () -> {
+          Replica replica = replica(group);
+          return replica != null && replica.isPrepared()
+              ? replicas.discard(replica).mapEmpty()
+              : Future.succeededFuture();
+        });
   }
 
-  private Future<JsonObject> start(JsonObject request) {
-    Replica replica = replica(request);
-    GroupCharter charter = GroupCharter.fromJson(request.getJsonObject("charter"));
+  public Future<Void> start(Start request) {
+    return replicas.inTurn(
+        request.group().groupId(), () -> found(request.group(), request.charter()));
+  }
+
+  private Future<Void> found(GroupRef group, GroupCharter charter) {
+    Replica replica = replica(group);
     if (replica == null || !charter.binds(parts.nodeId(), replica.incarnation())) {
-      return Future.failedFuture(
-          LifecycleErrors.noReplica(parts.nodeId(), request.getString(LifecycleCalls.GROUP)));
+      return Future.failedFuture(LifecycleErrors.noReplica(parts.nodeId(), group.groupId()));
     }
     if (replica.record().isFencedBy(parts.roster())) {
       return Future.failedFuture(LifecycleErrors.rebuilding());
@@ -109,17 +107,15 @@ final class Founders {
         : Future.succeededFuture();
   }
 
-  private Future<JsonObject> elect(JsonObject request) {
-    Replica replica = replica(request);
+  public Future<Void> elect(Elect request) {
+    Replica replica = replica(request.group());
     NodeRuntime node = replica == null ? null : replica.node();
     if (node == null) {
       return Future.succeededFuture();
     }
-    if (parts.nodeId().equals(request.getString("leader"))) {
+    if (parts.nodeId().equals(request.leaderId())) {
       node.control().campaign();
     }
-    return calls
-        .atMost(ELECTION_TIMEOUTS * parts.electionTimeoutNanos(), node.whenReady())
-        .mapEmpty();
+    return calls.atMost(ELECTION_TIMEOUTS * parts.electionTimeoutNanos(), node.whenReady());
   }
 }

@@ -17,6 +17,7 @@ import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.wire.CreationMessages.Confirm;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
  *
  * <p>A host runs up to 64 creations at a time, fewer while they are slow, and queues the others.
  */
-final class GroupCreation {
+public final class GroupCreation {
   /** A call that has left the queue. */
   private final class Request implements RegisteredCreation.Call, UnregisteredCreation.Call {
     private final String groupId;
@@ -117,9 +118,6 @@ final class GroupCreation {
     this.inventory = services.inventory();
     this.placement = new ReplicaPlacement(parts);
     this.throttle = new Throttle(parts.scheduler(), IN_FLIGHT_MAX, parts.electionTimeoutNanos());
-    parts
-        .calls()
-        .handle(CreationCoordinator.CONFIRM, (from, request) -> confirm(request.getLong("token")));
   }
 
   Future<Void> create(String groupId, GroupOptions given) {
@@ -165,8 +163,8 @@ final class GroupCreation {
   }
 
   /** A delayed request creates no group after its call has ended. */
-  private Future<JsonObject> confirm(long token) {
-    Request request = requests.get(token);
+  public Future<Void> confirm(Confirm call) {
+    Request request = requests.get(call.token());
     if (request == null) {
       return Future.failedFuture(LifecycleErrors.busy("the caller no longer waits for the group"));
     }

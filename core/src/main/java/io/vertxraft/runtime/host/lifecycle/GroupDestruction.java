@@ -3,12 +3,10 @@ package io.vertxraft.runtime.host.lifecycle;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.host.link.Throttle;
-import io.vertxraft.runtime.host.model.HistoryJson;
 import io.vertxraft.runtime.host.model.Holding;
 import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
@@ -21,6 +19,10 @@ import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Destroyed;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Termination;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,11 +36,7 @@ import java.util.TreeSet;
  * Serves {@code destroyGroup}: records the decision in the registry, lets the leader commit the
  * terminal entry, and then notifies the replicas. Confined to the host's context.
  */
-final class GroupDestruction {
-  /** Reports that a group's terminal entry is committed. */
-  static final String DESTROYED = "group.destroyed";
-
-  private static final String DESTROY = "group.destroy";
+public final class GroupDestruction {
   private static final int IN_FLIGHT_MAX = 128;
   private static final int WAITING_MAX = 100_000;
 
@@ -67,22 +65,14 @@ final class GroupDestruction {
     this.inventory = inventory;
     this.replicas = replicas;
     this.throttle = new Throttle(parts.scheduler(), IN_FLIGHT_MAX);
-    parts.calls().handle(DESTROY, (from, request) -> terminate(request));
-    parts
-        .calls()
-        .handle(
-            DESTROYED,
-            (from, request) ->
-                replicas
-                    .destroyed(
-                        request.getString(LifecycleCalls.GROUP),
-                        request.getLong(LifecycleCalls.IDENTITY),
-                        HistoryJson.get(request))
-                    .mapEmpty());
+  }
+
+  /** Deletes the local replica of a group that has ended. */
+  public Future<Void> destroyed(Destroyed report) {
+    return replicas.destroyed(report.group().groupId(), report.group().identity(), report.ending());
   }
 
   Future<Void> destroy(String groupId) {
-
     if (throttle.waiting() >= WAITING_MAX) {
       throw LifecycleErrors.rejected(
           Rejected.Reason.OVERLOADED,
@@ -303,11 +293,10 @@ final class GroupDestruction {
         .repeat(
             () ->
                 request
-                    .send(DESTROY, new JsonObject())
-                    .map(
-                        answer -> answer != null && answer.getBoolean("committed") ? answer : null))
+                    .send(HostProtocol.DESTROY, group -> group)
+                    .map(answer -> answer != null && answer.isCommitted() ? answer : null))
         .compose(
-            committed -> notifyReplicas(groupId, request, HistoryJson.get(committed)),
+            committed -> notifyReplicas(groupId, request, committed.ending()),
             cause ->
                 LifecycleErrors.is(cause, Rejected.Reason.GROUP_DESTROYED)
                     ? notifyReplicas(groupId, request, LogHistory.UNKNOWN)
@@ -341,15 +330,15 @@ final class GroupDestruction {
   /** Notifies the holders, and passes the history of its end to those of one identity. */
   private Future<Void> notifyReplicas(
       String groupId, Map<String, Holding.Held> holders, long identity, LogHistory ending) {
-    List<Future<JsonObject>> deleted = new ArrayList<>();
+    List<Future<Void>> deleted = new ArrayList<>();
     holders.forEach(
         (node, held) ->
             deleted.add(
                 calls.whileUp(
                     node,
-                    DESTROYED,
-                    HistoryJson.put(
-                        LifecycleCalls.about(groupId, held.identity()),
+                    HostProtocol.DESTROYED,
+                    new Destroyed(
+                        new GroupRef(groupId, held.identity()),
                         held.identity() == identity ? ending : LogHistory.UNKNOWN))));
     return LifecycleCalls.settled(deleted);
   }
@@ -379,8 +368,8 @@ final class GroupDestruction {
 
   // --- on the leader ----------------------------------------------------------------------------
 
-  private Future<JsonObject> terminate(JsonObject request) {
-    Replica replica = LeaderRequest.leading(parts, request);
+  public Future<Termination> terminate(GroupRef group) {
+    Replica replica = LeaderRequest.leading(parts, group);
     Rejected older = LeaderRequest.olderMember(parts, replica.view().configuration(), null);
     if (older != null) {
       return Future.failedFuture(older);
@@ -399,8 +388,8 @@ final class GroupDestruction {
                         : Future.<Void>succeededFuture())
                     .map(
                         done ->
-                            HistoryJson.put(
-                                JsonObject.of("committed", isCommitted),
+                            new Termination(
+                                isCommitted,
                                 parts.replicas().ending(replica.groupId(), identity))));
   }
 }

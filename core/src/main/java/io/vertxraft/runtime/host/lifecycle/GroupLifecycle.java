@@ -28,6 +28,18 @@ import java.util.function.Function;
  * implements it. Confined to the host's context.
  */
 public final class GroupLifecycle {
+  /** The components that answer other hosts. */
+  public record Servers(
+      Inventory inventory,
+      Founders founders,
+      CreationCoordinator coordinator,
+      GroupCreation creation,
+      ReplicaJoins joins,
+      ReplicaMoves moves,
+      ReplicaAudit audit,
+      GroupDestruction destruction,
+      RegistryFounding founding) {}
+
   private final HostParts parts;
   private final GroupRouter router;
   private final LifecycleCalls calls;
@@ -40,6 +52,7 @@ public final class GroupLifecycle {
   private final ReplicaMoves moves;
   private final Registry registry;
   private final RegistryFounding founding;
+  private final Servers servers;
 
   public GroupLifecycle(HostParts parts, GroupRouter router) {
     this.parts = parts;
@@ -60,8 +73,21 @@ public final class GroupLifecycle {
     this.destruction =
         new GroupDestruction(parts, calls, inventory, replicas, registry.client(), founding);
     this.moves = new ReplicaMoves(parts, calls, inventory, replicas);
-    new CreationCoordinator(parts, calls, inventory, replicas, launch).listen();
-    new Founders(parts, calls, inventory, replicas, registry).listen();
+    this.servers =
+        new Servers(
+            inventory,
+            new Founders(parts, calls, inventory, replicas, registry),
+            new CreationCoordinator(parts, calls, inventory, replicas, launch),
+            creation,
+            joins,
+            moves,
+            audit,
+            destruction,
+            founding);
+  }
+
+  public Servers servers() {
+    return servers;
   }
 
   /**

@@ -3,7 +3,6 @@ package io.vertxraft.runtime.host.lifecycle;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
@@ -16,10 +15,13 @@ import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.spi.GroupIdentity;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -90,9 +92,10 @@ final class LeaderRequest {
   /**
    * Makes one attempt.
    *
+   * @param request makes the request for the group that is found
    * @return the leader's answer; null if the attempt is to be repeated
    */
-  Future<JsonObject> send(String kind, JsonObject request) {
+  <Q, R> Future<R> send(HostCall<Q, R> kind, Function<GroupRef, Q> request) {
     if (parts.scheduler().nanoTime() - deadline >= 0) {
       return Future.failedFuture(timeout());
     }
@@ -100,10 +103,10 @@ final class LeaderRequest {
         .compose(located -> leader == null ? Future.succeededFuture() : call(kind, request));
   }
 
-  private Future<JsonObject> call(String kind, JsonObject request) {
+  private <Q, R> Future<R> call(HostCall<Q, R> kind, Function<GroupRef, Q> request) {
     isSent = true;
     return calls
-        .whileUp(leader, kind, request.mergeIn(LifecycleCalls.about(groupId, identity)))
+        .whileUp(leader, kind, request.apply(new GroupRef(groupId, identity)))
         .recover(
             cause -> {
               boolean isLost =
@@ -224,12 +227,12 @@ final class LeaderRequest {
    *
    * @throws Rejected if it does not lead
    */
-  static Replica leading(HostParts parts, JsonObject request) {
-    String groupId = request.getString(LifecycleCalls.GROUP);
+  static Replica leading(HostParts parts, GroupRef group) {
+    String groupId = group.groupId();
     Replica replica = parts.replicas().get(groupId);
     if (replica == null
         || replica.node() == null
-        || replica.identity() != request.getLong(LifecycleCalls.IDENTITY)
+        || replica.identity() != group.identity()
         || !parts.nodeId().equals(replica.view().leaderId())) {
       throw LifecycleErrors.notLeader(parts.nodeId(), groupId);
     }

@@ -20,6 +20,8 @@ import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -155,7 +157,7 @@ final class RegisteredCreation {
   }
 
   private Future<Void> audit(Collection<String> nodes) {
-    return calls.toAll(nodes, LifecycleCalls.AUDIT, LifecycleCalls.about(groupId, 0));
+    return calls.toAll(nodes, HostProtocol.AUDIT, GroupRef.any(groupId));
   }
 
   private Future<GroupCharter> prepare(Holdings found) {
@@ -204,7 +206,7 @@ final class RegisteredCreation {
 
   private <T> Future<T> abort(List<String> nodes, Throwable cause) {
     return calls
-        .toAll(nodes, GroupLaunch.ABORT, LifecycleCalls.about(groupId, identity))
+        .toAll(nodes, HostProtocol.ABORT, new GroupRef(groupId, identity))
         .transform(done -> Future.failedFuture(cause));
   }
 

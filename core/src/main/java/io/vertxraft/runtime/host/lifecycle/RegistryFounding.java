@@ -3,15 +3,12 @@ package io.vertxraft.runtime.host.lifecycle;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.context.GuardedCalls;
-import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
@@ -22,6 +19,9 @@ import io.vertxraft.runtime.host.replica.GroupLaunch;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.RegistryMessages.RosterNews;
+import io.vertxraft.runtime.host.wire.RegistryMessages.SurveyAnswer;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,23 +42,14 @@ import java.util.stream.Stream;
  * all answered that they do not have {@link Bootstrap#NEVER}. The call leaves no permission behind;
  * its only trace is the roster.
  */
-final class RegistryFounding {
+public final class RegistryFounding {
   private static final Logger LOG = Logs.of(RegistryFounding.class);
-
-  /** Carries a roster, which the node adopts before it answers. */
-  private static final String SURVEY = "registry.survey";
-
-  /** Asks the first node to build the registry if that is due. */
-  private static final String CHECK = "registry.check";
 
   /** How many election timeouts a registry may lack a leader while all nodes are up. */
   private static final int LEADERLESS_TIMEOUTS = 10;
 
   /** How many election timeouts a new cluster waits for a node, which may still be starting. */
   private static final int START_TIMEOUTS = 60;
-
-  /** The field of an answer by which a node without a roster reports {@link Bootstrap#NEVER}. */
-  private static final String NEVER = "never";
 
   /**
    * How long an empty node that knows no other listens for former peers; above the transport's
@@ -72,42 +63,37 @@ final class RegistryFounding {
    * @param older the nodes of releases without a registry
    * @param silent the other nodes without an answer, including those that only an answer has named
    */
-  private record Survey(Map<String, JsonObject> answers, List<String> older, List<String> silent) {
-    boolean any(String fact) {
-      return answers.values().stream().anyMatch(answer -> answer.getBoolean(fact, false));
+  private record Survey(
+      Map<String, SurveyAnswer> answers, List<String> older, List<String> silent) {
+    boolean any(Predicate<SurveyAnswer> fact) {
+      return answers.values().stream().anyMatch(fact);
     }
 
     /** Returns whether a node has data of a cluster without a registry. */
     boolean showsData() {
-      return showsEarlierRelease()
-          || answers.values().stream().anyMatch(one -> !one.getJsonArray("placements").isEmpty());
+      return showsEarlierRelease() || any(answer -> !answer.placements().isEmpty());
     }
 
     boolean mayHaveQuorum() {
       List<Integer> sizes =
-          answers.values().stream()
-              .map(answer -> answer.getInteger("members"))
-              .filter(size -> size > 0)
-              .toList();
+          answers.values().stream().map(SurveyAnswer::members).filter(size -> size > 0).toList();
       return !sizes.isEmpty() && 2 * sizes.size() > Collections.min(sizes);
     }
 
     boolean showsEarlierRelease() {
-      return !older.isEmpty() || any("earlier");
+      return !older.isEmpty() || any(SurveyAnswer::isEarlier);
     }
 
     List<Roster> rosters() {
-      return answers.values().stream()
-          .map(answer -> Roster.fromJson(answer.getJsonObject(KnownCluster.ROSTER)))
-          .toList();
+      return answers.values().stream().map(SurveyAnswer::roster).toList();
     }
 
     /** Returns why some groups of a backup are on no node, or null. */
     String missingRestore() {
       Predicate<String> isRestored =
-          id -> answers.containsKey(id) && !answers.get(id).getJsonArray("placements").isEmpty();
+          id -> answers.containsKey(id) && !answers.get(id).placements().isEmpty();
       return answers.values().stream()
-          .flatMap(answer -> JsonLists.strings(answer.getJsonArray("placements")).stream())
+          .flatMap(answer -> answer.placements().stream())
           .filter(nodes -> Stream.of(nodes.split(",")).noneMatch(isRestored))
           .findFirst()
           .map(
@@ -158,15 +144,6 @@ final class RegistryFounding {
     this.registry = registry;
     this.launch = launch;
     this.startedAt = parts.scheduler().nanoTime();
-    parts.calls().handle(SURVEY, (from, request) -> accept(request));
-    parts
-        .calls()
-        .handle(
-            CHECK,
-            (from, request) -> {
-              check();
-              return Future.succeededFuture();
-            });
     parts.liveness().onChange(peer -> tick());
   }
 
@@ -181,8 +158,8 @@ final class RegistryFounding {
   }
 
   /** Never fails with the exception by which an earlier release refuses the request. */
-  private Future<JsonObject> accept(JsonObject request) {
-    return GuardedCalls.guarded(() -> parts.cluster().adoptFrom(request))
+  public Future<SurveyAnswer> accept(RosterNews request) {
+    return GuardedCalls.guarded(() -> parts.cluster().adopt(request.roster()))
         .compose(stored -> registry.removeFormerRegistry())
         .map(removed -> answer())
         .recover(
@@ -192,25 +169,20 @@ final class RegistryFounding {
                         Rejected.Reason.NODE_UNAVAILABLE, String.valueOf(cause.getMessage()))));
   }
 
-  private JsonObject answer() {
+  private SurveyAnswer answer() {
     Replica own = parts.replicas().get(Roster.REGISTRY);
-    JsonObject answer = new JsonObject();
-    if (!parts.roster().exists() && isNever()) {
-      answer.put(NEVER, true);
-    }
-    return answer
-        .put(KnownCluster.ROSTER, parts.roster().toJson())
-        .put("nodes", new JsonArray(parts.nodes().all().stream().map(Roster::address).toList()))
-        .put("placements", new JsonArray(parts.cluster().placements()))
-        .put("earlier", awaitsFinalization())
-        .put("leaving", parts.liveness().isDecommissioning())
-        .put("members", own == null ? 0 : Math.max(1, own.view().configuration().members().size()))
-        .put(
-            "leads",
-            own != null
-                && parts.roster().version() >= Roster.ACCEPTED
-                && own.view().leads()
-                && own.view().failure() == null);
+    return new SurveyAnswer(
+        !parts.roster().exists() && isNever(),
+        parts.roster(),
+        List.copyOf(parts.nodes().all()),
+        parts.cluster().placements(),
+        awaitsFinalization(),
+        parts.liveness().isDecommissioning(),
+        own == null ? 0 : Math.max(1, own.view().configuration().members().size()),
+        own != null
+            && parts.roster().version() >= Roster.ACCEPTED
+            && own.view().leads()
+            && own.view().failure() == null);
   }
 
   /**
@@ -254,7 +226,7 @@ final class RegistryFounding {
         && (isNever()
             || parts.options().getNodes().stream()
                 .map(node -> found.answers().get(node.getNodeId()))
-                .anyMatch(answer -> answer != null && answer.getBoolean(NEVER, false)));
+                .anyMatch(answer -> answer != null && answer.isNever()));
   }
 
   private boolean hasCluster(Survey found) {
@@ -327,7 +299,7 @@ final class RegistryFounding {
       if (parts.roster().cluster() != 0) {
         return Future.succeededFuture(hasProposed);
       }
-      if (!found.older().isEmpty() && !found.any("earlier")) {
+      if (!found.older().isEmpty() && !found.any(SurveyAnswer::isEarlier)) {
         found.requireAll();
       }
       if (parts.cluster().isRestored() || found.showsData()) {
@@ -398,11 +370,12 @@ final class RegistryFounding {
     if (parts.liveness().peers().stream().allMatch(PeerHost::isUp)) {
       parts
           .calls()
-          .tell(parts.nodes().all().iterator().next().getNodeId(), CHECK, new JsonObject());
+          .tell(parts.nodes().all().iterator().next().getNodeId(), HostProtocol.CHECK, null);
     }
   }
 
-  private void check() {
+  /** Starts to build the registry if that is due. */
+  public Future<Void> check() {
     if (building.isComplete()
         && !calls.isClosed()
         && parts.liveness().peers().stream().allMatch(PeerHost::isUp)) {
@@ -410,6 +383,7 @@ final class RegistryFounding {
           survey(List.of())
               .compose(found -> isDue(found) ? build(found, List.of()) : Future.succeededFuture());
     }
+    return Future.succeededFuture();
   }
 
   private void requireRestore(Survey found) {
@@ -432,7 +406,7 @@ final class RegistryFounding {
     }
     long now = parts.scheduler().nanoTime();
     long timeout = parts.electionTimeoutNanos();
-    if (found.any("leads")
+    if (found.any(SurveyAnswer::leads)
         || suspect != parts.roster().registry()
         || now - suspectUntil > 3 * timeout) {
       suspect = parts.roster().registry();
@@ -468,7 +442,7 @@ final class RegistryFounding {
                     throw LifecycleErrors.rejected(
                         Rejected.Reason.MEMBERSHIP_REFUSED, waitsForBootstrap());
                   }
-                  if (!found.any("leads")) {
+                  if (!found.any(SurveyAnswer::leads)) {
                     return build(found, lost);
                   }
                   return lost.stream().allMatch(parts.roster()::excludes)
@@ -495,7 +469,7 @@ final class RegistryFounding {
 
   /** Exchanges rosters with all nodes. */
   private Future<Survey> survey(List<String> lost) {
-    JsonObject request = JsonObject.of(KnownCluster.ROSTER, parts.roster().toJson());
+    RosterNews request = new RosterNews(parts.roster());
     Survey found = new Survey(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
     List<Future<?>> asked = new ArrayList<>();
     for (Member node : parts.nodes().all()) {
@@ -505,7 +479,7 @@ final class RegistryFounding {
       } else if (parts.liveness().isUp(id)) {
         asked.add(
             calls
-                .whileUp(id, SURVEY, request)
+                .whileUp(id, HostProtocol.SURVEY, request)
                 .andThen(
                     done -> {
                       if (done.cause() instanceof IllegalStateException) {
@@ -516,7 +490,7 @@ final class RegistryFounding {
                     answer ->
                         parts
                             .cluster()
-                            .adoptFrom(answer)
+                            .adopt(answer.roster())
                             .map(stored -> found.answers().put(id, answer))));
       }
     }
@@ -527,9 +501,8 @@ final class RegistryFounding {
     Map<String, Member> named = new TreeMap<>();
     parts.roster().nodes().forEach((id, node) -> named.put(id, node.member()));
     parts.nodes().all().forEach(node -> named.put(node.getNodeId(), node));
-    for (JsonObject answer : found.answers().values()) {
-      JsonLists.<Member>objects(answer.getJsonArray("nodes"), Roster::address)
-          .forEach(node -> named.putIfAbsent(node.getNodeId(), node));
+    for (SurveyAnswer answer : found.answers().values()) {
+      answer.nodes().forEach(node -> named.putIfAbsent(node.getNodeId(), node));
     }
     named.forEach(
         (id, node) -> {
@@ -582,8 +555,8 @@ final class RegistryFounding {
     Map<String, Roster.Node> nodes = new TreeMap<>(old.nodes());
     for (Member node : parts.nodes().all()) {
       String id = node.getNodeId();
-      JsonObject answer = found.answers().get(id);
-      boolean leaves = lost.contains(id) || (answer != null && answer.getBoolean("leaving"));
+      SurveyAnswer answer = found.answers().get(id);
+      boolean leaves = lost.contains(id) || (answer != null && answer.isLeaving());
       if (!old.excludes(id) && !omitted.contains(id)) {
         nodes.put(
             id, new Roster.Node(node, leaves ? Roster.State.LEAVING : Roster.State.ACTIVE, 0));

@@ -17,9 +17,9 @@ import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
-import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.GroupRef;
 import io.vertxraft.spi.StorageException;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,7 +41,6 @@ public final class ReplicaAudit {
   private static final int IN_FLIGHT_MAX = 64;
 
   private final HostParts parts;
-
   private final Inventory inventory;
   private final LocalReplicas replicas;
   private final Registry registry;
@@ -53,17 +52,14 @@ public final class ReplicaAudit {
   ReplicaAudit(HostParts parts, Inventory inventory, LocalReplicas replicas, Registry registry) {
     this.registry = registry;
     this.parts = parts;
-
     this.inventory = inventory;
     this.replicas = replicas;
-    parts
-        .calls()
-        .handle(
-            LifecycleCalls.AUDIT,
-            (from, request) -> {
-              Replica replica = parts.replicas().get(request.getString(LifecycleCalls.GROUP));
-              return replica == null ? Future.succeededFuture() : audit(replica).mapEmpty();
-            });
+  }
+
+  /** Checks at another node's request whether a replica is obsolete. */
+  public Future<Void> requested(GroupRef group) {
+    Replica replica = parts.replicas().get(group.groupId());
+    return replica == null ? Future.succeededFuture() : audit(replica);
   }
 
   /** Runs once per election timeout. */

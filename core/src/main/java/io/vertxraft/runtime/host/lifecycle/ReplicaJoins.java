@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.protocol.MembershipEntry;
@@ -11,7 +10,6 @@ import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.GroupCharter;
-import io.vertxraft.runtime.host.model.HistoryJson;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -19,6 +17,11 @@ import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaTable;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostCall;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Destroyed;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Join;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import java.util.HashSet;
 import java.util.List;
@@ -29,10 +32,7 @@ import java.util.Set;
  * replicas that their members lack. A Raft message itself never creates a replica. Confined to the
  * host's context.
  */
-final class ReplicaJoins {
-  private static final String UNKNOWN = "replica.unknown";
-  private static final String JOIN = "replica.join";
-
+public final class ReplicaJoins {
   /** The limit of the answers per heartbeat interval. Their senders repeat the other messages. */
   private static final int ANSWERS_MAX = 1_024;
 
@@ -62,13 +62,6 @@ final class ReplicaJoins {
     this.calls = calls;
     this.replicas = replicas;
     this.audit = audit;
-    parts.calls().handle(UNKNOWN, this::memberLacksReplica);
-    parts
-        .calls()
-        .handle(
-            JOIN,
-            (from, request) ->
-                parts.cluster().adoptFrom(request).compose(stored -> join(request)).mapEmpty());
   }
 
   /** Handles a message for a group that has no running replica here. */
@@ -79,10 +72,15 @@ final class ReplicaJoins {
     if (identity == 0) {
       return;
     }
+    GroupRef group = new GroupRef(groupId, identity);
     if (parts.replicas().isDestroyed(groupId, identity)) {
-      answer(from, GroupDestruction.DESTROYED, groupId, identity);
+      answer(
+          from,
+          groupId,
+          HostProtocol.DESTROYED,
+          new Destroyed(group, parts.replicas().ending(groupId, identity)));
     } else if (replica == null && MemberIdentity.isOfLeader(message)) {
-      hostsFor(from).forEach(host -> answer(host, UNKNOWN, groupId, identity));
+      hostsFor(from).forEach(host -> answer(host, groupId, HostProtocol.UNKNOWN, group));
     } else if (replica != null
         && (replica.isPrepared() || (replica.isStopped() && replica.identity() != identity))
         && mayAnswer(parts.nodeId(), groupId)) {
@@ -102,12 +100,9 @@ final class ReplicaJoins {
         && parts.liveness().state(nodeId) == NodeLiveness.State.NO_HOST;
   }
 
-  private void answer(String to, String kind, String groupId, long identity) {
+  private <Q> void answer(String to, String groupId, HostCall<Q, Void> kind, Q message) {
     if (mayAnswer(to, groupId)) {
-      JsonObject request = LifecycleCalls.about(groupId, identity);
-      parts
-          .calls()
-          .tell(to, kind, HistoryJson.put(request, parts.replicas().ending(groupId, identity)));
+      parts.calls().tell(to, kind, message);
     }
   }
 
@@ -120,17 +115,17 @@ final class ReplicaJoins {
 
   // --- on the leader ----------------------------------------------------------------------------
 
-  private Future<JsonObject> memberLacksReplica(String from, JsonObject answer) {
-    Replica replica = parts.replicas().get(answer.getString(LifecycleCalls.GROUP));
+  public Future<Void> memberLacksReplica(String from, GroupRef group) {
+    Replica replica = parts.replicas().get(group.groupId());
     NodeRuntime node = replica == null ? null : replica.node();
     boolean isDue =
         node != null
             && replica.view().leaderId() != null
             && (replica.view().leads() || runsNoHost(replica.view().leaderId()))
-            && replica.identity() == answer.getLong(LifecycleCalls.IDENTITY)
+            && replica.identity() == group.identity()
             && stays(replica.view().committed(), from)
             && inFlight < JOINS_IN_FLIGHT_MAX;
-    Key key = new Key(from, answer.getString(LifecycleCalls.GROUP));
+    Key key = new Key(from, group.groupId());
     if (isDue && requested.add(key)) {
       inFlight++;
       boolean leads = replica.view().leads();
@@ -167,18 +162,20 @@ final class ReplicaJoins {
     ReplicaRecord record =
         ReplicaRecord.joiner(
             replica.record().charter(), standing.identity(), standing.committedIndex(), contacts);
-    JsonObject request =
-        new JsonObject()
-            .put(LifecycleCalls.GROUP, replica.groupId())
-            .put("record", record.toJson());
-    return calls.whileUp(to, JOIN, parts.cluster().stamp(request)).mapEmpty();
+    return calls.whileUp(
+        to, HostProtocol.JOIN, new Join(replica.groupId(), record, parts.cluster().stamp()));
   }
 
   // --- on the member ----------------------------------------------------------------------------
 
-  private Future<Void> join(JsonObject request) {
-    String groupId = request.getString(LifecycleCalls.GROUP);
-    ReplicaRecord record = ReplicaRecord.fromJson(request.getJsonObject("record"));
+  public Future<Void> join(Join request) {
+    return parts
+        .cluster()
+        .adopt(request.stamp())
+        .compose(stored -> join(request.groupId(), request.record()));
+  }
+
+  private Future<Void> join(String groupId, ReplicaRecord record) {
     return replicas.inTurn(
         groupId,
         () ->

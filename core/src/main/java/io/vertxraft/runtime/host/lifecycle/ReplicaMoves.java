@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 import static io.vertxraft.runtime.host.lifecycle.ReplicaJoins.stays;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
@@ -20,6 +19,11 @@ import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Move;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.MoveProgress;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.MoveProgress.Stage;
 import io.vertxraft.spi.GroupIdentity;
 import java.util.List;
 
@@ -28,20 +32,7 @@ import java.util.List;
  * the caller: {@link ReplicaJoins} creates the target's replica once the change lists it, and
  * {@link ReplicaAudit} deletes the replica that the outcome omits. Confined to the host's context.
  */
-final class ReplicaMoves {
-  private static final String MOVE = "replica.move";
-  private static final String FROM = "from";
-  private static final String TO = "to";
-
-  /**
-   * The membership version at which the call began. A delayed request cannot start a later move.
-   */
-  private static final String VERSION = "version";
-
-  private static final String DONE = "done";
-  private static final String MOVING = "moving";
-  private static final String TARGET_SILENT = "targetSilent";
-
+public final class ReplicaMoves {
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final Inventory inventory;
@@ -52,56 +43,72 @@ final class ReplicaMoves {
     this.calls = calls;
     this.inventory = inventory;
     this.replicas = replicas;
-    parts.calls().handle(MOVE, (from, request) -> step(request));
   }
 
   Future<Void> move(String groupId, String from, String to) {
     LeaderRequest leader = new LeaderRequest(parts, calls, inventory, groupId);
-    GroupIdentity.requireId(FROM, from);
-    if (from.equals(GroupIdentity.requireId(TO, to))) {
+    GroupIdentity.requireId("from", from);
+    if (from.equals(GroupIdentity.requireId("to", to))) {
       throw new IllegalArgumentException(
           format("from and to are both '%s': choose another target", from));
     }
-    JsonObject request = new JsonObject().put(FROM, from).put(TO, calls.node(to).toJson());
-    JsonObject about = LifecycleCalls.about(groupId, 0);
-    long since = parts.scheduler().nanoTime();
+    Attempts attempts = new Attempts(leader, from, calls.node(to));
     return calls
-        .repeat(
-            () -> leader.send(MOVE, request).map(answer -> read(leader, request, answer, since)))
+        .repeat(attempts::next)
         .compose(
-            done -> audit(from, about),
+            done -> audit(from, groupId),
             cause ->
-                audit(to, about).transform(audited -> Future.failedFuture(leader.outcome(cause))));
+                audit(to, groupId)
+                    .transform(audited -> Future.failedFuture(leader.outcome(cause))));
   }
 
   /** Waits until a node that is up has deleted a replica that is no longer a member. */
-  private Future<Void> audit(String node, JsonObject about) {
+  private Future<Void> audit(String node, String groupId) {
     return parts.liveness().isUp(node)
-        ? calls.toAll(List.of(node), LifecycleCalls.AUDIT, about)
+        ? calls.toAll(List.of(node), HostProtocol.AUDIT, GroupRef.any(groupId))
         : Future.succeededFuture();
   }
 
-  /** Yields null while the move is not done. */
-  private JsonObject read(LeaderRequest leader, JsonObject request, JsonObject answer, long since) {
-    if (answer == null || answer.getBoolean(DONE, false)) {
-      return answer;
+  /** The requests of one call. */
+  private final class Attempts {
+    private final LeaderRequest leader;
+    private final String from;
+    private final Member to;
+    private final long since = parts.scheduler().nanoTime();
+    private Long version;
+
+    Attempts(LeaderRequest leader, String from, Member to) {
+      this.leader = leader;
+      this.from = from;
+      this.to = to;
     }
-    if (answer.getBoolean(TARGET_SILENT, false) && calls.hasWaitedForNode(since)) {
-      throw calls.missing(List.of(new Member(request.getJsonObject(TO)).getNodeId()));
+
+    /** Yields null while the move is not done. */
+    Future<MoveProgress> next() {
+      return leader
+          .send(HostProtocol.MOVE, group -> new Move(group, from, to, version))
+          .map(this::read);
     }
-    if (answer.getBoolean(MOVING, false)) {
-      leader.progressed();
+
+    private MoveProgress read(MoveProgress answer) {
+      if (answer == null || answer.stage() == Stage.DONE) {
+        return answer;
+      }
+      if (answer.stage() == Stage.TARGET_SILENT && calls.hasWaitedForNode(since)) {
+        throw calls.missing(List.of(to.getNodeId()));
+      }
+      if (answer.stage() == Stage.MOVING) {
+        leader.progressed();
+      }
+      version = version == null ? answer.version() : version;
+      return null;
     }
-    if (!request.containsKey(VERSION) && answer.containsKey(VERSION)) {
-      request.put(VERSION, answer.getLong(VERSION));
-    }
-    return null;
   }
 
   // --- on the leader ----------------------------------------------------------------------------
 
-  private Future<JsonObject> step(JsonObject request) {
-    Replica replica = LeaderRequest.leading(parts, request);
+  public Future<MoveProgress> step(Move request) {
+    Replica replica = LeaderRequest.leading(parts, request.group());
     NodeRuntime node = replica.node();
     // The quorum read exposes a deposed leader, and renews a quiescent one's contacts.
     return calls
@@ -116,33 +123,31 @@ final class ReplicaMoves {
             });
   }
 
-  private Future<JsonObject> step(
-      Replica replica, NodeRuntime node, ReplicaControl.Standing standing, JsonObject request) {
+  private Future<MoveProgress> step(
+      Replica replica, NodeRuntime node, ReplicaControl.Standing standing, Move request) {
     String groupId = replica.groupId();
-    String from = request.getString(FROM);
-    Member to = new Member(request.getJsonObject(TO));
+    String from = request.from();
+    Member to = request.to();
     MembershipEntry now = standing.newest();
     Rejected older = LeaderRequest.olderMember(parts, now, from);
     if (!now.isKnown() || standing.committedIndex() < standing.newestIndex()) {
-      return Future.succeededFuture(new JsonObject());
+      return Future.succeededFuture(MoveProgress.PENDING);
     }
     if (stays(now, to.getNodeId()) && !stays(now, from)) {
-      if (!request.containsKey(VERSION) && now.member(from) == null) {
+      if (request.version() == null && now.member(from) == null) {
         // A mistyped source must not pass for a move that is done.
         calls.node(from);
       }
       return Future.succeededFuture(
-          new JsonObject()
-              .put(now.isChanging() ? MOVING : DONE, true)
-              .put(VERSION, now.ended().version()));
+          new MoveProgress(now.isChanging() ? Stage.MOVING : Stage.DONE, now.ended().version()));
     }
     long version = now.change().version();
-    Rejected refusal = older == null ? refusal(groupId, now, from, to.getNodeId(), request) : older;
+    Rejected refusal = older == null ? refusal(groupId, now, request) : older;
     if (refusal != null) {
       return Future.failedFuture(refusal);
     }
-    if (!request.containsKey(VERSION)) {
-      return Future.succeededFuture(new JsonObject().put(VERSION, version));
+    if (request.version() == null) {
+      return Future.succeededFuture(new MoveProgress(Stage.PENDING, version));
     }
     MembershipChange change = new MembershipChange().remove(from).setExpectedVersion(version);
     if (now.member(from).wish() == MembershipEntry.Seat.VOTER) {
@@ -156,12 +161,13 @@ final class ReplicaMoves {
   }
 
   /** Returns why a move that is neither done nor in progress cannot begin, or null. */
-  private static Rejected refusal(
-      String groupId, MembershipEntry now, String from, String to, JsonObject request) {
+  private static Rejected refusal(String groupId, MembershipEntry now, Move request) {
+    String from = request.from();
+    String to = request.to().getNodeId();
     if (now.isChanging()) {
       return LifecycleErrors.busy(format("the members of group '%s' are changing", groupId));
     }
-    if (request.getLong(VERSION, now.change().version()) != now.change().version()) {
+    if (request.version() != null && request.version() != now.change().version()) {
       String cause = now.ended().cause();
       return LifecycleErrors.rejected(
           Rejected.Reason.MEMBERSHIP_ENDED,
@@ -185,14 +191,14 @@ final class ReplicaMoves {
             groupId, now.members().stream().map(MembershipEntry.Member::id).toList(), from, to));
   }
 
-  private Future<JsonObject> begin(
+  private Future<MoveProgress> begin(
       Replica replica, NodeRuntime node, MembershipChange change, String to, Holdings found) {
     String groupId = replica.groupId();
     Holding target = found.byNode().get(to);
     if (target == null) {
       return parts.endpoint().isOlder(to)
           ? Future.failedFuture(LifecycleErrors.older(to))
-          : Future.succeededFuture(new JsonObject().put(TARGET_SILENT, true));
+          : Future.succeededFuture(new MoveProgress(Stage.TARGET_SILENT, null));
     }
     Holding.Held held = found.live().get(to);
     if (held != null && replica.view().committed().ancestry().leftBehind(held.identity())) {
@@ -210,7 +216,7 @@ final class ReplicaMoves {
               LifecycleErrors.rejected(
                   Rejected.Reason.GROUP_EXISTS,
                   format("%s holds another group '%s': choose another node", to, groupId)))
-          : audit(to, LifecycleCalls.about(groupId, 0)).map(new JsonObject());
+          : audit(to, groupId).map(MoveProgress.PENDING);
     }
     if (target.refusal(to) != null) {
       return Future.failedFuture(target.refusal(to));
@@ -230,6 +236,6 @@ final class ReplicaMoves {
                 LifecycleErrors.is(ended.cause(), Rejected.Reason.MEMBERSHIP_REFUSED)
                         && after.newest().change().version() == change.getExpectedVersion()
                     ? Future.failedFuture(ended.cause())
-                    : Future.succeededFuture(new JsonObject()));
+                    : Future.succeededFuture(MoveProgress.PENDING));
   }
 }

@@ -12,6 +12,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.RaftScheduler;
 import java.lang.System.Logger;
@@ -23,24 +24,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
- * Requests and replies between hosts, as JSON. Confined to the host's context.
+ * Carries the calls of {@link io.vertxraft.runtime.host.wire.HostProtocol}. Confined to the host's
+ * context.
  *
  * <p>An unanswered request is repeated, and the network may duplicate or delay it, so handlers must
  * be idempotent. Repetitions are ignored while a handler is still running.
- *
- * <p>Hosts of different releases exchange these messages. A receiver ignores unknown fields and
- * refuses unknown kinds. A release may therefore add fields that are safe to ignore, and must read
- * them as optional; any other change needs a new kind. {@code HostCallsGoldenTest} records the
- * format.
  */
 public final class HostCalls {
-  /** Answers the requests of one kind. */
-  @FunctionalInterface
-  public interface Handler {
-    /** Returns the reply, which may complete on any thread. A null result is sent as empty. */
+  /** Answers the requests of one kind with the JSON of the reply. */
+  private interface Handler {
     Future<JsonObject> handle(String from, JsonObject request);
   }
 
@@ -75,9 +72,19 @@ public final class HostCalls {
     this.lastId = scheduler.random(1L << 62);
   }
 
-  /** Sets the handler of a kind of request. */
-  public void handle(String kind, Handler handler) {
-    handlers.put(kind, handler);
+  /** Sets the handler of a call. Its reply may complete on any thread. */
+  public <Q, R> void handle(HostCall<Q, R> call, Function<Q, Future<R>> handler) {
+    handleFrom(call, (from, request) -> handler.apply(request));
+  }
+
+  /** Sets a handler that also gets the id of the sender. */
+  public <Q, R> void handleFrom(HostCall<Q, R> call, BiFunction<String, Q, Future<R>> handler) {
+    handlers.put(
+        call.kind(),
+        (from, body) ->
+            handler
+                .apply(from, call.request().decode(body))
+                .map(reply -> call.reply().encode(reply)));
   }
 
   /** Returns the kinds of requests that this host answers, in alphabetical order. */
@@ -86,7 +93,7 @@ public final class HostCalls {
   }
 
   /** Sends a request with a timeout of three election timeouts. */
-  public Future<JsonObject> call(String node, String kind, JsonObject request) {
+  public <Q, R> Future<R> call(String node, HostCall<Q, R> kind, Q request) {
     return call(node, kind, request, DEFAULT_TIMEOUTS * electionTimeoutMs);
   }
 
@@ -95,13 +102,13 @@ public final class HostCalls {
    *
    * @return fails as the handler did, or with {@link Unknown} if there was no reply in time
    */
-  public Future<JsonObject> call(String node, String kind, JsonObject request, long timeoutMs) {
+  public <Q, R> Future<R> call(String node, HostCall<Q, R> kind, Q request, long timeoutMs) {
     return call(node, kind, request, timeoutMs, () -> true);
   }
 
   /** Sends a request that times out early, after an election timeout, once the node is not up. */
-  public Future<JsonObject> call(
-      String node, String kind, JsonObject request, long timeoutMs, BooleanSupplier isUp) {
+  public <Q, R> Future<R> call(
+      String node, HostCall<Q, R> kind, Q request, long timeoutMs, BooleanSupplier isUp) {
     if (isClosed) {
       return Future.failedFuture(
           new Rejected(Rejected.Reason.SHUTTING_DOWN, self + " is closed", null));
@@ -109,9 +116,14 @@ public final class HostCalls {
     long id = ++lastId;
     Call call = new Call(node, Promise.promise(), isUp);
     calls.put(id, call);
-    byte[] frame = encode(new JsonObject().put("kind", kind).put("id", id).put("body", request));
+    byte[] frame =
+        encode(
+            new JsonObject()
+                .put("kind", kind.kind())
+                .put("id", id)
+                .put("body", kind.request().encode(request)));
     attempt(id, call, frame, timeoutMs, timeoutMs);
-    return call.reply().future();
+    return call.reply().future().map(body -> kind.reply().decode(body));
   }
 
   private void attempt(long id, Call call, byte[] frame, long leftMs, long timeoutMs) {
@@ -136,8 +148,11 @@ public final class HostCalls {
   }
 
   /** Sends a request once, without a reply. */
-  public void tell(String node, String kind, JsonObject request) {
-    send(node, encode(new JsonObject().put("kind", kind).put("body", request)));
+  public <Q> void tell(String node, HostCall<Q, ?> kind, Q request) {
+    send(
+        node,
+        encode(
+            new JsonObject().put("kind", kind.kind()).put("body", kind.request().encode(request))));
   }
 
   /** Sets the receiver of {@link #sendBytes}. */
@@ -233,7 +248,7 @@ public final class HostCalls {
     Call call = calls.get(id);
     if (call != null && call.node().equals(from)) {
       calls.remove(id);
-      call.reply().complete(body == null && failure == null ? new JsonObject() : body, failure);
+      call.reply().complete(body, failure);
     }
   }
 

@@ -7,14 +7,13 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.wire.Stamp;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Stores the newest {@link Roster} that this host has seen. Confined to the host's context. */
 public final class KnownCluster {
-  /** The field of a message that holds a roster. */
-  public static final String ROSTER = "roster";
-
+  private static final String ROSTER = "roster";
   private static final String RESTORED = "restored";
 
   private final HostRecord stored;
@@ -54,21 +53,18 @@ public final class KnownCluster {
     listeners.add(listener);
   }
 
-  /** Names the registry in a request, so that no node stores a replica without knowing of it. */
-  public JsonObject stamp(JsonObject request) {
-    if (roster.exists()) {
-      return request.put(ROSTER, roster.stamp().toJson());
-    }
-    return isRestored ? request.put(RESTORED, true) : request;
+  /** Returns what a request for a new replica says about the registry. */
+  public Stamp stamp() {
+    return new Stamp(roster.stamp(), isRestored);
   }
 
-  /** Adopts the roster of a message, if it has one. */
-  public Future<Void> adoptFrom(JsonObject message) {
-    if (!roster.exists() && !isRestored && message.getBoolean(RESTORED, false)) {
+  /** Adopts the registry that a request names. */
+  public Future<Void> adopt(Stamp stamp) {
+    if (!roster.exists() && !isRestored && stamp.isRestored()) {
       isRestored = true;
       store();
     }
-    return adopt(Roster.fromJson(message.getJsonObject(ROSTER)));
+    return adopt(stamp.roster());
   }
 
   /**

@@ -3,7 +3,6 @@ package io.vertxraft.runtime.host.listing;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.impl.quorum.GroupIndex;
@@ -12,8 +11,12 @@ import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.ListingMessages.Changes;
+import io.vertxraft.runtime.host.wire.ListingMessages.ChangesSince;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -27,8 +30,6 @@ import java.util.function.BooleanSupplier;
  * context.
  */
 public final class ReplicaFeed {
-  public static final String KIND = "replicas";
-
   /** More removals start a new epoch, in which the mirrors fetch everything again. */
   static final int REMOVALS_MAX = 1_000;
 
@@ -61,16 +62,16 @@ public final class ReplicaFeed {
     parts.replicas().onChange(changed::add);
   }
 
-  public Future<JsonObject> page(JsonObject request) {
-    return request.getBoolean("first")
+  public Future<Changes> page(ChangesSince request) {
+    return request.isFirst()
         ? groups().map(described -> changesSince(request))
         : Future.succeededFuture(changesSince(request));
   }
 
-  private JsonObject changesSince(JsonObject request) {
-    long upTo = request.getLong("epoch") == epoch ? request.getLong("since") : 0;
-    JsonArray rows = new JsonArray();
-    JsonArray removed = new JsonArray();
+  private Changes changesSince(ChangesSince request) {
+    long upTo = request.epoch() == epoch ? request.since() : 0;
+    List<JsonArray> rows = new ArrayList<>();
+    List<String> removed = new ArrayList<>();
     int chars = 0;
     for (Version change : byNumber.tailMap(upTo, false).values()) {
       if (chars >= PAGE_CHARS) {
@@ -89,13 +90,13 @@ public final class ReplicaFeed {
                 .sum();
       }
     }
-    return new JsonObject()
-        .put("epoch", epoch)
-        .put("upTo", upTo)
-        .put("more", byNumber.higherKey(upTo) != null)
-        .put("groupsMax", parts.options().getGroupsMax())
-        .put("rows", rows)
-        .put("removed", removed);
+    return new Changes(
+        epoch,
+        upTo,
+        byNumber.higherKey(upTo) != null,
+        parts.options().getGroupsMax(),
+        rows,
+        removed);
   }
 
   /** Returns the local replicas, once the changes up to now are described. */

@@ -3,10 +3,11 @@ package io.vertxraft.runtime.host.listing;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.link.HostCalls;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ListingMessages.Changes;
+import io.vertxraft.runtime.host.wire.ListingMessages.ChangesSince;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,11 +63,9 @@ public final class ReplicaMirror {
   }
 
   /** Collects all pages before it applies any, so that the copy is never incomplete. */
-  private void fetch(List<JsonObject> pages, long pageEpoch, long upTo) {
-    JsonObject request =
-        new JsonObject().put("epoch", pageEpoch).put("since", upTo).put("first", pages.isEmpty());
+  private void fetch(List<Changes> pages, long pageEpoch, long upTo) {
     calls
-        .call(nodeId, ReplicaFeed.KIND, request)
+        .call(nodeId, HostProtocol.CHANGES, new ChangesSince(pageEpoch, upTo, pages.isEmpty()))
         .onComplete(
             (page, cause) -> {
               if (cause != null) {
@@ -74,8 +73,8 @@ public final class ReplicaMirror {
                 return;
               }
               pages.add(page);
-              if (page.getBoolean("more", false)) {
-                fetch(pages, page.getLong("epoch"), page.getLong("upTo"));
+              if (page.hasMore()) {
+                fetch(pages, page.epoch(), page.upTo());
               } else {
                 end(
                     GuardedCalls.guarded(
@@ -94,24 +93,24 @@ public final class ReplicaMirror {
     begin();
   }
 
-  private void apply(JsonObject page) {
-    if (page.getLong("epoch") != epoch) {
-      epoch = page.getLong("epoch");
+  private void apply(Changes page) {
+    if (page.epoch() != epoch) {
+      epoch = page.epoch();
       since = 0;
       rows.keySet().forEach(changed);
       rows.clear();
     }
     RowCodec codec = new RowCodec();
-    for (Object json : page.getJsonArray("rows")) {
-      ReplicaRow row = codec.decode((JsonArray) json);
+    for (JsonArray json : page.rows()) {
+      ReplicaRow row = codec.decode(json);
       rows.put(row.info().groupId(), row);
       changed.accept(row.info().groupId());
     }
-    for (String id : JsonLists.strings(page.getJsonArray("removed"))) {
+    for (String id : page.removed()) {
       rows.remove(id);
       changed.accept(id);
     }
-    since = page.getLong("upTo");
-    groupsMax = page.getInteger("groupsMax");
+    since = page.upTo();
+    groupsMax = page.groupsMax();
   }
 }

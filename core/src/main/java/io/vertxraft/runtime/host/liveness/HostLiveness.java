@@ -1,8 +1,6 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
@@ -12,6 +10,8 @@ import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.link.HostContexts;
 import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ListingMessages.LiveNodes;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.RaftScheduler;
@@ -33,8 +33,6 @@ import java.util.function.IntSupplier;
  * is persisted. Confined to the host's context, except for the methods of {@link NodeLiveness}.
  */
 public final class HostLiveness implements NodeLiveness {
-  private static final String NODES = "nodes";
-
   /** Every so many pings, one peer is sent the node list, in case the first one was lost. */
   private static final int PINGS_PER_LIST = 50;
 
@@ -95,7 +93,6 @@ public final class HostLiveness implements NodeLiveness {
     this.digests = new LeaderDigests(options.getNodeId(), calls, timeoutNanos);
     nodes.onChange(this::nodesChanged);
     nodesChanged();
-    calls.handle(NODES, (from, list) -> listed(list));
   }
 
   private RaftOptions timing() {
@@ -207,7 +204,7 @@ public final class HostLiveness implements NodeLiveness {
     return nodes;
   }
 
-  LeaderDigests digests() {
+  public LeaderDigests digests() {
     return digests;
   }
 
@@ -392,17 +389,18 @@ public final class HostLiveness implements NodeLiveness {
   /** Lists only live nodes, so that one that has left the cluster is not learned again. */
   private void sendList(PeerHost to) {
     if (to.isUp()) {
-      JsonArray live = new JsonArray();
-      nodes.all().stream()
-          .filter(node -> isUp(node.getNodeId()))
-          .forEach(node -> live.add(node.toString()));
-      calls.tell(to.nodeId(), NODES, new JsonObject().put(NODES, live));
+      List<String> live =
+          nodes.all().stream()
+              .filter(node -> isUp(node.getNodeId()))
+              .map(Member::toString)
+              .toList();
+      calls.tell(to.nodeId(), HostProtocol.NODES, new LiveNodes(live));
     }
   }
 
-  private Future<JsonObject> listed(JsonObject list) {
-    for (Object text : list.getJsonArray(NODES)) {
-      String listed = (String) text;
+  /** Learns the nodes that a peer has listed. */
+  public Future<Void> listed(LiveNodes list) {
+    for (String listed : list.nodes()) {
       Member known = nodes.get(listed.substring(0, listed.indexOf('=')));
       if (known == null) {
         nodes.learn(Member.parse(listed));

@@ -1,12 +1,13 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ListingMessages.Followed;
+import io.vertxraft.runtime.host.wire.ListingMessages.NotLed;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +24,7 @@ import java.util.TreeMap;
  * lasting difference, the hosts compare the lists and wake the groups that differ. Confined to the
  * host's context.
  */
-final class LeaderDigests {
-  private static final String COMPARE = "leaders.compare";
+public final class LeaderDigests {
   private static final int PAGE_KEYS = 2_048;
 
   /**
@@ -65,7 +65,6 @@ final class LeaderDigests {
     this.self = self;
     this.calls = calls;
     this.timeoutNanos = timeoutNanos;
-    calls.handle(COMPARE, this::compare);
   }
 
   /** Returns the number of groups that this node leads. */
@@ -157,16 +156,16 @@ final class LeaderDigests {
     List<Future<?>> pages = new ArrayList<>();
     for (int from = 0; from == 0 || from < keys.size(); from += PAGE_KEYS) {
       int to = Math.min(keys.size(), from + PAGE_KEYS);
-      JsonObject page =
-          new JsonObject()
-              .put("first", from == 0 ? Long.MIN_VALUE : keys.get(from))
-              .put("last", to == keys.size() ? Long.MAX_VALUE : keys.get(to) - 1)
-              .put("partial", isPartial)
-              .put("keys", new JsonArray(keys.subList(from, to)));
+      Followed page =
+          new Followed(
+              from == 0 ? Long.MIN_VALUE : keys.get(from),
+              to == keys.size() ? Long.MAX_VALUE : keys.get(to) - 1,
+              isPartial,
+              keys.subList(from, to));
       pages.add(
           calls
-              .call(peer, COMPARE, page)
-              .onSuccess(reply -> keys(reply).forEach(key -> wake(followed.groups.get(key)))));
+              .call(peer, HostProtocol.COMPARE_LEADERS, page)
+              .onSuccess(reply -> reply.keys().forEach(key -> wake(followed.groups.get(key)))));
     }
     return Future.all(pages);
   }
@@ -174,27 +173,19 @@ final class LeaderDigests {
   /**
    * Wakes the leaders that the peer does not follow, and returns the keys that are not led here.
    */
-  private Future<JsonObject> compare(String peer, JsonObject page) {
-    Set<Long> followed = keys(page);
-    boolean isPartial = page.getBoolean("partial", false);
+  public Future<NotLed> compare(String peer, Followed page) {
+    Set<Long> followed = new LinkedHashSet<>(page.keys());
     with(peer)
         .led
         .groups
-        .subMap(page.getLong("first"), true, page.getLong("last"), true)
+        .subMap(page.first(), true, page.last(), true)
         .forEach(
             (key, replica) -> {
-              if (!followed.remove(key) && !isPartial) {
+              if (!followed.remove(key) && !page.isPartial()) {
                 wake(replica);
               }
             });
-    return Future.succeededFuture(
-        new JsonObject().put("keys", new JsonArray(List.copyOf(followed))));
-  }
-
-  private static Set<Long> keys(JsonObject json) {
-    Set<Long> keys = new LinkedHashSet<>();
-    json.getJsonArray("keys").forEach(key -> keys.add(((Number) key).longValue()));
-    return keys;
+    return Future.succeededFuture(new NotLed(List.copyOf(followed)));
   }
 
   private static void wake(ReplicaSupervision replica) {

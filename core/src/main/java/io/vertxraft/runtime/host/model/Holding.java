@@ -144,6 +144,15 @@ public record Holding(
         : array.stream().map(each -> ((Number) each).longValue()).toList();
   }
 
+  /** Returns the facts that all holdings of an answer share. */
+  public JsonObject nodeToJson() {
+    return new JsonObject()
+        .put("epoch", epoch)
+        .put("replicas", replicas)
+        .put("groupsMax", groupsMax)
+        .put("draining", isDraining);
+  }
+
   /** Returns the facts about the group id; they are empty if the node has never seen it. */
   public JsonObject toJson() {
     JsonObject json = new JsonObject();

@@ -22,6 +22,11 @@ public record Registration(long identity, Phase phase, GroupCharter charter) {
     ENDED
   }
 
+  /** Returns the record of a group whose replicas are to be deleted. */
+  public static Registration ended(long identity) {
+    return new Registration(identity, Phase.ENDED, null);
+  }
+
   /** Returns whether the group keeps others from using its id. */
   public boolean occupies() {
     return phase != Phase.REPLACED && phase != Phase.ENDED;

@@ -1,12 +1,10 @@
 package io.vertxraft.runtime.host.registry;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
-import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.Registration.Phase;
 import io.vertxraft.runtime.host.model.Roster;
@@ -16,6 +14,8 @@ import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.routing.GroupRouter;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.RegistryMessages.RosterNews;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,6 @@ import java.util.function.Predicate;
  * as the leader replaces voters. Confined to the host's context.
  */
 public final class Registry {
-  private static final String KIND = "registry.roster";
-
   /**
    * How long a new voter may be silent, and how often a failed replica is replaced, in election
    * timeouts.
@@ -63,9 +61,12 @@ public final class Registry {
     this.client = new RegistryClient(parts, calls, router);
     this.server = new RegistryServer(parts, calls);
     this.report = new CatalogReport(parts, replicas, client);
-    parts.calls().handle(KIND, (from, request) -> parts.cluster().adoptFrom(request).mapEmpty());
     parts.cluster().onChange(() -> parts.scheduler().execute(this::follow));
     parts.liveness().onChange(this::inform);
+  }
+
+  public RegistryServer server() {
+    return server;
   }
 
   public RegistryClient client() {
@@ -204,7 +205,7 @@ public final class Registry {
     if (peer.isUp() && roster.exists() && !news.equals(sent.put(peer.nodeId(), news))) {
       parts
           .calls()
-          .call(peer.nodeId(), KIND, JsonObject.of(KnownCluster.ROSTER, roster.toJson()))
+          .call(peer.nodeId(), HostProtocol.ROSTER, new RosterNews(roster))
           .onFailure(cause -> sent.remove(peer.nodeId(), news));
     }
   }

@@ -4,25 +4,36 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.Registration;
-import io.vertxraft.runtime.host.model.Registration.Phase;
 import io.vertxraft.runtime.host.model.Roster;
-import io.vertxraft.runtime.host.registry.RegistryState.Operation;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.routing.GroupRouter;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.RegistryMessages.Applied;
+import io.vertxraft.runtime.host.wire.RegistryMessages.Apply;
+import io.vertxraft.runtime.host.wire.RegistryOperation;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Advance;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Create;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Enrol;
+import io.vertxraft.runtime.host.wire.RegistryOperation.OnGroup;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Purge;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Read;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Refresh;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Release;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Reserve;
+import io.vertxraft.runtime.host.wire.RegistryOperation.SetState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,8 +42,6 @@ import java.util.concurrent.TimeUnit;
  * host's context.
  */
 public final class RegistryClient {
-  static final String KIND = "registry.apply";
-
   /** Keeps a message below its limit, even with many members and overrides. */
   static final int BATCH_MAX = 32;
 
@@ -40,7 +49,7 @@ public final class RegistryClient {
   private static final int TIMEOUTS = 5;
 
   /** An operation is valid only for the registry that its caller knew. */
-  private record Pending(long registry, JsonObject op, Promise<JsonObject> result) {}
+  private record Pending(long registry, RegistryOperation op, Promise<Optional<IdStatus>> result) {}
 
   private final HostParts parts;
   private final LifecycleCalls calls;
@@ -71,27 +80,22 @@ public final class RegistryClient {
 
   /** Reserves an id for a creation, unless it is occupied or reserved. */
   public Future<IdStatus> reserve(String groupId, long identity) {
-    return whenComplete(Operation.RESERVE.with(LifecycleCalls.about(groupId, identity)));
+    return whenComplete(new Reserve(new GroupRef(groupId, identity)));
   }
 
   /** Commits a creation if its reservation holds and none of its nodes is decommissioned. */
   public Future<IdStatus> create(String groupId, GroupCharter charter, long ticket) {
-    return submit(
-            Operation.CREATE
-                .with(LifecycleCalls.about(groupId, charter.identity()))
-                .put("charter", charter.toJson())
-                .put("ticket", ticket))
-        .map(IdStatus::fromJson);
+    return status(new Create(groupId, charter, ticket));
   }
 
   /** Aborts a creation unless it is committed. Either outcome is then final. */
   public Future<IdStatus> release(String groupId, long identity) {
-    return whenComplete(Operation.RELEASE.with(LifecycleCalls.about(groupId, identity)));
+    return whenComplete(new Release(new GroupRef(groupId, identity)));
   }
 
   /** Looks an id up, linearizably. */
   public Future<IdStatus> read(String groupId) {
-    return whenComplete(Operation.READ.with(LifecycleCalls.about(groupId, 0)));
+    return whenComplete(new Read(GroupRef.any(groupId)));
   }
 
   /**
@@ -100,36 +104,27 @@ public final class RegistryClient {
    * @param former the identities that its forced recoveries have replaced
    */
   public Future<IdStatus> advance(String groupId, Registration group, List<Long> former) {
-    return submit(
-            Operation.ADVANCE
-                .with(group.toJson())
-                .put("group", groupId)
-                .put("former", new JsonArray(former)))
-        .map(IdStatus::fromJson);
+    return status(new Advance(groupId, group, former));
   }
 
   /** Records that a group's terminal entry is committed. */
   public Future<IdStatus> ended(String groupId, long identity) {
-    return advance(groupId, new Registration(identity, Phase.ENDED, null), List.of());
+    return advance(groupId, Registration.ended(identity), List.of());
   }
 
   /** Ends a group without a terminal entry, and lets all hosts check their replicas. */
   public Future<Void> purge(String groupId, long identity) {
-    return submit(
-            Operation.PURGE
-                .with(new Registration(identity, Phase.ENDED, null).toJson())
-                .put("group", groupId))
-        .mapEmpty();
+    return submit(new Purge(new GroupRef(groupId, identity))).mapEmpty();
   }
 
   /** Adds this node or updates its address, after it has reported its catalogue. */
   Future<Void> enrol() {
-    return submit(Operation.ENROL.with(Roster.address(calls.node(parts.nodeId())))).mapEmpty();
+    return submit(new Enrol(calls.node(parts.nodeId()))).mapEmpty();
   }
 
   /** Brings this host's roster up to date. */
   Future<Roster> refresh() {
-    return submit(Operation.READ.with(new JsonObject())).map(done -> parts.roster());
+    return submit(new Refresh()).map(done -> parts.roster());
   }
 
   /** Begins or cancels the decommission of a node. */
@@ -180,10 +175,10 @@ public final class RegistryClient {
   private Future<Void> setState(String nodeId, Roster.State state) {
     Roster.Node node = parts.roster().nodes().get(nodeId);
     return submit(
-            Operation.SET_STATE
-                .with(Roster.address(node == null ? calls.node(nodeId) : node.member()))
-                .put("state", state.name())
-                .put("changes", node == null ? 0 : node.changes()))
+            new SetState(
+                node == null ? calls.node(nodeId) : node.member(),
+                state,
+                node == null ? 0 : node.changes()))
         .recover(
             cause ->
                 Future.failedFuture(
@@ -193,12 +188,11 @@ public final class RegistryClient {
   }
 
   /** Repeats an operation while the registry is being built. */
-  private Future<IdStatus> whenComplete(JsonObject op) {
+  private Future<IdStatus> whenComplete(OnGroup op) {
     long since = parts.scheduler().nanoTime();
     return calls.repeat(
         () ->
-            submit(op)
-                .map(IdStatus::fromJson)
+            status(op)
                 .map(
                     status -> {
                       if (!status.isComplete() && isOverdue(since)) {
@@ -221,7 +215,11 @@ public final class RegistryClient {
         >= (lacksNode ? TIMEOUTS * parts.electionTimeoutNanos() : calls.patienceNanos());
   }
 
-  private Future<JsonObject> submit(JsonObject op) {
+  private Future<IdStatus> status(OnGroup op) {
+    return submit(op).map(Optional::orElseThrow);
+  }
+
+  private Future<Optional<IdStatus>> submit(RegistryOperation op) {
     Pending pending = new Pending(parts.roster().registry(), op, Promise.promise());
     waiting.add(pending);
     if (!isBusy) {
@@ -243,14 +241,8 @@ public final class RegistryClient {
         && waiting.peek().registry() == registry) {
       batch.add(waiting.poll());
     }
-    JsonObject request =
-        JsonObject.of(
-            "registry",
-            registry,
-            "version",
-            parts.roster().version(),
-            "ops",
-            new JsonArray(batch.stream().map(Pending::op).toList()));
+    Apply request =
+        new Apply(registry, parts.roster().version(), batch.stream().map(Pending::op).toList());
     long since = parts.scheduler().nanoTime();
     calls
         .repeat(() -> attempt(request, since))
@@ -263,33 +255,36 @@ public final class RegistryClient {
                   batch.add(waiting.poll());
                 }
               } else {
-                members = JsonLists.strings(reply.getJsonArray("members"));
+                members = reply.members();
               }
               parts.scheduler().execute(this::flush);
               for (int i = 0; i < batch.size(); i++) {
                 batch
                     .get(i)
                     .result()
-                    .complete(
-                        cause == null ? reply.getJsonArray("results").getJsonObject(i) : null,
-                        cause);
+                    .complete(cause == null ? reply.results().get(i) : null, cause);
               }
             });
   }
 
   /** Yields null if the request is to be repeated. */
-  private Future<JsonObject> attempt(JsonObject request, long since) {
+  private Future<Applied> attempt(Apply request, long since) {
     long timeoutMs = TimeUnit.NANOSECONDS.toMillis(TIMEOUTS * parts.electionTimeoutNanos());
     return locate()
         .compose(
             node ->
                 parts
                     .calls()
-                    .call(node, KIND, request, timeoutMs, () -> parts.liveness().isUp(node)))
-        .compose(reply -> parts.cluster().adoptFrom(reply).map(reply))
+                    .call(
+                        node,
+                        HostProtocol.APPLY,
+                        request,
+                        timeoutMs,
+                        () -> parts.liveness().isUp(node)))
+        .compose(reply -> parts.cluster().adopt(reply.roster()).map(reply))
         .transform(
             done -> {
-              if (request.getLong("registry") != parts.roster().registry()) {
+              if (request.registry() != parts.roster().registry()) {
                 return Future.failedFuture(LifecycleErrors.rebuilding());
               }
               isRetrying = done.failed();

@@ -3,32 +3,32 @@ package io.vertxraft.runtime.host.registry;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.host.link.KnownCluster;
+import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.RegistryMessages.Applied;
+import io.vertxraft.runtime.host.wire.RegistryMessages.Apply;
+import io.vertxraft.runtime.host.wire.RegistryOperation;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Serves {@link RegistryClient}s from this host's replica of the registry. Confined to the host's
  * context.
  */
-final class RegistryServer {
+public final class RegistryServer {
   private final HostParts parts;
   private final LifecycleCalls calls;
 
   RegistryServer(HostParts parts, LifecycleCalls calls) {
     this.parts = parts;
     this.calls = calls;
-
-    parts.calls().handle(RegistryClient.KIND, (from, request) -> serve(request));
   }
 
   /** Returns the running replica of the present registry, or null. */
@@ -44,45 +44,42 @@ final class RegistryServer {
     return (RegistryState) replica().node().stateMachine();
   }
 
-  private Future<JsonObject> serve(JsonObject request) {
+  public Future<Applied> serve(Apply request) {
     Replica own = replica();
-    if (own == null || own.identity() != request.getLong("registry")) {
+    if (own == null || own.identity() != request.registry()) {
       throw LifecycleErrors.rejected(
           Rejected.Reason.NOT_LEADER, parts.nodeId() + " runs no replica of it");
     }
     RegistryState state = state();
-    long version = request.getLong("version");
-    List<JsonObject> ops = JsonLists.objects(request.getJsonArray("ops"), op -> op);
-    // An operation of a later release must not enter the log.
-    ops.forEach(RegistryState.Operation::of);
     if (!state.roster().exists()) {
       return begin(own).compose(begun -> serve(request));
     }
-
-    Future<JsonArray> results =
+    List<RegistryOperation> operations = request.operations();
+    Future<List<Optional<IdStatus>>> results =
         own.view().ready()
-                && state.roster().version() >= version
-                && ops.stream().allMatch(state::knows)
-            ? Future.succeededFuture(new JsonArray(ops.stream().map(state::result).toList()))
-            : calls.here(own.node().apply(new JsonArray(ops).toBuffer())).map(JsonArray::new);
+                && state.roster().version() >= request.version()
+                && operations.stream().allMatch(state::knows)
+            ? Future.succeededFuture(operations.stream().map(state::result).toList())
+            : commit(own, operations)
+                .map(reply -> RegistryOperation.decodeResults(new JsonArray(reply)));
     return results.map(
         done -> {
           Roster roster = state.roster();
-          JsonObject reply =
-              JsonObject.of(
-                  "results",
-                  done,
-                  "members",
-                  new JsonArray(
-                      Stream.of(own.view().configuration(), own.view().committed())
-                          .flatMap(entry -> entry.members().stream())
-                          .map(MembershipEntry.Member::id)
-                          .distinct()
-                          .toList()));
-          return roster.version() > version
-              ? reply.put(KnownCluster.ROSTER, roster.toJson())
-              : reply;
+          return new Applied(
+              done, members(own), roster.version() > request.version() ? roster : Roster.NONE);
         });
+  }
+
+  private static List<String> members(Replica own) {
+    return Stream.of(own.view().configuration(), own.view().committed())
+        .flatMap(entry -> entry.members().stream())
+        .map(MembershipEntry.Member::id)
+        .distinct()
+        .toList();
+  }
+
+  private Future<Buffer> commit(Replica own, List<RegistryOperation> operations) {
+    return calls.here(own.node().apply(RegistryOperation.encode(operations).toBuffer()));
   }
 
   /** Commits the roster that all nodes have accepted. The state ignores a repetition. */
@@ -90,9 +87,6 @@ final class RegistryServer {
     if (parts.roster().version() < Roster.ACCEPTED) {
       throw LifecycleErrors.rejected(Rejected.Reason.NOT_LEADER, "it is starting");
     }
-    JsonObject op =
-        RegistryState.Operation.BEGIN.with(
-            JsonObject.of(KnownCluster.ROSTER, parts.roster().toJson()));
-    return calls.here(own.node().apply(JsonArray.of(op).toBuffer()));
+    return commit(own, List.of(new RegistryOperation.Begin(parts.roster())));
   }
 }

@@ -12,50 +12,40 @@ import io.vertxraft.Member;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
-import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.model.GroupCharter;
+import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.Registration;
 import io.vertxraft.runtime.host.model.Registration.Phase;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
 import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.wire.RegistryOperation;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Advance;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Begin;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Create;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Enrol;
+import io.vertxraft.runtime.host.wire.RegistryOperation.OnGroup;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Purge;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Release;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Reserve;
+import io.vertxraft.runtime.host.wire.RegistryOperation.SetState;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The registry's state machine. A command is a JSON array of the operations that {@link
- * RegistryClient} sends, and its reply has one result for each. Every operation may be repeated or
- * delayed. A snapshot has one line of JSON with the version and the roster, and one for each group
- * id.
+ * The registry's state machine. A command is a JSON array of {@link RegistryOperation}s, and its
+ * reply has one result for each. A snapshot has one line of JSON with the version and the roster,
+ * and one for each group id.
  *
  * <p>The state is readable from any thread.
  */
 public final class RegistryState implements StateMachine {
   private static final int VERSION = 1;
   private static final int CHUNK_BYTES = 64 * 1024;
-
-  /** The names are part of the format. */
-  enum Operation {
-    BEGIN,
-    ENROL,
-    SET_STATE,
-    READ,
-    RESERVE,
-    CREATE,
-    RELEASE,
-    ADVANCE,
-    PURGE;
-
-    static Operation of(JsonObject json) {
-      return valueOf(json.getString("op"));
-    }
-
-    JsonObject with(JsonObject fields) {
-      return fields.put("op", name());
-    }
-  }
+  private static final String ROSTER = "roster";
 
   private volatile Roster roster = Roster.NONE;
   private volatile GroupTable table = new GroupTable();
@@ -72,83 +62,74 @@ public final class RegistryState implements StateMachine {
   public Future<List<Buffer>> apply(List<Command> batch) {
     List<Buffer> replies = new ArrayList<>();
     for (Command command : batch) {
-      JsonArray results = new JsonArray();
-      for (Object each : new JsonArray(command.payload())) {
-        execute((JsonObject) each, command.index());
-        results.add(result((JsonObject) each));
+      List<Optional<IdStatus>> results = new ArrayList<>();
+      for (RegistryOperation each : RegistryOperation.decode(new JsonArray(command.payload()))) {
+        execute(each, command.index());
+        results.add(result(each));
       }
-      replies.add(results.toBuffer());
+      replies.add(RegistryOperation.encodeResults(results).toBuffer());
     }
     return Future.succeededFuture(replies);
   }
 
-  private void execute(JsonObject op, long index) {
-    Operation kind = Operation.of(op);
+  private void execute(RegistryOperation operation, long index) {
     if (!roster.exists()) {
-      if (kind == Operation.BEGIN) {
-        Roster first = Roster.fromJson(op.getJsonObject(KnownCluster.ROSTER));
+      if (operation instanceof Begin begin) {
+        Roster first = begin.roster();
         roster = first.with(first.cluster(), Roster.ACCEPTED + 1, first.nodes());
       }
-      return;
-    }
-    String groupId = op.getString("group");
-    switch (kind) {
-      case BEGIN, READ -> {}
-      case ENROL -> enrol(Roster.address(op));
-      case SET_STATE -> setState(op);
-      case RESERVE -> {
-        if (roster.isComplete()) {
-          table.reserve(groupId, op.getLong("identity"), index);
-        }
-      }
-      case CREATE ->
-          create(groupId, GroupCharter.fromJson(op.getJsonObject("charter")), op.getLong("ticket"));
-      case RELEASE -> table.release(groupId, op.getLong("identity"));
-      case ADVANCE, PURGE -> {
-        List<Registration> facts = facts(op);
-
-        // The replicas of such a group do not know what has happened to it.
-        long purged =
-            facts.stream()
-                .filter(
-                    fact ->
-                        (kind == Operation.PURGE || fact.phase() == Phase.REPLACED)
-                            && table.isNews(groupId, fact))
-                .count();
-        facts.forEach(fact -> table.advance(groupId, fact));
-        publish(roster.nodes(), roster.awaited(), roster.purges() + purged);
-      }
+    } else if (operation instanceof Enrol enrol) {
+      enrol(enrol.node());
+    } else if (operation instanceof SetState change) {
+      setState(change);
+    } else if (operation instanceof Reserve reserve && roster.isComplete()) {
+      table.reserve(reserve.group().groupId(), reserve.group().identity(), index);
+    } else if (operation instanceof Create create) {
+      create(create.groupId(), create.charter(), create.ticket());
+    } else if (operation instanceof Release release) {
+      table.release(release.group().groupId(), release.group().identity());
+    } else if (operation instanceof Advance advance) {
+      advance(advance.groupId(), facts(advance), false);
+    } else if (operation instanceof Purge purge) {
+      advance(purge.group().groupId(), List.of(Registration.ended(purge.group().identity())), true);
     }
   }
 
-  private static List<Registration> facts(JsonObject op) {
-    List<Registration> facts = new ArrayList<>(List.of(Registration.fromJson(op)));
-    for (Object former : op.getJsonArray("former", new JsonArray())) {
-      facts.add(new Registration(((Number) former).longValue(), Phase.REPLACED, null));
-    }
+  private void advance(String groupId, List<Registration> facts, boolean isPurge) {
+    // The replicas of such a group do not know what has happened to it.
+    long purged =
+        facts.stream()
+            .filter(
+                fact -> (isPurge || fact.phase() == Phase.REPLACED) && table.isNews(groupId, fact))
+            .count();
+    facts.forEach(fact -> table.advance(groupId, fact));
+    publish(roster.nodes(), roster.awaited(), roster.purges() + purged);
+  }
+
+  private static List<Registration> facts(Advance advance) {
+    List<Registration> facts = new ArrayList<>(List.of(advance.reached()));
+    advance.former().forEach(former -> facts.add(new Registration(former, Phase.REPLACED, null)));
     return facts;
   }
 
   /** Returns whether an operation reports only what is known, and so needs no log entry. */
-  boolean knows(JsonObject op) {
-    return switch (Operation.of(op)) {
-      case ADVANCE ->
-          facts(op).stream().noneMatch(fact -> table.isNews(op.getString("group"), fact));
-      case ENROL -> {
-        Member member = Roster.address(op);
-        Roster.Node known = roster.nodes().get(member.getNodeId());
-        yield known != null
-            && known.member().equals(member)
-            && !roster.awaited().contains(member.getNodeId());
-      }
-      default -> false;
-    };
+  boolean knows(RegistryOperation operation) {
+    if (operation instanceof Enrol enrol) {
+      String nodeId = enrol.node().getNodeId();
+      Roster.Node known = roster.nodes().get(nodeId);
+      return known != null
+          && known.member().equals(enrol.node())
+          && !roster.awaited().contains(nodeId);
+    }
+    return operation instanceof Advance advance
+        && facts(advance).stream().noneMatch(fact -> table.isNews(advance.groupId(), fact));
   }
 
-  JsonObject result(JsonObject op) {
-    return op.containsKey("group")
-        ? table.status(op.getString("group"), op.getLong("identity"), roster.isComplete()).toJson()
-        : new JsonObject();
+  Optional<IdStatus> result(RegistryOperation operation) {
+    return operation instanceof OnGroup named
+        ? Optional.of(
+            table.status(named.group().groupId(), named.group().identity(), roster.isComplete()))
+        : Optional.empty();
   }
 
   private void create(String groupId, GroupCharter charter, long ticket) {
@@ -166,10 +147,10 @@ public final class RegistryState implements StateMachine {
     put(new Roster.Node(member, known.state(), known.changes()), true);
   }
 
-  private void setState(JsonObject op) {
-    Roster.Node known = node(Roster.address(op));
-    Roster.State state = Roster.State.valueOf(op.getString("state"));
-    if (known.changes() == op.getLong("changes")) {
+  private void setState(SetState change) {
+    Roster.Node known = node(change.node());
+    Roster.State state = change.state();
+    if (known.changes() == change.changes()) {
       put(new Roster.Node(known.member(), state, known.changes() + 1), state == Roster.State.LEFT);
     }
   }
@@ -212,8 +193,7 @@ public final class RegistryState implements StateMachine {
 
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
-    Buffer head =
-        JsonObject.of("version", VERSION, KnownCluster.ROSTER, roster.toJson()).toBuffer();
+    Buffer head = JsonObject.of("version", VERSION, ROSTER, roster.toJson()).toBuffer();
     Promise<Void> saved = Promise.promise();
     write(
         writer.file(SnapshotWriter.STATE_FILE),
@@ -262,7 +242,7 @@ public final class RegistryState implements StateMachine {
         .map(
             done -> {
               table = loaded;
-              roster = Roster.fromJson(head.getJsonObject(KnownCluster.ROSTER));
+              roster = Roster.fromJson(head.getJsonObject(ROSTER));
               return null;
             });
   }

@@ -1,12 +1,17 @@
 package io.vertxraft.runtime.host.replica;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
+import io.vertxraft.runtime.host.wire.CreationMessages.Elect;
+import io.vertxraft.runtime.host.wire.CreationMessages.Prepare;
+import io.vertxraft.runtime.host.wire.CreationMessages.Prepared;
+import io.vertxraft.runtime.host.wire.CreationMessages.Start;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,11 +24,6 @@ import java.util.Map;
  * context.
  */
 public final class GroupLaunch {
-  public static final String PREPARE = "group.create.prepare";
-  public static final String ABORT = "group.create.abort";
-  public static final String START = "group.create.start";
-  public static final String ELECT = "group.create.elect";
-
   private final HostParts parts;
   private final LifecycleCalls calls;
 
@@ -43,12 +43,12 @@ public final class GroupLaunch {
    */
   public Future<GroupCharter> prepare(
       String groupId, GroupCharter charter, List<String> nodes, long decider) {
-    JsonObject request =
-        parts
-            .cluster()
-            .stamp(LifecycleCalls.about(groupId, charter.identity()))
-            .put("record", ReplicaRecord.prepared(charter, decider).toJson());
-    List<Future<JsonObject>> answers = nodes.stream().map(node -> prepare(node, request)).toList();
+    Prepare request =
+        new Prepare(
+            new GroupRef(groupId, charter.identity()),
+            parts.cluster().stamp(),
+            ReplicaRecord.prepared(charter, decider));
+    List<Future<Prepared>> answers = nodes.stream().map(node -> prepare(node, request)).toList();
     return Future.join(answers)
         .map(
             prepared -> {
@@ -58,16 +58,16 @@ public final class GroupLaunch {
                     bound.with(
                         id,
                         nodes.contains(id)
-                            ? answers.get(nodes.indexOf(id)).result().getLong("incarnation")
+                            ? answers.get(nodes.indexOf(id)).result().incarnation()
                             : MembershipEntry.Member.ABSENT);
               }
               return bound;
             });
   }
 
-  private Future<JsonObject> prepare(String node, JsonObject request) {
+  private Future<Prepared> prepare(String node, Prepare request) {
     return calls
-        .whileUp(node, PREPARE, request)
+        .whileUp(node, HostProtocol.PREPARE, request)
         .andThen(
             done ->
                 parts
@@ -81,14 +81,13 @@ public final class GroupLaunch {
    * find the group.
    */
   public Future<Void> start(String groupId, GroupCharter charter) {
-    JsonObject request =
-        LifecycleCalls.about(groupId, charter.identity()).put("charter", charter.toJson());
+    Start request = new Start(new GroupRef(groupId, charter.identity()), charter);
     List<Future<?>> starts = new ArrayList<>();
     for (MembershipEntry.Member founder : charter.founders()) {
       starts.add(
           founder.isAbsent()
               ? Future.failedFuture(calls.missing(List.of(founder.id())))
-              : calls.whileUp(founder.id(), START, request));
+              : calls.whileUp(founder.id(), HostProtocol.START, request));
     }
     return finish(groupId, charter, starts).compose(elected -> Future.any(starts)).mapEmpty();
   }
@@ -134,7 +133,7 @@ public final class GroupLaunch {
     firstLeaders.merge(leader, 1, Integer::sum);
     return calls.toAll(
         started.stream().map(MembershipEntry.Member::id).toList(),
-        ELECT,
-        LifecycleCalls.about(groupId, charter.identity()).put("leader", leader));
+        HostProtocol.ELECT,
+        new Elect(new GroupRef(groupId, charter.identity()), leader));
   }
 }

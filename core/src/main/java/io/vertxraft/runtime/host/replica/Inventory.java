@@ -2,14 +2,16 @@ package io.vertxraft.runtime.host.replica;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.model.Holding;
 import io.vertxraft.runtime.host.model.Tombstone;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Answers;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Questions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,9 +34,6 @@ public final class Inventory {
     private int inFlight;
   }
 
-  private static final String KIND = "replica.inventory";
-  private static final String GROUPS = "groups";
-
   /** Keeps an answer below the message limit, even with many members and overrides. */
   private static final int QUESTIONS_MAX = 32;
 
@@ -55,7 +54,6 @@ public final class Inventory {
     this.parts = parts;
     this.replicas = replicas;
     this.epoch = 1 + parts.scheduler().random(Long.MAX_VALUE - 1);
-    parts.calls().handle(KIND, (from, request) -> Future.succeededFuture(answer(from, request)));
   }
 
   /** Returns the random number that identifies this process in its answers. */
@@ -143,26 +141,20 @@ public final class Inventory {
   private void send(String node, Queue queue) {
     while (queue.inFlight < MESSAGES_IN_FLIGHT_MAX && !queue.waiting.isEmpty()) {
       List<Question> batch = new ArrayList<>();
-      JsonArray groups = new JsonArray();
+      List<GroupRef> groups = new ArrayList<>();
       while (batch.size() < QUESTIONS_MAX && !queue.waiting.isEmpty()) {
         Question question = queue.waiting.poll();
         batch.add(question);
-        groups.add(LifecycleCalls.about(question.groupId(), question.identity()));
+        groups.add(new GroupRef(question.groupId(), question.identity()));
       }
       queue.inFlight++;
       long timeoutMs = parts.options().getGroupDefaults().getElectionTimeoutMs();
       parts
           .calls()
-          .call(node, KIND, new JsonObject().put(GROUPS, groups), timeoutMs)
-          .map(Inventory::holdings)
+          .call(node, HostProtocol.INVENTORY, new Questions(groups), timeoutMs)
+          .map(Answers::holdings)
           .onComplete(done -> answered(node, queue, batch, done.result()));
     }
-  }
-
-  private static List<Holding> holdings(JsonObject answer) {
-    return answer.getJsonArray(GROUPS).stream()
-        .map(each -> Holding.fromJson(answer, (JsonObject) each))
-        .toList();
   }
 
   /** A node that has not answered is unreachable for the waiting questions too. */
@@ -179,23 +171,13 @@ public final class Inventory {
     }
   }
 
-  private JsonObject answer(String from, JsonObject request) {
-    JsonArray groups = new JsonArray();
-    for (Object each : request.getJsonArray(GROUPS)) {
-      JsonObject question = (JsonObject) each;
-      groups.add(
-          holding(
-                  from,
-                  question.getString(LifecycleCalls.GROUP),
-                  question.getLong(LifecycleCalls.IDENTITY))
-              .toJson());
-    }
-    return new JsonObject()
-        .put("epoch", epoch)
-        .put("replicas", replicas.count())
-        .put("groupsMax", parts.options().getGroupsMax())
-        .put("draining", parts.liveness().isDraining(parts.nodeId()))
-        .put(GROUPS, groups);
+  /** Returns what this node holds. */
+  public Future<Answers> answer(String from, Questions request) {
+    return Future.succeededFuture(
+        new Answers(
+            request.groups().stream()
+                .map(group -> holding(from, group.groupId(), group.identity()))
+                .toList()));
   }
 
   private Holding holding(String from, String groupId, long identity) {

@@ -4,13 +4,13 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
+import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.Collection;
@@ -22,15 +22,6 @@ import java.util.function.Supplier;
 
 /** Requests, waits and retries of the lifecycle's protocols. Confined to the host's context. */
 public final class LifecycleCalls {
-  /** The field of a request that holds the group id. */
-  public static final String GROUP = "group";
-
-  /** The field of a request that holds the group's identity, which a reused id does not share. */
-  public static final String IDENTITY = "identity";
-
-  /** Asks a node to check whether its replica is obsolete. */
-  public static final String AUDIT = "replica.audit";
-
   /** A node that does not answer is waited for this many election timeouts; it may be starting. */
   private static final int SILENCE_TIMEOUTS = 3;
 
@@ -45,10 +36,6 @@ public final class LifecycleCalls {
   public LifecycleCalls(HostParts parts) {
     this.parts = parts;
     this.scheduler = parts.scheduler();
-  }
-
-  public static JsonObject about(String groupId, long identity) {
-    return new JsonObject().put(GROUP, groupId).put(IDENTITY, identity);
   }
 
   public long heartbeatNanos() {
@@ -142,7 +129,7 @@ public final class LifecycleCalls {
    * @return fails with {@code NODE_UNAVAILABLE} if the node is down or does not answer. It may have
    *     executed the request even so
    */
-  public Future<JsonObject> whileUp(String node, String kind, JsonObject request) {
+  public <Q, R> Future<R> whileUp(String node, HostCall<Q, R> kind, Q request) {
     long timeoutMs = TimeUnit.NANOSECONDS.toMillis(3 * patienceNanos());
     return parts
         .calls()
@@ -168,7 +155,7 @@ public final class LifecycleCalls {
   }
 
   /** Sends a request to several nodes, and waits for those that are up. Never fails. */
-  public Future<Void> toAll(Collection<String> nodes, String kind, JsonObject request) {
+  public <Q> Future<Void> toAll(Collection<String> nodes, HostCall<Q, ?> kind, Q request) {
     return settled(nodes.stream().map(node -> whileUp(node, kind, request)).toList());
   }
 

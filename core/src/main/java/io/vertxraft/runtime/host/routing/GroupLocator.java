@@ -4,14 +4,15 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaTable;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Location;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,13 +27,9 @@ import java.util.concurrent.TimeUnit;
  * group is looked up at most once per heartbeat interval instead, for all callers that wait.
  */
 final class GroupLocator {
-  private static final String LOCATE = "locate";
   private static final int ROUTES_MAX = 16_384;
   private static final int LOOKUPS_MAX = 4_096;
   private static final int WAITERS_MAX = 65_536;
-
-  /** A group; identity 0 matches any. */
-  private record Key(String groupId, long identity) {}
 
   /** A route, with the number of its nodes that have failed since one last served. */
   private record Cached(GroupRoute route, int failures) {}
@@ -44,7 +41,7 @@ final class GroupLocator {
   private final Map<String, Cached> routes = new LinkedHashMap<>(16, 0.75f, true);
 
   /** The callers of the next lookup, for each group whose last one is running or has just ended. */
-  private final Map<Key, List<Promise<GroupRoute>>> lookups = new LinkedHashMap<>();
+  private final Map<GroupRef, List<Promise<GroupRoute>>> lookups = new LinkedHashMap<>();
 
   private int waiters;
 
@@ -52,13 +49,6 @@ final class GroupLocator {
     this.parts = parts;
     this.pauseNanos =
         TimeUnit.MILLISECONDS.toNanos(parts.options().getGroupDefaults().getHeartbeatIntervalMs());
-    parts
-        .calls()
-        .handle(
-            LOCATE,
-            (from, query) ->
-                Future.succeededFuture(
-                    describe(query.getString("group"), query.getLong("identity"))));
   }
 
   /** See {@link GroupRouter#locate}; identity 0 matches any group of this id. */
@@ -67,7 +57,7 @@ final class GroupLocator {
     if (cached != null && matches(cached.route().identity(), identity)) {
       return Future.succeededFuture(cached.route());
     }
-    Key key = new Key(groupId, identity);
+    GroupRef key = new GroupRef(groupId, identity);
     List<Promise<GroupRoute>> next = lookups.get(key);
     if (waiters >= WAITERS_MAX || (next == null && lookups.size() >= LOOKUPS_MAX)) {
       return Future.failedFuture(
@@ -92,13 +82,10 @@ final class GroupLocator {
     return identity == 0 || wanted == 0 || identity == wanted;
   }
 
-  private void lookUp(Key key, List<Promise<GroupRoute>> callers) {
+  private void lookUp(GroupRef key, List<Promise<GroupRoute>> callers) {
     lookups.put(key, new ArrayList<>());
-    new GroupLookup(parts, key.groupId(), key.identity())
-        .ask(
-            LOCATE,
-            new JsonObject().put("group", key.groupId()).put("identity", key.identity()),
-            describe(key.groupId(), key.identity()))
+    new GroupLookup(parts, key)
+        .ask(describe(key))
         .onComplete(
             found -> {
               List<Promise<GroupRoute>> answered = new ArrayList<>(callers);
@@ -112,33 +99,31 @@ final class GroupLocator {
             });
   }
 
-  private void lookUpAgain(Key key) {
+  private void lookUpAgain(GroupRef key) {
     List<Promise<GroupRoute>> callers = lookups.remove(key);
     if (!callers.isEmpty()) {
       lookUp(key, callers);
     }
   }
 
-  /** Returns this host's answer to a lookup; see {@link GroupLookup}. */
-  private JsonObject describe(String groupId, long identity) {
+  /** Returns this host's answer to a lookup. */
+  Location describe(GroupRef group) {
+    String groupId = group.groupId();
+    long identity = group.identity();
     parts.replicas().need(groupId, ReplicaTable.Need.CALL);
-    JsonObject answer =
-        new JsonObject().put("destroyed", parts.replicas().isDestroyed(groupId, identity));
+    boolean isDestroyed = parts.replicas().isDestroyed(groupId, identity);
     Replica replica = parts.replicas().get(groupId);
     ReplicaView view = replica == null ? null : replica.view();
     if (view == null
         || !matches(view.identity(), identity)
         || (view.identity() != 0 && parts.replicas().isDestroyed(groupId, view.identity()))) {
-      return answer;
+      return Location.absent(isDestroyed);
     }
-    JsonArray members = new JsonArray();
-    view.configuration().members().forEach(member -> members.add(member.id()));
+    List<String> members =
+        view.configuration().members().stream().map(MembershipEntry.Member::id).toList();
     boolean isServing = HostAccess.servingNode(replica, parts.nodeId()) != null;
-    return answer
-        .put("identity", view.identity())
-        .put("members", members)
-        .put("serving", isServing)
-        .put("leader", isServing ? view.leaderId() : null);
+    return new Location(
+        isDestroyed, view.identity(), members, isServing, isServing ? view.leaderId() : null);
   }
 
   private void put(String groupId, Cached cached) {

@@ -4,14 +4,15 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Location;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,15 +22,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * One round of asking all hosts for a group. It ends with the first replica that knows a leader, or
  * when every host has answered or timed out. Confined to the host's context.
- *
- * <p>An answer states whether the host has a tombstone of the group ({@code destroyed}). A host
- * with a replica adds its {@code identity}, {@code members}, {@code leader} and whether it is
- * {@code serving}.
  */
 final class GroupLookup {
   private final HostParts parts;
   private final String groupId;
-  private final long wanted;
+  private final GroupRef wanted;
   private final Promise<GroupRoute> result = Promise.promise();
   private final Set<String> serving = new LinkedHashSet<>();
   private final Set<String> others = new LinkedHashSet<>();
@@ -40,19 +37,14 @@ final class GroupLookup {
   /** The answers that are outstanding, plus one until all requests are sent. */
   private int missing = 1;
 
-  /**
-   * Creates a lookup.
-   *
-   * @param wanted the group's identity, or 0 for any
-   */
-  GroupLookup(HostParts parts, String groupId, long wanted) {
+  GroupLookup(HostParts parts, GroupRef wanted) {
     this.parts = parts;
-    this.groupId = groupId;
+    this.groupId = wanted.groupId();
     this.wanted = wanted;
   }
 
   /** Sends the query to the peers, unless this host's own answer is enough. */
-  Future<GroupRoute> ask(String kind, JsonObject query, JsonObject own) {
+  Future<GroupRoute> ask(Location own) {
     add(parts.nodeId(), own);
     long timeoutNanos = parts.electionTimeoutNanos();
     for (PeerHost peer : parts.liveness().peers()) {
@@ -68,7 +60,11 @@ final class GroupLookup {
       missing++;
       parts
           .calls()
-          .call(peer.nodeId(), kind, query, TimeUnit.NANOSECONDS.toMillis(timeoutNanos))
+          .call(
+              peer.nodeId(),
+              HostProtocol.LOCATE,
+              wanted,
+              TimeUnit.NANOSECONDS.toMillis(timeoutNanos))
           .onSuccess(answer -> add(peer.nodeId(), answer))
           .onFailure(cause -> unreachable.add(peer.nodeId()))
           .onComplete(done -> countDown());
@@ -77,23 +73,22 @@ final class GroupLookup {
     return result.future();
   }
 
-  private void add(String nodeId, JsonObject answer) {
-    isDestroyed |= answer.getBoolean("destroyed", false);
-    if (isDestroyed && wanted != 0) {
+  private void add(String nodeId, Location answer) {
+    isDestroyed |= answer.isDestroyed();
+    if (isDestroyed && wanted.identity() != 0) {
       result.tryFail(Rejections.destroyed(groupId));
     }
-    JsonArray listed = answer.getJsonArray("members");
-    if (listed == null || result.future().isComplete()) {
+    List<String> members = answer.members();
+    if (members == null || result.future().isComplete()) {
       return;
     }
-    List<String> members = listed.stream().map(String::valueOf).toList();
-    String leaderId = answer.getString("leader");
+    String leaderId = answer.leaderId();
     if (leaderId != null) {
-      result.complete(new GroupRoute(answer.getLong("identity"), null, members).ledBy(leaderId));
+      result.complete(new GroupRoute(answer.identity(), null, members).ledBy(leaderId));
       return;
     }
-    identity = identity == 0 ? answer.getLong("identity") : identity;
-    (answer.getBoolean("serving") ? serving : others).add(nodeId);
+    identity = identity == 0 ? answer.identity() : identity;
+    (answer.isServing() ? serving : others).add(nodeId);
     others.addAll(members);
   }
 

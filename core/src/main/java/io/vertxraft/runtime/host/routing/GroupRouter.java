@@ -16,6 +16,8 @@ import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaTable;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.ReplicaMessages.Location;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.HostChannel;
@@ -41,6 +43,11 @@ public final class GroupRouter {
     this.scheduler = parts.scheduler();
     this.locator = new GroupLocator(parts);
     this.relay = new RequestRelay(parts, this::serveRelayed);
+  }
+
+  /** Returns this host's answer to another one's lookup. */
+  public Future<Location> describe(GroupRef group) {
+    return Future.succeededFuture(locator.describe(group));
   }
 
   /**

@@ -1,0 +1,55 @@
+package io.vertxraft.runtime.host;
+
+import io.vertxraft.runtime.host.balancing.HostOperations;
+import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
+import io.vertxraft.runtime.host.link.HostCalls;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.routing.GroupRouter;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+
+/** Assigns each call of the {@link HostProtocol} to the component that serves it. */
+final class HostHandlers {
+  private HostHandlers() {}
+
+  static void register(
+      HostParts parts, GroupRouter router, GroupLifecycle lifecycle, HostOperations operations) {
+    HostCalls calls = parts.calls();
+    GroupLifecycle.Servers groups = lifecycle.servers();
+    HostOperations.Servers node = operations.servers();
+
+    calls.handle(HostProtocol.PREPARE, groups.founders()::prepare);
+    calls.handle(HostProtocol.ABORT, groups.founders()::abort);
+    calls.handle(HostProtocol.START, groups.founders()::start);
+    calls.handle(HostProtocol.ELECT, groups.founders()::elect);
+    calls.handleFrom(HostProtocol.COORDINATE, groups.coordinator()::create);
+    calls.handle(HostProtocol.CONFIRM, groups.creation()::confirm);
+
+    calls.handleFrom(HostProtocol.INVENTORY, groups.inventory()::answer);
+    calls.handle(HostProtocol.LOCATE, router::describe);
+    calls.handleFrom(HostProtocol.UNKNOWN, groups.joins()::memberLacksReplica);
+    calls.handle(HostProtocol.JOIN, groups.joins()::join);
+    calls.handle(HostProtocol.MOVE, groups.moves()::step);
+    calls.handle(HostProtocol.AUDIT, groups.audit()::requested);
+    calls.handle(HostProtocol.DESTROY, groups.destruction()::terminate);
+    calls.handle(HostProtocol.DESTROYED, groups.destruction()::destroyed);
+
+    calls.handle(HostProtocol.APPLY, lifecycle.registry().server()::serve);
+    calls.handle(HostProtocol.ROSTER, news -> parts.cluster().adopt(news.roster()));
+    calls.handle(HostProtocol.SURVEY, groups.founding()::accept);
+    calls.handle(HostProtocol.CHECK, none -> groups.founding().check());
+
+    calls.handle(HostProtocol.BEGIN, node.duties()::begin);
+    calls.handle(HostProtocol.REPORT, node.duties()::report);
+    calls.handle(HostProtocol.CANCEL, node.duties()::cancel);
+    calls.handle(HostProtocol.RETIRE, node.duties()::retired);
+    calls.handleFrom(HostProtocol.OFFER, node.offers()::answer);
+    calls.handle(HostProtocol.SWITCH_MODE, node.readOnly()::batch);
+    calls.handle(HostProtocol.FINALIZE, node.upgrade()::batch);
+
+    calls.handle(HostProtocol.NODES, parts.liveness()::listed);
+    calls.handleFrom(HostProtocol.COMPARE_LEADERS, parts.liveness().digests()::compare);
+    calls.handle(HostProtocol.CHANGES, node.feed()::page);
+    calls.handle(HostProtocol.STATUS, none -> operations.status());
+    calls.handle(HostProtocol.LOST_GROUPS, none -> node.lost().compare());
+  }
+}

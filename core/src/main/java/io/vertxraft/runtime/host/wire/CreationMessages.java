@@ -1,0 +1,106 @@
+package io.vertxraft.runtime.host.wire;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.runtime.host.model.GroupCharter;
+import io.vertxraft.runtime.host.model.ReplicaRecord;
+
+/** The messages that create a group. */
+public final class CreationMessages {
+  private CreationMessages() {}
+
+  /** Asks a founder to store a replica that does not run yet. */
+  public record Prepare(GroupRef group, Stamp stamp, ReplicaRecord record) {
+
+    static Prepare fromJson(JsonObject json) {
+      return new Prepare(
+          GroupRef.fromJson(json),
+          Stamp.readFrom(json),
+          ReplicaRecord.fromJson(json.getJsonObject("record")));
+    }
+
+    JsonObject toJson() {
+      return stamp.addTo(group.toJson()).put("record", record.toJson());
+    }
+  }
+
+  /** Identifies the replica that a founder has stored. */
+  public record Prepared(long incarnation) {
+
+    static Prepared fromJson(JsonObject json) {
+      return new Prepared(json.getLong("incarnation"));
+    }
+
+    JsonObject toJson() {
+      return JsonObject.of("incarnation", incarnation);
+    }
+  }
+
+  /** Lets a prepared replica run if the charter binds it. */
+  public record Start(GroupRef group, GroupCharter charter) {
+
+    static Start fromJson(JsonObject json) {
+      return new Start(
+          GroupRef.fromJson(json), GroupCharter.fromJson(json.getJsonObject("charter")));
+    }
+
+    JsonObject toJson() {
+      return group.toJson().put("charter", charter.toJson());
+    }
+  }
+
+  /** Lets one founder campaign, and all wait for the first leader. */
+  public record Elect(GroupRef group, String leaderId) {
+
+    static Elect fromJson(JsonObject json) {
+      return new Elect(GroupRef.fromJson(json), json.getString("leader"));
+    }
+
+    JsonObject toJson() {
+      return group.toJson().put("leader", leaderId);
+    }
+  }
+
+  /**
+   * Asks the first founder to create a group in a cluster without a registry.
+   *
+   * @param token identifies the call in the {@link Confirm}
+   * @param isEarly whether the caller can still wait for silent nodes
+   */
+  public record Coordinate(
+      String groupId, long token, boolean isEarly, GroupOptions options, GroupCharter charter) {
+
+    static Coordinate fromJson(JsonObject json) {
+      // The constructor would reject the fields of later releases as misspelled.
+      JsonObject known = new GroupOptions().toJson();
+      known.getMap().replaceAll(json.getJsonObject("options")::getValue);
+      return new Coordinate(
+          json.getString("group"),
+          json.getLong("token"),
+          json.getBoolean("early"),
+          new GroupOptions(known),
+          GroupCharter.fromJson(json.getJsonObject("charter")));
+    }
+
+    JsonObject toJson() {
+      return new JsonObject()
+          .put("group", groupId)
+          .put("token", token)
+          .put("early", isEarly)
+          .put("options", options.toJson())
+          .put("charter", charter.toJson());
+    }
+  }
+
+  /** Asks the sender of a {@link Coordinate} whether it still waits. */
+  public record Confirm(long token) {
+
+    static Confirm fromJson(JsonObject json) {
+      return new Confirm(json.getLong("token"));
+    }
+
+    JsonObject toJson() {
+      return JsonObject.of("token", token);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.vertxraft.runtime.host.wire;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.impl.quorum.GroupOverview;
+import java.util.List;
+import java.util.Set;
+
+/** The messages by which hosts compare their lists of nodes, leaders and replicas. */
+public final class ListingMessages {
+  private ListingMessages() {}
+
+  /** The nodes that are up, each in the form of {@link io.vertxraft.Member#parse}. */
+  public record LiveNodes(List<String> nodes) {
+
+    static LiveNodes fromJson(JsonObject json) {
+      return new LiveNodes(JsonLists.strings(json.getJsonArray("nodes")));
+    }
+
+    JsonObject toJson() {
+      return JsonObject.of("nodes", new JsonArray(nodes));
+    }
+  }
+
+  /**
+   * The groups in which the sender follows the receiver, within a range of their keys.
+   *
+   * @param isPartial whether the sender is opening or closing its replicas
+   */
+  public record Followed(long first, long last, boolean isPartial, List<Long> keys) {
+
+    static Followed fromJson(JsonObject json) {
+      return new Followed(
+          json.getLong("first"),
+          json.getLong("last"),
+          json.getBoolean("partial", false),
+          readKeys(json));
+    }
+
+    JsonObject toJson() {
+      return new JsonObject()
+          .put("first", first)
+          .put("last", last)
+          .put("partial", isPartial)
+          .put("keys", new JsonArray(keys));
+    }
+  }
+
+  /** The keys of a {@link Followed} whose groups the receiver does not lead. */
+  public record NotLed(List<Long> keys) {
+
+    static NotLed fromJson(JsonObject json) {
+      return new NotLed(readKeys(json));
+    }
+
+    JsonObject toJson() {
+      return JsonObject.of("keys", new JsonArray(keys));
+    }
+  }
+
+  /**
+   * Asks for the changes of a node's replicas after a version.
+   *
+   * @param epoch in another epoch, the node sends everything
+   * @param isFirst whether this begins a fetch, which must include all changes up to now
+   */
+  public record ChangesSince(long epoch, long since, boolean isFirst) {
+
+    static ChangesSince fromJson(JsonObject json) {
+      return new ChangesSince(
+          json.getLong("epoch"), json.getLong("since"), json.getBoolean("first"));
+    }
+
+    JsonObject toJson() {
+      return new JsonObject().put("epoch", epoch).put("since", since).put("first", isFirst);
+    }
+  }
+
+  /**
+   * A page of the changes of a node's replicas.
+   *
+   * @param rows in the compact form of {@code RowCodec}
+   * @param removed group ids
+   */
+  public record Changes(
+      long epoch,
+      long upTo,
+      boolean hasMore,
+      int groupsMax,
+      List<JsonArray> rows,
+      List<String> removed) {
+
+    static Changes fromJson(JsonObject json) {
+      return new Changes(
+          json.getLong("epoch"),
+          json.getLong("upTo"),
+          json.getBoolean("more", false),
+          json.getInteger("groupsMax"),
+          json.getJsonArray("rows").stream().map(JsonArray.class::cast).toList(),
+          JsonLists.strings(json.getJsonArray("removed")));
+    }
+
+    JsonObject toJson() {
+      return new JsonObject()
+          .put("epoch", epoch)
+          .put("upTo", upTo)
+          .put("more", hasMore)
+          .put("groupsMax", groupsMax)
+          .put("rows", new JsonArray(rows))
+          .put("removed", new JsonArray(removed));
+    }
+  }
+
+  static JsonObject encodeLost(GroupOverview.Lost lost) {
+    return JsonObject.of(
+        "count",
+        lost.count(),
+        "first",
+        new JsonArray(lost.first()),
+        "silent",
+        new JsonArray(lost.silent().stream().sorted().toList()));
+  }
+
+  static GroupOverview.Lost decodeLost(JsonObject json) {
+    return new GroupOverview.Lost(
+        JsonLists.strings(json.getJsonArray("first")),
+        json.getInteger("count", 0),
+        Set.copyOf(JsonLists.strings(json.getJsonArray("silent"))));
+  }
+
+  private static List<Long> readKeys(JsonObject json) {
+    return json.getJsonArray("keys").stream().map(key -> ((Number) key).longValue()).toList();
+  }
+}
