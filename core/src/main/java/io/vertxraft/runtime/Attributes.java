@@ -15,7 +15,8 @@ public final class Attributes {
   private static final int CHARS_MAX = 2_000;
 
   /** The library's attributes, which do not count towards the limit. */
-  private static final List<String> OWN = List.of(Observation.STOPPING, Observation.NOTICE);
+  private static final List<String> OWN =
+      List.of(Observation.STOPPING, Observation.REFILLING, Observation.NOTICE);
 
   private volatile Map<String, String> all = Map.of();
 

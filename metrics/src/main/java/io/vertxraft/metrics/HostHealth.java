@@ -40,6 +40,10 @@ final class HostHealth {
     if (status.state() != NodeState.RUNNING) {
       return "is starting";
     }
+    String refilling = status.attributes().get(Observation.REFILLING);
+    if (refilling != null) {
+      return "is not ready: " + refilling;
+    }
     Map<GroupState, Integer> replicas = status.replicas();
     int running =
         status.replicaCount() - replicas.get(GroupState.FAILED) - replicas.get(GroupState.STOPPED);

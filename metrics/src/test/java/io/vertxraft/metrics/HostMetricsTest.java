@@ -15,6 +15,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.impl.quorum.Observation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -190,5 +191,17 @@ class HostMetricsTest {
     assertThat(Future.future(RaftHealth.liveness(host.host())).await().isOk()).isEqualTo(lives);
     assertThat(readiness.isOk()).isEqualTo(ready);
     assertThat(readiness.getData().getString("explanation")).contains(explanation);
+  }
+
+  @Test
+  void a_host_that_is_being_refilled_is_alive_but_not_ready() {
+    ScriptedHost host = new ScriptedHost(0);
+    host.attributes.put(Observation.REFILLING, "it has started empty");
+
+    Status readiness = Future.future(RaftHealth.readiness(host.host())).await();
+    assertThat(Future.future(RaftHealth.liveness(host.host())).await().isOk()).isTrue();
+    assertThat(readiness.isOk()).isFalse();
+    assertThat(readiness.getData().getString("explanation"))
+        .isEqualTo("n1 is not ready: it has started empty");
   }
 }

@@ -18,6 +18,9 @@ public record Observation(
   /** The status attribute of a member or host that has begun to shut down. */
   public static final String STOPPING = "raft.stopping";
 
+  /** The status attribute that says why a host with a new directory is not ready yet. */
+  public static final String REFILLING = "raft.refilling";
+
   /** The status attribute with advice that consoles show like a warning, and no check reads. */
   public static final String NOTICE = "raft.notice";
 

@@ -20,6 +20,7 @@ import io.vertxraft.runtime.context.ProcessReports;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.listing.NodeAlarms;
+import io.vertxraft.runtime.host.listing.Refill;
 import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.PeerHost;
@@ -47,6 +48,7 @@ public final class HostOperations {
   private final ReplicaFeed feed;
   private final GroupCensus census;
   private final NodeAlarms alarms;
+  private final Refill refill;
   private final LeaderOffers offers;
   private final LeaderBalancer balancer;
   private final LeaderDrain drain;
@@ -64,6 +66,7 @@ public final class HostOperations {
     this.feed = new ReplicaFeed(parts, attributes::isStopping);
     this.census = new GroupCensus(parts, feed);
     this.alarms = new NodeAlarms(parts, lifecycle.registry());
+    this.refill = new Refill(parts, census, attributes);
     this.offers = new LeaderOffers(parts);
     this.balancer = new LeaderBalancer(parts, offers);
     this.drain = new LeaderDrain(parts, offers);
@@ -89,6 +92,7 @@ public final class HostOperations {
     reopened.onComplete(done -> state = NodeState.RUNNING);
     balancer.start();
     duties.start();
+    refill.start();
     tick();
   }
 
@@ -105,6 +109,7 @@ public final class HostOperations {
     }
     balancer.stop();
     duties.close();
+    refill.close();
     operations.close();
     return Future.succeededFuture();
   }
@@ -174,9 +179,11 @@ public final class HostOperations {
 
   private NodeInfo describe(Member node, long now) {
     String id = node.getNodeId();
-    String address = MembershipEntry.Member.address(node.getHost(), node.getPort());
     HostLiveness liveness = parts.liveness();
     PeerHost peer = liveness.peer(id);
+    // A node that has moved is still in the options with its former address.
+    Member located = peer == null || !peer.wasHeard() ? node : peer.announced();
+    String address = MembershipEntry.Member.address(located.getHost(), located.getPort());
     if (peer == null) {
       return new NodeInfo(
           id,

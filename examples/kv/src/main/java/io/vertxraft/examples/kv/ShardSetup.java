@@ -139,12 +139,9 @@ final class ShardSetup {
     int end = Math.min(layout.shards(), created + CREATIONS_IN_FLIGHT_MAX);
     List<Future<Void>> creations = new ArrayList<>();
     for (int shard = created; shard < end; shard++) {
-      List<String> replicas = new ArrayList<>();
-      for (int i = 0; i < layout.replicas(); i++) {
-        replicas.add(census.members().get((shard + i) % census.members().size()));
-      }
       creations.add(
-          host.createGroup(sharding.groupId(shard), new GroupOptions().setReplicas(replicas)));
+          host.createGroup(
+              sharding.groupId(shard), new GroupOptions().setReplicaCount(layout.replicas())));
     }
     return Future.join(creations)
         .compose(

@@ -105,7 +105,7 @@ class ShardedClusterTest {
     RaftHost added = running.get("n3").host();
     for (int shard = 0; shard < 2; shard++) {
       String groupId = new Sharding(2).groupId(shard);
-      String from = "n" + (shard + 1);
+      String from = groups("n3").get(shard).voters().get(0);
       // A move is refused until the leader sees that n3 is up.
       Await.until(
           "the move of " + groupId,

@@ -1,0 +1,167 @@
+package io.vertxraft.runtime.host.listing;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.NodeState;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.Attributes;
+import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.model.ReplicaRecord;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.spi.RaftScheduler;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps a host that has started with an empty directory from being ready until it counts in the
+ * groups that list it as a voter. Only the other nodes know those groups, so it asks them. The
+ * empty start is stored, and a restart does not end the wait. Confined to the host's context.
+ *
+ * <p>A silent node delays readiness only briefly, because the first node of a new cluster may have
+ * to be ready before the next is started. The check continues until all nodes have answered.
+ */
+public final class Refill {
+  private static final Logger LOG = Logs.of(Refill.class);
+  private static final String SECTION = "refill";
+  private static final String PENDING = "pending";
+  private static final int SILENCE_TIMEOUTS = 3;
+  private static final int CHECKS_PER_TIMEOUT = 4;
+
+  private final HostParts parts;
+  private final GroupCensus census;
+  private final Attributes attributes;
+  private long startedAt;
+  private RaftScheduler.Timer timer;
+  private boolean isClosed;
+
+  public Refill(HostParts parts, GroupCensus census, Attributes attributes) {
+    this.parts = parts;
+    this.census = census;
+    this.attributes = attributes;
+  }
+
+  /** Starts, once the replica table is filled. */
+  public void start() {
+    boolean isEmpty =
+        !parts.roster().exists()
+            && !parts.cluster().isRestored()
+            && !parts.replicas().hasHistory()
+            && !parts.liveness().peers().isEmpty();
+    boolean wasPending = parts.stored().get(SECTION).getBoolean(PENDING, false);
+    if (isEmpty && !wasPending) {
+      store(true);
+    }
+    if (isEmpty || wasPending) {
+      startedAt = parts.scheduler().nanoTime();
+      attributes.put(Observation.REFILLING, "it is asking the other nodes for its groups");
+      checkLater();
+    }
+  }
+
+  public void close() {
+    isClosed = true;
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
+  private void checkLater() {
+    timer =
+        parts.scheduler().schedule(parts.electionTimeoutNanos() / CHECKS_PER_TIMEOUT, this::check);
+  }
+
+  private void check() {
+    // A node that is still opening its replicas does not know their members.
+    List<String> opening =
+        parts.liveness().peers().stream()
+            .filter(peer -> peer.isUp() && peer.isRestarting())
+            .map(PeerHost::nodeId)
+            .toList();
+    census.take().onSuccess(all -> judge(all, opening));
+  }
+
+  private void judge(GroupCensus.Result all, List<String> opening) {
+    if (isClosed) {
+      return;
+    }
+    String reason = reason(all, opening);
+    attributes.put(Observation.REFILLING, reason);
+    if (reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder)) {
+      store(false);
+    } else {
+      checkLater();
+    }
+  }
+
+  /** Returns why the host is not ready, or null. */
+  private String reason(GroupCensus.Result all, List<String> opening) {
+    List<GroupInfo> owed =
+        all.groups().stream().filter(group -> expects(group) && !counts(group)).toList();
+    if (!owed.isEmpty()) {
+      return format(
+          "it has started empty, and does not count yet in %s '%s'",
+          owed.size() == 1 ? "group" : owed.size() + " groups, such as", owed.get(0).groupId());
+    }
+    boolean isEarly =
+        parts.scheduler().nanoTime() - startedAt < SILENCE_TIMEOUTS * parts.electionTimeoutNanos();
+    List<String> awaited = new ArrayList<>(opening);
+    all.unreachable().stream()
+        .filter(id -> isEarly || parts.liveness().isUp(id))
+        .forEach(awaited::add);
+    if (!awaited.isEmpty()) {
+      return format("it has started empty, and waits for the groups of %s", awaited.get(0));
+    }
+    return parts.options().getGroupDefaults().getBootstrap() == Bootstrap.NEVER
+            && !parts.roster().exists()
+            && all.groups().isEmpty()
+        ? "it is empty, and waits for its cluster or for `raftctl bootstrap`"
+        : null;
+  }
+
+  /** The target of a move is not expected, because its group has all its voters meanwhile. */
+  private boolean expects(GroupInfo group) {
+    if (group.voters().isEmpty()) {
+      // No replica that answers knows the members.
+      return parts.replicas().get(group.groupId()) != null;
+    }
+    List<String> wanted = group.quorum().nextVoters();
+    return group.voters().contains(parts.nodeId())
+        || (wanted.contains(parts.nodeId()) && group.voters().size() < wanted.size());
+  }
+
+  /** A replica that has failed or is stopped needs an operator, and does not hold up the host. */
+  private boolean counts(GroupInfo group) {
+    Replica replica = parts.replicas().get(group.groupId());
+    if (replica == null) {
+      return false;
+    }
+    ReplicaView view = replica.view();
+    MembershipEntry committed = view.committed();
+    return replica.record().stage() != ReplicaRecord.Stage.JOINER
+        || view.failure() != null
+        || view.state() == NodeState.STOPPED
+        || (committed.isKnown()
+            && committed.counts(parts.nodeId(), view.incarnation())
+            && committed.configuration().outgoing().isEmpty());
+  }
+
+  private void store(boolean isPending) {
+    parts
+        .stored()
+        .put(SECTION, isPending ? JsonObject.of(PENDING, true) : new JsonObject())
+        .onFailure(
+            cause ->
+                LOG.log(
+                    Logger.Level.WARNING,
+                    () -> parts.nodeId() + " cannot store the state of its refill",
+                    cause));
+  }
+}
