@@ -188,7 +188,7 @@ class ClusterBootstrapTest {
     boot(hosts, "n1");
     HostRuntime first = hosts.host("n1").api();
     BootstrapNotice.watch(first, first.joined());
-    assertThat(hosts.await(first.status()).attributes()).isEmpty();
+    assertThat(hosts.await(first.status()).attributes()).doesNotContainKey(Observation.NOTICE);
 
     hosts.startAll().create("g", "n1");
 

@@ -115,6 +115,7 @@ class HostListingTest {
 
     hosts.host("n3").machine().disk().freeSpace();
     hosts.run(10_000);
+    hosts.require(() -> hosts.isQuiescent(id(0)), 5_000, "the group quiesces");
 
     assertThat(status(hosts, "n3").alarms()).isEmpty();
     assertThat(group(id(0)).state()).isEqualTo(GroupState.QUIESCENT);
