@@ -125,7 +125,10 @@ class ServerLifeTest {
     assertThat(http("n3").get("/health").text()).contains("shutting down");
     assertThat(stopped.isComplete()).isFalse();
     if (flags.isEmpty()) {
-      assertThat(http("n1").get("/raft/api/v1/health").text()).contains("n3 is shutting down");
+      // If n3 was the leader, the banner first describes the transfer.
+      Await.until(
+          "n1 names the cause",
+          () -> http("n1").get("/raft/api/v1/health").text().contains("n3 is shutting down"));
     }
   }
 }
