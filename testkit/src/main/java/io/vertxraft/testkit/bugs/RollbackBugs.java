@@ -50,8 +50,8 @@ final class RollbackBugs {
           List.of(
               consensus(
                   "StrictRestart",
-                  "boolean haveAll =",
-                  "isPending = !hasWaited; boolean haveAll =")),
+                  "boolean haveAll = reports",
+                  "isPending = !hasWaited; boolean haveAll = reports")),
           () -> theOnlyIntactMemberReturnsLate(RestartCheck.STRICT),
           "I32");
 

@@ -165,9 +165,13 @@ final class Node implements Probe {
   }
 
   /**
-   * Returns a group identity or term id that no other leader draws, or a wait that is already over.
+   * Returns a term id, a group identity that no other leader draws, or a wait that is already over.
+   * No disk is rolled back here, and the {@link LogTree} ignores ids, so each term has one id.
    */
   private long random(long bound) {
+    if (bound == Long.MAX_VALUE) {
+      return core.term() - 1;
+    }
     return bound > LONG_TIME ? disk.incarnation() % 1_000 * 100 + core.term() - 1 : -LONG_TIME;
   }
 

@@ -215,7 +215,7 @@ final class HostBugs {
             "L4",
             consensus(
                 "Eligibility",
-                "priorities.mayLead() && !isDamaged()",
-                "priorities.mayLead() && !draining.getAsBoolean() && !isDamaged()")));
+                "isNeededToLead) && !isDamaged()",
+                "isNeededToLead) && !draining.getAsBoolean() && !isDamaged()")));
   }
 }

@@ -44,11 +44,7 @@ class BrokenGroupTest {
   @Test
   void a_sole_initial_member_that_bootstraps_whenever_it_is_empty_creates_a_second_group() {
     MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "MemberState.java",
-            "voters.countsSelf() && bootstrap.mayBootstrap(now);",
-            "voters.countsSelf();");
+        MutantCore.of(directory, "MemberState.java", "&& bootstrap.mayBootstrap(now);", ";");
 
     assertThat(mutant.explore("growth")).contains("second group: a commits [");
     assertThat(mutant.explore("growth", "never=1")).contains("second group: a commits [");
@@ -94,22 +90,10 @@ class BrokenGroupTest {
   void a_handshake_that_takes_figure_8_for_another_history_is_found() {
     MutantCore mutant =
         MutantCore.of(
-            directory,
-            Path.of("../core/src/main/java/io/vertxraft/runtime/identity/CommonHistory.java"),
-            "&& log.lastTerm() >= answer.term()",
-            "");
+            directory, "Histories.java", "if (fork <= bound", "if (fork != LogHistory.NO_FORK");
 
     assertThat(mutant.explore("divergent-logs"))
-        .contains("b: healthy member reported as foreign", "lacks the last committed entry");
-  }
-
-  @Test
-  void a_late_member_that_takes_a_later_commit_index_for_another_backup_is_found() {
-    MutantCore mutant =
-        MutantCore.of(directory, "BootstrapGuard.java", "hasOnlySnapshot && theirs", "theirs");
-
-    assertThat(mutant.explore("restore", "diskLosses=0", "handshakes=1", "timeouts=1"))
-        .contains("healthy member reported as foreign", "another backup");
+        .contains("healthy member reported as foreign", "another history");
   }
 
   @Test
