@@ -23,7 +23,7 @@ class BugHuntTest {
 
   @ParameterizedTest
   @CsvSource({
-    "two-votes-in-a-term, 18",
+    "two-votes-in-a-term, 20",
     "vote-not-persisted, 22",
     "term-not-persisted, 1",
     "term-not-raised, 1",
@@ -36,13 +36,13 @@ class BugHuntTest {
     "reply-before-durable, 1",
     "repeated-append-confirmed-early, 1",
     "reply-to-the-wrong-proposal, 3",
-    "stale-vote-counted, 30",
+    "stale-vote-counted, 48",
     "repeated-vote-refused, 8",
     "pre-vote-against-a-live-leader, 1",
     "stale-confirmation-counted, 41",
     "progress-of-an-earlier-reign, 2",
-    "snapshot-ahead-of-log-at-start, 4",
-    "append-before-snapshot-misplaced, 23",
+    "snapshot-ahead-of-log-at-start, 27",
+    "append-before-snapshot-misplaced, 63",
     "load-not-awaited, 2",
     "log-cut-although-save-failed, 2",
     "log-cut-to-the-newest-snapshot, 2",
@@ -73,7 +73,7 @@ class BugHuntTest {
     "figure-eight-taken-for-restore, 3, I24",
     "waiting-reads-forgotten, 4, L6",
     "failed-member-promoted, 8, I25",
-    "session-limit-after-the-log, 2, I6"
+    "session-limit-after-the-log, 4, I6"
   })
   void oneOfTheFirst2000SeedsFindsIt(String name, long knownSeed, String rule) {
     assertThat(search(name, knownSeed, 2_000, 0)).map(Finding::rule).contains(rule);
