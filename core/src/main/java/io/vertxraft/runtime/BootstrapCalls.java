@@ -11,6 +11,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.BootstrapGuard.Permit;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.spi.RaftScheduler;
@@ -110,9 +111,7 @@ final class BootstrapCalls {
     List<String> members = initialMembers(parts);
     JsonObject request = JsonObject.of(AdminRequests.CALL, CALL, MEMBERS, members.toString());
     if (permit != null) {
-      JsonObject directories = new JsonObject();
-      permit.directories().forEach(directories::put);
-      request.put(DIRECTORIES, directories).put(TERM, permit.term());
+      request.put(DIRECTORIES, JsonLists.object(permit.directories())).put(TERM, permit.term());
     }
     Map<String, Future<JsonObject>> answers = new TreeMap<>();
     for (String id : members) {
@@ -248,9 +247,7 @@ final class BootstrapCalls {
     }
     JsonObject named = request.getJsonObject(DIRECTORIES);
     if (named != null) {
-      Map<String, Long> directories = new TreeMap<>();
-      named.fieldNames().forEach(id -> directories.put(id, named.getLong(id)));
-      Permit granted = new Permit(directories, request.getLong(TERM));
+      Permit granted = new Permit(JsonLists.longs(named), request.getLong(TERM));
       parts.host().step(raft -> raft.bootstrap().permit(granted, parts.scheduler().nanoTime()));
     }
     return Future.succeededFuture(JsonObject.of(INCARNATION, incarnation, TERM, core.term()));

@@ -498,24 +498,24 @@ final class MemberRecovery {
                     manifest.lastIndex(), manifest.lastTerm(), read.get(0).termId()));
   }
 
-  /** Adopts the snapshot's term, and with {@code anew} resets the log to start after it. */
-  private Future<Void> fitLog(SnapshotManifest manifest, boolean anew) {
+  /** Adopts the snapshot's term, and with {@code resets} restarts the log after the snapshot. */
+  private Future<Void> fitLog(SnapshotManifest manifest, boolean resets) {
     HardState before = log.hardState();
     boolean newTerm = before.term() < manifest.term();
     // If this member had voted in that term, the vote would have been persisted.
     HardState hardState = newTerm ? new HardState(manifest.term(), null) : before;
-    if (!anew && !newTerm) {
+    if (!resets && !newTerm) {
       return Future.succeededFuture();
     }
     long first = manifest.lastIndex() + 1;
     StorageWrite.LogStart start =
-        anew ? new StorageWrite.LogStart(first, manifest.lastTerm()) : null;
+        resets ? new StorageWrite.LogStart(first, manifest.lastTerm()) : null;
     return storage
         .write(new StorageWrite(newTerm ? hardState : null, start, 0, List.of()))
         .map(
             written -> {
               log =
-                  anew
+                  resets
                       ? emptyLog(hardState, first, manifest.lastTerm(), log.health())
                       : new RecoveredLog(
                           hardState,

@@ -44,6 +44,13 @@ public final class JsonLists {
     return items;
   }
 
+  /** Reads an array of whole numbers. */
+  public static List<Long> numbers(JsonArray array) {
+    return array == null
+        ? List.of()
+        : array.stream().map(each -> ((Number) each).longValue()).toList();
+  }
+
   /** Reads an array of objects. */
   public static <T> List<T> objects(JsonArray array, Function<JsonObject, T> decode) {
     List<T> items = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.model;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogHistory;
 import java.util.List;
@@ -84,7 +85,7 @@ public record Holding(
           json.getString("leaderId"),
           json.getLong("index"),
           json.getJsonArray("members").stream().map(String.class::cast).toList(),
-          identities(json.getJsonArray("former")),
+          JsonLists.numbers(json.getJsonArray("former")),
           json.getBoolean("stopped", false),
           json.getBoolean("restored", false),
           Lineage.decode(json.getBinary("lineage", new byte[0])));
@@ -133,15 +134,9 @@ public record Holding(
         replica == null ? null : Held.fromJson(replica),
         json.getBoolean("deleting", false),
         json.getInteger("tombstones", 0),
-        identities(json.getJsonArray("destroyed")),
-        identities(json.getJsonArray("moved")),
+        JsonLists.numbers(json.getJsonArray("destroyed")),
+        JsonLists.numbers(json.getJsonArray("moved")),
         HistoryJson.get(json));
-  }
-
-  private static List<Long> identities(JsonArray array) {
-    return array == null
-        ? List.of()
-        : array.stream().map(each -> ((Number) each).longValue()).toList();
   }
 
   /** Returns the facts that all holdings of an answer share. */

@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.GroupOverview;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** The messages by which hosts compare their lists of nodes, leaders and replicas. */
@@ -130,6 +131,6 @@ public final class ListingMessages {
   }
 
   private static List<Long> readKeys(JsonObject json) {
-    return json.getJsonArray("keys").stream().map(key -> ((Number) key).longValue()).toList();
+    return JsonLists.numbers(Objects.requireNonNull(json.getJsonArray("keys"), "keys"));
   }
 }

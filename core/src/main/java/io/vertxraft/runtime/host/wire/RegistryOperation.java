@@ -181,11 +181,7 @@ public sealed interface RegistryOperation {
       case "RELEASE" -> new Release(GroupRef.fromJson(json));
       case "ADVANCE" ->
           new Advance(
-              groupId,
-              Registration.fromJson(json),
-              json.getJsonArray("former", new JsonArray()).stream()
-                  .map(identity -> ((Number) identity).longValue())
-                  .toList());
+              groupId, Registration.fromJson(json), JsonLists.numbers(json.getJsonArray("former")));
       case "PURGE" -> new Purge(GroupRef.fromJson(json));
       default ->
           throw new IllegalArgumentException(
