@@ -81,6 +81,7 @@ public final class Coverage {
                   // These need long runs with snapshots, which are frequent only in other profiles.
                   && (profile != Profile.DEFAULT
                       || !mark.equals(Mark.SNAPSHOT_TOO_OLD_WHEN_INSTALLED.name()))
+                  && (profile != Profile.SNAPSHOTS || !isRareElection(mark))
                   && (profile.usesSessions() || !mark.equals(WorldMark.STREAM_ANSWERED.name()));
           boolean isRequired =
               switch (profile) {
@@ -118,6 +119,15 @@ public final class Coverage {
             && isReached(WorldMark.SNAPSHOT_NAME_KEPT))
         || (mark.equals(WorldMark.SNAPSHOT_NAME_KEPT.name())
             && isReached(WorldMark.SNAPSHOT_NAME_LOST));
+  }
+
+  /**
+   * Returns whether a mark needs an election that two or three of a thousand runs with snapshots
+   * have. The default profile, whose batches are longer, requires these marks.
+   */
+  private static boolean isRareElection(String mark) {
+    return mark.equals(Mark.SECOND_FOUNDING_REFUSED.name())
+        || mark.equals(Mark.LEARNER_CAMPAIGNED.name());
   }
 
   private boolean isReached(WorldMark mark) {
