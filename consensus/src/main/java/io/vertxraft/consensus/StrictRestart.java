@@ -63,6 +63,11 @@ public final class StrictRestart {
     return isPending;
   }
 
+  /** Returns whether this member still waits for the answers or the entries of a voter. */
+  public boolean isWaiting() {
+    return isPending || !awaited().isEmpty();
+  }
+
   /** Returns the number of the current round, which a reply must be passed with. */
   public int round() {
     return round;

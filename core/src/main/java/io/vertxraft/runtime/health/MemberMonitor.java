@@ -327,7 +327,7 @@ final class MemberMonitor {
           core.nodeId());
     }
     StrictRestart strict = core.introductions().strict();
-    if (strict.isPending() || !strict.awaited().isEmpty()) {
+    if (strict.isWaiting()) {
       return format(
           "restartCheck is STRICT, so %s waits for %s of %s: start or connect them. If they are lost,"
               + " and you accept the risk of a rolled-back volume, restart %1$s with restartCheck BEST_EFFORT",

@@ -180,8 +180,7 @@ public final class StartupHandshake {
             .filter(id -> !id.equals(core.nodeId()))
             .filter(id -> !areOver || (needsLatePeers && !core.introductions().hasAnswered(id)))
             .toList();
-    StrictRestart strict = core.introductions().strict();
-    boolean isStrict = strict.isPending() || !strict.awaited().isEmpty();
+    boolean isStrict = core.introductions().strict().isWaiting();
     if (stopped || (areOver && late.isEmpty() && !isStrict)) {
       return;
     }
@@ -190,7 +189,7 @@ public final class StartupHandshake {
     if (areOver && asked.isEmpty() && !isStrict) {
       return;
     }
-    strict.awaited().stream().filter(core.configuration()::isMember).forEach(asked::add);
+    asked.addAll(awaitedMembers());
     asked.forEach(member -> ask(member, now));
     boolean polls =
         core.introductions().isOver(now)
@@ -220,6 +219,13 @@ public final class StartupHandshake {
   private boolean isAboutToLeadAlone(long now) {
     return core.bootstrap().isListening(now)
         && core.configuration().members().equals(Set.of(core.nodeId()));
+  }
+
+  /** Returns the voters that the strict check waits for, and whose addresses the log has. */
+  private List<String> awaitedMembers() {
+    return core.introductions().strict().awaited().stream()
+        .filter(core.configuration()::isMember)
+        .toList();
   }
 
   private void ask(String member, long now) {
@@ -256,9 +262,7 @@ public final class StartupHandshake {
     isLed |= answer.leads();
     successors.remove(member);
     if (strict.round() != before) {
-      strict.awaited().stream()
-          .filter(core.configuration()::isMember)
-          .forEach(voter -> ask(voter, now));
+      awaitedMembers().forEach(voter -> ask(voter, now));
     }
     if (waitsForLatePeers()) {
       // The host may have delayed a campaign for lack of this peer.

@@ -35,7 +35,7 @@ final class DirectoryBugs {
           "return term != otherTerm || (id != otherId && id != 0 && otherId != 0);",
           "return false;");
 
-  private static final SourceEdit IGNORES_MARKS_OF_PEERS =
+  static final SourceEdit IGNORES_MARKS_OF_PEERS =
       consensus("Histories", "ahead.put(from, new Report(theirs, now));", "");
 
   private static final PlantedBug EMPTIED_DISK_VOTES =

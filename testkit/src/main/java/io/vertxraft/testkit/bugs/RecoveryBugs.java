@@ -67,7 +67,7 @@ final class RecoveryBugs {
                   "discovered(origin.groupId(), now);",
                   "heardAt = now;\n      discovered(origin.groupId(), now);"),
               consensus("RaftCore", " || state.bootstrap().knowsOfGroup()", ""),
-              consensus("Histories", "ahead.put(from, new Report(theirs, now));", ""),
+              DirectoryBugs.IGNORES_MARKS_OF_PEERS,
               consensus(
                   "BootstrapGuard",
                   "return isWilling() && !isListening(now);",

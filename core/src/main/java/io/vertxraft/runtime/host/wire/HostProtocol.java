@@ -111,13 +111,12 @@ public final class HostProtocol {
           new Codec<>(Applied::toJson, Applied::fromJson));
 
   public static final HostCall<RosterNews, Void> ROSTER =
-      new HostCall<>(
-          "registry.roster", new Codec<>(RosterNews::toJson, RosterNews::fromJson), Codec.DONE);
+      new HostCall<>("registry.roster", RosterNews.CODEC, Codec.DONE);
 
   public static final HostCall<RosterNews, SurveyAnswer> SURVEY =
       new HostCall<>(
           "registry.survey",
-          new Codec<>(RosterNews::toJson, RosterNews::fromJson),
+          RosterNews.CODEC,
           new Codec<>(SurveyAnswer::toJson, SurveyAnswer::fromJson));
 
   /** Asks the first node to build the registry if that is due. */
@@ -128,15 +127,13 @@ public final class HostProtocol {
 
   public static final HostCall<Duty, DrainReport> BEGIN =
       new HostCall<>(
-          "operation.begin",
-          new Codec<>(Duty::toJson, Duty::fromJson),
-          new Codec<>(DrainReport::toJson, DrainReport::fromJson));
+          "operation.begin", Duty.CODEC, new Codec<>(DrainReport::toJson, DrainReport::fromJson));
 
   /** The reply is empty if the node does not have the operation. */
   public static final HostCall<Duty, Optional<DrainReport>> REPORT =
       new HostCall<>(
           "operation.report",
-          new Codec<>(Duty::toJson, Duty::fromJson),
+          Duty.CODEC,
           new Codec<>(
               report -> report.map(DrainReport::toJson).orElseGet(JsonObject::new),
               json ->
@@ -145,7 +142,7 @@ public final class HostProtocol {
                       : Optional.empty()));
 
   public static final HostCall<Duty, Void> CANCEL =
-      new HostCall<>("operation.cancel", new Codec<>(Duty::toJson, Duty::fromJson), Codec.DONE);
+      new HostCall<>("operation.cancel", Duty.CODEC, Codec.DONE);
 
   public static final HostCall<Retire, Void> RETIRE =
       new HostCall<>("operation.retire", new Codec<>(Retire::toJson, Retire::fromJson), Codec.DONE);
@@ -158,15 +155,11 @@ public final class HostProtocol {
 
   public static final HostCall<SwitchMode, Swept> SWITCH_MODE =
       new HostCall<>(
-          "readOnly",
-          new Codec<>(SwitchMode::toJson, SwitchMode::fromJson),
-          new Codec<>(Swept::toJson, Swept::fromJson));
+          "readOnly", new Codec<>(SwitchMode::toJson, SwitchMode::fromJson), Swept.CODEC);
 
   public static final HostCall<Finalize, Swept> FINALIZE =
       new HostCall<>(
-          "finalizeUpgrade",
-          new Codec<>(Finalize::toJson, Finalize::fromJson),
-          new Codec<>(Swept::toJson, Swept::fromJson));
+          "finalizeUpgrade", new Codec<>(Finalize::toJson, Finalize::fromJson), Swept.CODEC);
 
   // --- listings ----------------------------------------------------------------------------------
 

@@ -15,6 +15,7 @@ public final class OperationMessages {
 
   /** Names a drain, a decommission or a rebalance. */
   public record Duty(DrainReport.Kind kind, String nodeId, boolean isDryRun) {
+    static final HostCall.Codec<Duty> CODEC = new HostCall.Codec<>(Duty::toJson, Duty::fromJson);
 
     public Duty(DrainReport.Kind kind, String nodeId) {
       this(kind, nodeId, false);
@@ -113,6 +114,7 @@ public final class OperationMessages {
    * @param after the group id after which to continue, or null at the end
    */
   public record Swept(String failure, String after) {
+    static final HostCall.Codec<Swept> CODEC = new HostCall.Codec<>(Swept::toJson, Swept::fromJson);
 
     static Swept fromJson(JsonObject json) {
       return new Swept(json.getString("failure"), json.getString("after"));

@@ -63,6 +63,8 @@ public final class RegistryMessages {
 
   /** Carries the sender's roster, which the receiver adopts before it answers. */
   public record RosterNews(Roster roster) {
+    static final HostCall.Codec<RosterNews> CODEC =
+        new HostCall.Codec<>(RosterNews::toJson, RosterNews::fromJson);
 
     static RosterNews fromJson(JsonObject json) {
       return new RosterNews(Roster.fromJson(json.getJsonObject("roster")));
