@@ -5,10 +5,11 @@ import io.vertxraft.impl.json.JsonLists;
 import java.util.List;
 
 /**
- * The plan or the progress of a drain, a decommission or a rebalance.
+ * The plan or the progress of a drain, a decommission, a rebalance or a repair.
  *
  * @param kind the operation
- * @param nodeId the node that is drained or decommissioned; for a rebalance, the node that runs it
+ * @param nodeId the node that is drained, decommissioned or down; for a rebalance, the node that
+ *     runs it
  * @param dryRun whether this is only a plan
  * @param finished whether nothing remains to be done
  * @param done the steps completed since the operation started or resumed
@@ -63,7 +64,12 @@ public record DrainReport(
     /** Moves all replicas off a node; each step is a move. */
     DECOMMISSION,
     /** Moves replicas from the fullest nodes to the emptiest; each step is a move. */
-    REBALANCE
+    REBALANCE,
+    /**
+     * Rebuilds the replicas of a node that has been down for {@link
+     * RaftHostOptions#getReplaceAfterMs()}; each step is a move.
+     */
+    REPAIR
   }
 
   /**

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param wakeUps how often its replicas have left quiescence since it started, by cause
  * @param budget the use of its limits
  * @param alarms its problems with other nodes and with TLS, each once and not once per group
- * @param operations the progress of the drain, decommissions and rebalance that it runs
+ * @param operations the progress of the drain, decommissions, rebalance and repairs that it runs
  * @param nodes all nodes that it knows, including itself, by id
  * @param attributes what it {@linkplain RaftHost#advertise advertises}
  * @param finalizationsPending the number of groups that it leads and whose upgrade awaits {@link
@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param process the version and resource usage of its process, without start time and pauses; null
  *     if it is not running, or runs an earlier release
  * @param traffic the calls that its replicas have answered; null in the same cases
+ * @param registry what its replica of the registry knows, or null if it runs none
  */
 public record HostStatus(
     String nodeId,
@@ -43,7 +44,8 @@ public record HostStatus(
     int finalizationsPending,
     String zone,
     ProcessStatus process,
-    Traffic traffic) {
+    Traffic traffic,
+    RegistryStatus registry) {
   /** Copies the collections. */
   public HostStatus {
     replicas = GroupState.withAll(replicas);
@@ -52,6 +54,42 @@ public record HostStatus(
     operations = List.copyOf(operations);
     nodes = List.copyOf(nodes);
     attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
+  }
+
+  /** Creates the status of a host without a replica of the registry. */
+  public HostStatus(
+      String nodeId,
+      NodeState state,
+      String failure,
+      Map<GroupState, Integer> replicas,
+      int leaders,
+      Map<String, Long> wakeUps,
+      Budget budget,
+      List<RaftAlarm> alarms,
+      List<DrainReport> operations,
+      List<NodeInfo> nodes,
+      Map<String, String> attributes,
+      int finalizationsPending,
+      String zone,
+      ProcessStatus process,
+      Traffic traffic) {
+    this(
+        nodeId,
+        state,
+        failure,
+        replicas,
+        leaders,
+        wakeUps,
+        budget,
+        alarms,
+        operations,
+        nodes,
+        attributes,
+        finalizationsPending,
+        zone,
+        process,
+        traffic,
+        null);
   }
 
   /** Creates a status without pending finalizations, a zone, a process or traffic. */
@@ -106,7 +144,10 @@ public record HostStatus(
             : new ProcessStatus(json.getJsonObject("process")),
         json.getJsonObject("traffic") == null
             ? null
-            : Traffic.fromJson(json.getJsonObject("traffic")));
+            : Traffic.fromJson(json.getJsonObject("traffic")),
+        json.getJsonObject("registry") == null
+            ? null
+            : RegistryStatus.fromJson(json.getJsonObject("registry")));
   }
 
   /** Returns the JSON form. */
@@ -126,7 +167,8 @@ public record HostStatus(
         .put("finalizationsPending", finalizationsPending)
         .put("zone", zone)
         .put("process", process == null ? null : process.toJson())
-        .put("traffic", traffic == null ? null : traffic.toJson());
+        .put("traffic", traffic == null ? null : traffic.toJson())
+        .put("registry", registry == null ? null : registry.toJson());
   }
 
   /** Returns the number of the host's replicas in all states. */

@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
  * @param leaders the number of groups that it leads
  * @param draining whether it is drained or being drained
  * @param decommissioning whether it is being decommissioned
+ * @param zone its {@linkplain RaftHostOptions#getZone() zone}, or null
  */
 public record NodeInfo(
     String nodeId,
@@ -24,7 +25,21 @@ public record NodeInfo(
     int replicas,
     int leaders,
     boolean draining,
-    boolean decommissioning) {
+    boolean decommissioning,
+    String zone) {
+  /** Creates a node without a zone. */
+  public NodeInfo(
+      String nodeId,
+      String address,
+      boolean up,
+      long contactAgeMs,
+      int replicas,
+      int leaders,
+      boolean draining,
+      boolean decommissioning) {
+    this(nodeId, address, up, contactAgeMs, replicas, leaders, draining, decommissioning, null);
+  }
+
   /** Reads the JSON form. */
   public static NodeInfo fromJson(JsonObject json) {
     return new NodeInfo(
@@ -35,7 +50,8 @@ public record NodeInfo(
         json.getInteger("replicas", 0),
         json.getInteger("leaders", 0),
         json.getBoolean("draining", false),
-        json.getBoolean("decommissioning", false));
+        json.getBoolean("decommissioning", false),
+        json.getString("zone"));
   }
 
   /** Returns the JSON form. */
@@ -48,6 +64,7 @@ public record NodeInfo(
         .put("replicas", replicas)
         .put("leaders", leaders)
         .put("draining", draining)
-        .put("decommissioning", decommissioning);
+        .put("decommissioning", decommissioning)
+        .put("zone", zone);
   }
 }

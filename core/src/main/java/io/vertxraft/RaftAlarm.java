@@ -94,6 +94,12 @@ public class RaftAlarm {
   /** More than one group in a cluster of hosts has the same id, and calls reach either of them. */
   public static final String DUPLICATE_GROUP = "DUPLICATE_GROUP";
 
+  /**
+   * Groups of a cluster of hosts lack a replica, depend on one zone or are missing from their
+   * store. The registry's leader raises it; see {@link RegistryStatus#gaps()}.
+   */
+  public static final String REPLICATION_GAP = "REPLICATION_GAP";
+
   /** The disk of this {@link RaftHost} is too full for its replicas to accept entries. */
   public static final String DISK_FULL = "DISK_FULL";
 

@@ -143,6 +143,19 @@ public interface RaftHost {
   Future<Void> moveReplica(String groupId, String from, String to);
 
   /**
+   * Records how many voters a group should have, without changing its members. A group with fewer
+   * raises {@link RaftAlarm#REPLICATION_GAP}. The initial number is that of its creation.
+   *
+   * @param count 1 to 9
+   * @return fails with {@code VERSION_UNSUPPORTED} until the cluster's upgrade is {@linkplain
+   *     #finalizeUpgrade() finalized}
+   */
+  default Future<Void> setReplicaCount(String groupId, int count) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this host does not record the number of replicas"));
+  }
+
+  /**
    * Stops this node's replica of a group. It keeps its data and remains a member. If a forced
    * recovery has left the replica behind, stopping it allows the recovered group to replace it when
    * this node is added to that group.
@@ -230,7 +243,8 @@ public interface RaftHost {
   /**
    * Drains a node, which must be up. It transfers its leaderships, receives no new replicas and
    * campaigns last until it is {@linkplain #undrain() undrained}, also after a restart. It keeps
-   * voting, and still leads a group that no other node can lead.
+   * voting, and still leads a group that no other node can lead. Its replicas are not {@linkplain
+   * RaftHostOptions#getReplaceAfterMs() replaced} while it is down.
    */
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> drain(DrainOptions options);
@@ -284,8 +298,8 @@ public interface RaftHost {
   Future<Void> cancelRebalance();
 
   /**
-   * Calls {@link RaftNode#finalizeUpgrade()} for every running group, on all nodes. A cluster of an
-   * earlier release also gets its registry.
+   * Calls {@link RaftNode#finalizeUpgrade()} for the registry and every running group. A cluster of
+   * an earlier release also gets its registry.
    *
    * @return fails with {@code VERSION_UNSUPPORTED} and the first group or node that is not ready;
    *     other groups may have switched, and it is safe to retry

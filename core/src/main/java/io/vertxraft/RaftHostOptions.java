@@ -32,6 +32,9 @@ public class RaftHostOptions {
   /** Default {@link #getCampaignsMax()}: {@value}. */
   public static final int DEFAULT_CAMPAIGNS_MAX = 128;
 
+  /** The lowest {@code replaceAfterMs}, in election timeouts. */
+  private static final int REPLACE_TIMEOUTS_MIN = 3;
+
   private static final OptionTable TABLE = OptionTable.of(RaftHostOptions.class);
   private static final OptionReader READER = OptionReader.strict(RaftHostOptions.class);
 
@@ -72,6 +75,12 @@ public class RaftHostOptions {
   @NumericOption(max = 1_024, help = "Event loops that the replicas share; 0: one per processor.")
   private int eventLoops;
 
+  @NumericOption(
+      max = 2_592_000_000L,
+      help =
+          "Time after which the replicas of a node that is down are rebuilt elsewhere; 0: never.")
+  private long replaceAfterMs;
+
   private boolean balanceLeaders = true;
   private boolean openInBackground;
 
@@ -92,6 +101,7 @@ public class RaftHostOptions {
     snapshotInstallsMax = other.snapshotInstallsMax;
     campaignsMax = other.campaignsMax;
     eventLoops = other.eventLoops;
+    replaceAfterMs = other.replaceAfterMs;
     balanceLeaders = other.balanceLeaders;
     openInBackground = other.openInBackground;
   }
@@ -115,6 +125,7 @@ public class RaftHostOptions {
     snapshotInstallsMax = values.getInteger("snapshotInstallsMax", snapshotInstallsMax);
     campaignsMax = values.getInteger("campaignsMax", campaignsMax);
     eventLoops = values.getInteger("eventLoops", eventLoops);
+    replaceAfterMs = values.getLong("replaceAfterMs", replaceAfterMs);
     balanceLeaders = values.getBoolean("balanceLeaders", balanceLeaders);
     openInBackground = values.getBoolean("openInBackground", openInBackground);
   }
@@ -135,6 +146,7 @@ public class RaftHostOptions {
             .put("snapshotInstallsMax", snapshotInstallsMax)
             .put("campaignsMax", campaignsMax)
             .put("eventLoops", eventLoops)
+            .put("replaceAfterMs", replaceAfterMs)
             .put("balanceLeaders", balanceLeaders)
             .put("openInBackground", openInBackground));
   }
@@ -158,6 +170,13 @@ public class RaftHostOptions {
     }
     requireDistinctNodes();
     TABLE.validate(this);
+    long replaceAfterMsMin = REPLACE_TIMEOUTS_MIN * groupDefaults.getElectionTimeoutMs();
+    if (replaceAfterMs != 0 && replaceAfterMs < replaceAfterMsMin) {
+      throw new IllegalArgumentException(
+          format(
+              "replaceAfterMs is %d, which is too short to tell that a node is down: use at least %d, or 0 for no repairs",
+              replaceAfterMs, replaceAfterMsMin));
+    }
     if (!groupDefaults.getMembers().isEmpty()) {
       throw new IllegalArgumentException(
           "groupDefaults.members is set, but each group has its own members: use nodes instead");
@@ -371,6 +390,22 @@ public class RaftHostOptions {
   /** Sets {@linkplain #getEventLoops() the number of event loops}. */
   public RaftHostOptions setEventLoops(int eventLoops) {
     this.eventLoops = eventLoops;
+    return this;
+  }
+
+  /**
+   * Returns how long a node may be down, in milliseconds, before its replicas are rebuilt on other
+   * nodes; 0 (the default) means never. The value on the registry's leader applies, so set it on
+   * all nodes. A drained node is spared, and nothing moves while a zone or half of the nodes are
+   * down.
+   */
+  public long getReplaceAfterMs() {
+    return replaceAfterMs;
+  }
+
+  /** Sets {@linkplain #getReplaceAfterMs() the time until a repair}. */
+  public RaftHostOptions setReplaceAfterMs(long replaceAfterMs) {
+    this.replaceAfterMs = replaceAfterMs;
     return this;
   }
 

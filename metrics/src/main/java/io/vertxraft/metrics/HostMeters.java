@@ -15,6 +15,7 @@ import io.vertxraft.NodeInfo;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.RegistryStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -150,6 +151,14 @@ final class HostMeters {
                       .mapToInt(DrainReport::remaining)
                       .sum());
       fixed.add(add(steps, tags.and("operation", kind.name())));
+    }
+    for (RegistryStatus.Kind kind : RegistryStatus.Kind.values()) {
+      Metric<HostStatus> gaps =
+          gauge(
+              "raft.host.gaps",
+              "Groups that differ from the registry's record; its leader counts them",
+              s -> s.registry() == null ? 0 : s.registry().count(kind));
+      fixed.add(add(gaps, tags.and("kind", kind.name())));
     }
     LED.forEach(metric -> fixed.add(metric.register(registry, tags, this, meters -> meters.led)));
     Catalogue.RESOURCES.forEach(

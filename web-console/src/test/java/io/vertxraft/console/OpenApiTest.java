@@ -276,11 +276,10 @@ class OpenApiTest {
             new MemoryStorage(),
             new LocalNetwork().transport(),
             id -> StateMachine.of(command -> Buffer.buffer()));
-    host.start().compose(started -> host.createGroup("s0", new GroupOptions())).await();
+    host.start().compose(started -> host.createGroup("shard-0-of-2", new GroupOptions())).await();
     serve("real-host", full(RaftConsole.builder(vertx, host)));
-    assertThat(get("backup/contents").getJsonArray("groupIds")).containsExactly("s0");
+    assertThat(get("backup/contents").getJsonArray("groupIds")).containsExactly("shard-0-of-2");
     host.advertise(ClusterDescription.SHARDS, "2");
-    host.advertise(ClusterDescription.SHARD_IDS, "s.");
     assertThat(get("backup/contents").getString("error"))
         .contains("only 1 of the store's 2 shards");
   }

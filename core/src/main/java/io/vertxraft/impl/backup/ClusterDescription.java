@@ -19,9 +19,6 @@ public record ClusterDescription(
   /** The host attribute with the number of shards. */
   public static final String SHARDS = "shards";
 
-  /** The host attribute with a regular expression for the group ids of the shards. */
-  public static final String SHARD_IDS = "shardIds";
-
   /** The header of a group's download that holds its overrides, as JSON in Base64. */
   public static final String OVERRIDES_HEADER = "X-Raft-Overrides";
 

@@ -23,6 +23,8 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.client.Replies;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.host.ShardRegistry;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.RegisteredNodes;
@@ -68,7 +70,8 @@ import java.util.function.Function;
  * Implements the host API by moving each call to the host's context and passing it to a component.
  * It depends on neither Vert.x contexts nor real time, so the simulator runs the same code.
  */
-public final class HostRuntime implements RaftHost, GroupOverview.Source, RegisteredNodes {
+public final class HostRuntime
+    implements RaftHost, GroupOverview.Source, RegisteredNodes, ShardRegistry {
   /** The components of a host that has opened its catalogue and listens. */
   private record Running(
       HostParts parts, GroupRouter router, GroupLifecycle lifecycle, HostOperations operations) {}
@@ -133,6 +136,21 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source, Regist
   public Set<String> registeredNodes() {
     Roster roster = running == null ? Roster.NONE : parts().roster();
     return roster.version() < Roster.ACCEPTED ? Set.of() : roster.nodes().keySet();
+  }
+
+  @Override
+  public boolean recordsShards() {
+    return running != null && parts().roster().intent().isRecorded();
+  }
+
+  @Override
+  public ShardSet recordedShards() {
+    return running == null ? null : parts().roster().intent().store();
+  }
+
+  @Override
+  public Future<ShardSet> recordShards(ShardSet store) {
+    return whileRunning(host -> host.lifecycle().recordShards(store));
   }
 
   @Override
@@ -428,6 +446,11 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source, Regist
   @Override
   public Future<Void> moveReplica(String groupId, String from, String to) {
     return whileRunning(host -> host.lifecycle().moveReplica(groupId, from, to));
+  }
+
+  @Override
+  public Future<Void> setReplicaCount(String groupId, int count) {
+    return whileRunning(host -> host.lifecycle().setReplicaCount(groupId, count));
   }
 
   @Override

@@ -43,6 +43,7 @@ final class InvariantNames {
       case "I28" -> "Finalized Upgrade";
       case "I31" -> "Commit Mark";
       case "I32" -> "Strict Restart";
+      case "I33" -> "Safe Repair";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -34,6 +34,19 @@ final class LifecycleFixture {
     return start(new SimHosts(seed, size, new RaftHostOptions()));
   }
 
+  /** Starts one node for each letter, which is its zone; a hyphen stands for none. */
+  static SimHosts inZones(String zones, RaftHostOptions options) {
+    SimHosts hosts = new SimHosts(1, zones.length(), options);
+    for (int i = 0; i < zones.length(); i++) {
+      hosts
+          .hosts()
+          .get(i)
+          .options()
+          .setZone(zones.charAt(i) == '-' ? null : zones.substring(i, i + 1));
+    }
+    return start(hosts);
+  }
+
   static SimHosts start(SimHosts hosts) {
     hosts.startAll().run(300);
     return hosts;

@@ -23,13 +23,8 @@ import org.junit.jupiter.api.Test;
 class PlacementTest {
   private static final int GROUPS = 6;
 
-  /** Starts one node for each letter, which is its zone. */
   private static SimHosts inZones(String zones) {
-    SimHosts hosts = new SimHosts(1, zones.length(), new RaftHostOptions());
-    for (int i = 0; i < zones.length(); i++) {
-      hosts.hosts().get(i).options().setZone(zones.substring(i, i + 1));
-    }
-    return start(hosts);
+    return LifecycleFixture.inZones(zones, new RaftHostOptions());
   }
 
   private static Stream<String> zones(SimHosts hosts, String groupId) {

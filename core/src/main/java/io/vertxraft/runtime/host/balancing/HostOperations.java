@@ -18,12 +18,14 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.context.ProcessReports;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
+import io.vertxraft.runtime.host.listing.Gaps;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.listing.NodeAlarms;
 import io.vertxraft.runtime.host.listing.Refill;
 import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.spi.RaftScheduler;
@@ -31,8 +33,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Lists groups, balances leaders and drains nodes. Confined to the host's context. */
+/** Lists groups, balances leaders, and drains and repairs nodes. Confined to the host's context. */
 public final class HostOperations {
   /** The components that answer other hosts. */
   public record Servers(
@@ -47,6 +51,9 @@ public final class HostOperations {
   private final Attributes attributes;
   private final ReplicaFeed feed;
   private final GroupCensus census;
+  private final Registry registry;
+  private final Gaps gaps;
+  private final Repairs repairs;
   private final NodeAlarms alarms;
   private final Refill refill;
   private final LeaderOffers offers;
@@ -65,18 +72,17 @@ public final class HostOperations {
     this.attributes = attributes;
     this.feed = new ReplicaFeed(parts, attributes::isStopping);
     this.census = new GroupCensus(parts, feed);
-    this.alarms = new NodeAlarms(parts, lifecycle.registry());
+    this.registry = lifecycle.registry();
+    this.gaps = new Gaps(parts, registry, census);
+    this.alarms = new NodeAlarms(parts, registry, gaps);
     this.refill = new Refill(parts, census, attributes);
     this.offers = new LeaderOffers(parts);
     this.balancer = new LeaderBalancer(parts, offers);
     this.drain = new LeaderDrain(parts, offers);
-    this.duties =
-        new NodeDuties(
-            parts,
-            lifecycle.registry().client(),
-            census,
-            drain,
-            step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
+    Function<DrainReport.Step, Future<Void>> move =
+        step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to());
+    this.duties = new NodeDuties(parts, registry.client(), census, drain, move);
+    this.repairs = new Repairs(parts, registry, census, move);
     this.operations = new OperationCalls(parts);
     this.upgrade = new HostUpgrade(parts, lifecycle);
     this.readOnly = new HostReadOnly(parts, census);
@@ -109,6 +115,7 @@ public final class HostOperations {
     }
     balancer.stop();
     duties.close();
+    repairs.close();
     refill.close();
     operations.close();
     return Future.succeededFuture();
@@ -120,6 +127,8 @@ public final class HostOperations {
     census.tick(now);
     offers.tick(now);
     duties.tick();
+    repairs.tick(now);
+    gaps.tick();
     alarms.tick(now);
   }
 
@@ -168,13 +177,14 @@ public final class HostOperations {
         parts.liveness().wakeUps(),
         parts.nodeFactory().budgets().describe(parts.options().getGroupsMax()),
         alarms.current(now),
-        duties.reports(),
+        Stream.concat(duties.reports().stream(), repairs.reports().stream()).toList(),
         parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
         attributes.all(),
         upgrade.pending(feed),
         parts.options().getZone(),
         ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room()),
-        parts.nodeFactory().traffic().describe(now));
+        parts.nodeFactory().traffic().describe(now),
+        registry.status(gaps.current()));
   }
 
   private NodeInfo describe(Member node, long now) {
@@ -193,7 +203,8 @@ public final class HostOperations {
           parts.replicas().size(),
           liveness.leaders(),
           liveness.isDraining(id),
-          duties.decommissions(id));
+          duties.decommissions(id),
+          parts.nodes().zone(id));
     }
     return new NodeInfo(
         id,
@@ -202,8 +213,9 @@ public final class HostOperations {
         peer.wasHeard() ? TimeUnit.NANOSECONDS.toMillis(now - peer.lastContact()) : -1,
         peer.replicas(),
         peer.leaders(),
-        peer.isDraining(),
-        peer.isDecommissioning() || parts.roster().excludes(id) || duties.decommissions(id));
+        peer.isDraining() || (!peer.isUp() && parts.roster().intent().drained().contains(id)),
+        peer.isDecommissioning() || parts.roster().excludes(id) || duties.decommissions(id),
+        parts.nodes().zone(id));
   }
 
   public Future<DrainReport> drain(DrainOptions options) {

@@ -26,12 +26,25 @@ public final class HostUpgrade {
   }
 
   public Future<Swept> batch(Finalize request) {
-    return sweep.batch(request.after(), ReplicaView::hasOlderFormat, RaftNode::finalizeUpgrade);
+    return lifecycle
+        .registry()
+        .finalizeUpgrade()
+        .compose(
+            done ->
+                sweep.batch(
+                    request.after(), ReplicaView::hasOlderFormat, RaftNode::finalizeUpgrade),
+            cause ->
+                Future.succeededFuture(new Swept("the registry: " + cause.getMessage(), null)));
   }
 
-  /** Returns the number of groups that this node leads and whose upgrade awaits finalization. */
+  /**
+   * Returns the number of groups that this node leads and whose upgrade awaits finalization, with
+   * the registry.
+   */
   int pending(ReplicaFeed feed) {
-    return lifecycle.awaitsFinalization() ? feed.readyLeaders() : feed.readyLeadersOfOlderFormat();
+    return lifecycle.awaitsFinalization()
+        ? feed.readyLeaders()
+        : feed.readyLeadersOfOlderFormat() + (lifecycle.registry().awaitsFinalization() ? 1 : 0);
   }
 
   Future<Void> run() {
@@ -49,8 +62,10 @@ public final class HostUpgrade {
   }
 
   private Future<Void> buildRegistry() {
-    return parts.roster().isComplete()
-        ? Future.succeededFuture()
-        : lifecycle.rebuildRegistry(List.of());
+    if (!parts.roster().isComplete()) {
+      return lifecycle.rebuildRegistry(List.of());
+    }
+    // The sweep finds nothing to do while the registry has no leader.
+    return lifecycle.registry().client().requireIntent();
   }
 }

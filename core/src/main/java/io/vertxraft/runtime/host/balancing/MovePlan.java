@@ -25,6 +25,9 @@ public final class MovePlan {
   static final String NO_TARGET =
       "every other node is a member already, down, drained, out of disk space or at groupsMax, or would leave only voters of priority 0";
 
+  private static final String NO_ZONE =
+      "every node that could take the replica would make the group depend on one zone: add a node in another zone";
+
   private final Collection<GroupInfo> groups;
   private final Placement placement;
   private final Map<String, List<Step>> begun;
@@ -67,6 +70,35 @@ public final class MovePlan {
       }
     }
     return steps;
+  }
+
+  /**
+   * Returns the moves that replace a node that is down. None leaves a group more dependent on a
+   * zone than it would be after the node's return.
+   */
+  List<Step> replace(String nodeId) {
+    List<Step> steps = new ArrayList<>();
+    for (GroupInfo group : groups) {
+      if (ReplicaRow.hasMember(group, nodeId) && !begun.containsKey(group.groupId())) {
+        String target = target(group, nodeId);
+        if (target == null || crowding(group, nodeId, target) > crowding(group, nodeId, nodeId)) {
+          steps.add(new Step(group.groupId(), nodeId, null, target == null ? NO_TARGET : NO_ZONE));
+        } else {
+          placement.addReplicas(target, 1);
+          steps.add(new Step(group.groupId(), nodeId, target, obstacleToRepair(group, nodeId)));
+        }
+      }
+    }
+    return steps;
+  }
+
+  private static String obstacleToRepair(GroupInfo group, String nodeId) {
+    // A listing has a condition for a node that has not answered only if the group misses it too.
+    boolean isReached =
+        nodeId.equals(group.leaderId()) || !group.quorum().conditions().containsKey(nodeId);
+    return obstacle(group) == null && isReached
+        ? "the group still reaches " + nodeId + ": check the network"
+        : obstacle(group);
   }
 
   /** Returns the best node for a member's replica, or null. */

@@ -75,7 +75,7 @@ public final class NodeDuties {
   }
 
   private Relocation mover(Kind kind, String nodeId) {
-    return new Relocation(parts, census, move, kind, nodeId);
+    return new Relocation(parts, census, move, kind, nodeId, Relocation.Brake.NONE);
   }
 
   /** Resumes the stored operations. */

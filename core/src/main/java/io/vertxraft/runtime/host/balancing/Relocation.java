@@ -29,8 +29,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Runs one decommission or rebalance. It keeps no plan across restarts: it plans from the groups as
- * they are, again and again, until no move remains. Confined to the host's context.
+ * Runs one decommission, rebalance or repair. It keeps no plan across restarts: it plans from the
+ * groups as they are, again and again, until no move remains; a repair goes on until it is stopped.
+ * Confined to the host's context.
  */
 final class Relocation {
   static final int MOVES_MAX = 4;
@@ -38,16 +39,35 @@ final class Relocation {
   /** Election timeouts between two plans, and before a failed move is retried. */
   private static final int PAUSE_TIMEOUTS = 2;
 
+  /** Election timeouts between two plans of a repair that has nothing to do. */
+  private static final int IDLE_TIMEOUTS = 30;
+
   /** Bounds a problem, so that a report fits into one message. */
   private static final int PROBLEM_CHARS_MAX = 400;
 
   private record Failure(String why, long at) {}
+
+  /** Limits the moves from outside. */
+  interface Brake {
+    Brake NONE = new Brake() {};
+
+    /** Returns why no move may begin now, or null. */
+    default String hold() {
+      return null;
+    }
+
+    /** Returns how many of the {@link #MOVES_MAX} moves other movers are making. */
+    default int otherMoves() {
+      return 0;
+    }
+  }
 
   private final HostParts parts;
   private final GroupCensus census;
   private final Function<Step, Future<Void>> move;
   private final Kind kind;
   private final String nodeId;
+  private final Brake brake;
   private final Promise<Void> emptied = Promise.promise();
   private final Map<String, Step> inFlight = new TreeMap<>();
 
@@ -76,7 +96,9 @@ final class Relocation {
       GroupCensus census,
       Function<Step, Future<Void>> move,
       Kind kind,
-      String nodeId) {
+      String nodeId,
+      Brake brake) {
+    this.brake = brake;
     this.parts = parts;
     this.census = census;
     this.move = move;
@@ -120,6 +142,11 @@ final class Relocation {
     return isFinished;
   }
 
+  /** Returns the number of moves in progress. */
+  int moves() {
+    return inFlight.size() + adopted;
+  }
+
   private void replan() {
     if (isPlanning || isStopped) {
       return;
@@ -138,7 +165,12 @@ final class Relocation {
       return;
     }
     waiting = plan(groups);
-    if (waiting.isEmpty() && inFlight.isEmpty() && recent.isEmpty() && isConclusive(groups)) {
+    boolean isDone =
+        waiting.isEmpty() && inFlight.isEmpty() && recent.isEmpty() && isConclusive(groups);
+    if (kind == Kind.REPAIR) {
+      // A group may yet be created with the node as a member.
+      isFinished = isDone;
+    } else if (isDone) {
       stop();
       emptied.complete();
       return;
@@ -148,7 +180,8 @@ final class Relocation {
     failures.keySet().retainAll(planned);
     // Groups that fail must not hold up the others.
     waiting.sort(Comparator.comparing(step -> failures.containsKey(step.groupId())));
-    timer = parts.scheduler().schedule(PAUSE_TIMEOUTS * parts.electionTimeoutNanos(), this::replan);
+    int pause = isDone ? IDLE_TIMEOUTS : PAUSE_TIMEOUTS;
+    timer = parts.scheduler().schedule(pause * parts.electionTimeoutNanos(), this::replan);
     pump();
   }
 
@@ -199,6 +232,9 @@ final class Relocation {
     MovePlan plan = new MovePlan(groups.groups(), placement, begun);
     if (kind == Kind.REBALANCE) {
       return plan.even();
+    }
+    if (kind == Kind.REPAIR) {
+      return plan.replace(nodeId);
     }
     List<Step> steps = plan.empty(nodeId);
     isCleaningUp = steps.isEmpty();
@@ -258,7 +294,10 @@ final class Relocation {
   private void pump() {
     long now = parts.scheduler().nanoTime();
     Iterator<Step> steps = waiting.iterator();
-    while (!isStopped && inFlight.size() + adopted < MOVES_MAX && steps.hasNext()) {
+    while (!isStopped
+        && brake.hold() == null
+        && moves() + brake.otherMoves() < MOVES_MAX
+        && steps.hasNext()) {
       Step step = steps.next();
       Failure failure = failures.get(step.groupId());
       if (step.problem() == null
@@ -299,7 +338,10 @@ final class Relocation {
 
   DrainReport report(boolean dryRun) {
     List<Step> steps = new ArrayList<>(inFlight.values());
-    steps.addAll(waiting);
+    String hold = brake.hold();
+    for (Step step : waiting) {
+      steps.add(hold == null ? step : new Step(step.groupId(), step.from(), null, hold));
+    }
     steps.replaceAll(
         step -> {
           Failure failure = step.problem() == null ? failures.get(step.groupId()) : null;

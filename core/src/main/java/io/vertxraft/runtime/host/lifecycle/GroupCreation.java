@@ -99,7 +99,7 @@ public final class GroupCreation {
   private static final int REPLICAS_BY_DEFAULT = 3;
 
   /** The limit of a group's configuration. */
-  private static final int VOTERS_MAX = 9;
+  static final int VOTERS_MAX = 9;
 
   private final HostParts parts;
   private final LifecycleCalls calls;

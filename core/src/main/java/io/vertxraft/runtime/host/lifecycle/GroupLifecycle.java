@@ -1,8 +1,11 @@
 package io.vertxraft.runtime.host.lifecycle;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeState;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.Rejections;
@@ -166,6 +169,19 @@ public final class GroupLifecycle {
     return moves
         .move(HostAccess.requireGroupId(groupId), from, to)
         .andThen(done -> router.forget(groupId));
+  }
+
+  public Future<Void> setReplicaCount(String groupId, int count) {
+    if (count < 1 || count > GroupCreation.VOTERS_MAX) {
+      throw new IllegalArgumentException(
+          format(
+              "the number of replicas is %d; expected 1 to %d", count, GroupCreation.VOTERS_MAX));
+    }
+    return registry.client().want(HostAccess.requireGroupId(groupId), count);
+  }
+
+  public Future<ShardSet> recordShards(ShardSet store) {
+    return founding.hasRegistry().compose(known -> registry.client().declare(store));
   }
 
   public Future<Void> stopReplica(String groupId) {

@@ -571,7 +571,8 @@ public final class RegistryFounding {
         nodes,
         List.copyOf(found.answers().keySet()),
         0,
-        List.of());
+        List.of(),
+        old.intent().recorded(false));
   }
 
   /**

@@ -5,7 +5,9 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RegistryStatus;
 import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.impl.host.GapText;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Raises the alarms that concern all groups of a host: one for each node that is down or has other
@@ -38,6 +41,7 @@ public final class NodeAlarms {
 
   private final HostParts parts;
   private final Registry registry;
+  private final Gaps gaps;
 
   /** Since when each running replica has been seen without a leader, by group id. */
   private Map<String, Long> leaderlessSince = Map.of();
@@ -48,7 +52,8 @@ public final class NodeAlarms {
   /** When each raised alarm was logged, by its code and node. */
   private Map<String, Long> logged = Map.of();
 
-  public NodeAlarms(HostParts parts, Registry registry) {
+  public NodeAlarms(HostParts parts, Registry registry, Gaps gaps) {
+    this.gaps = gaps;
     this.registry = registry;
     this.parts = parts;
   }
@@ -72,7 +77,18 @@ public final class NodeAlarms {
     addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
     addLocal(alarms, RaftAlarm.REGISTRY_UNAVAILABLE, registry.trouble(), now);
     addLocal(alarms, RaftAlarm.DUPLICATE_GROUP, duplicates(), now);
+    addLocal(alarms, RaftAlarm.REPLICATION_GAP, gaps(), now);
     return alarms;
+  }
+
+  private String gaps() {
+    List<RegistryStatus.Gap> avoidable =
+        gaps.current().stream().filter(gap -> gap.kind() != RegistryStatus.Kind.FEW_ZONES).toList();
+    return avoidable.isEmpty()
+        ? null
+        : avoidable.stream().map(GapText::problem).collect(Collectors.joining("; "))
+            + ". "
+            + GapText.remedy(avoidable.get(0));
   }
 
   private String duplicates() {

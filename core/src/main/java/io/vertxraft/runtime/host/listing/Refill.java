@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.NodeState;
+import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.MembershipEntry;
@@ -41,6 +42,9 @@ public final class Refill {
   private long startedAt;
   private RaftScheduler.Timer timer;
   private boolean isClosed;
+
+  /** The silent nodes, once nothing else is awaited. */
+  private List<String> silent = List.of();
 
   public Refill(HostParts parts, GroupCensus census, Attributes attributes) {
     this.parts = parts;
@@ -79,6 +83,10 @@ public final class Refill {
   }
 
   private void check() {
+    if (!silent.isEmpty() && silent.stream().allMatch(this::isStillSilent)) {
+      checkLater();
+      return;
+    }
     // A node that is still opening its replicas does not know their members.
     List<String> opening =
         parts.liveness().peers().stream()
@@ -88,12 +96,18 @@ public final class Refill {
     census.take().onSuccess(all -> judge(all, opening));
   }
 
+  private boolean isStillSilent(String nodeId) {
+    PeerHost peer = parts.liveness().peer(nodeId);
+    return peer != null && peer.state() == NodeLiveness.State.DOWN;
+  }
+
   private void judge(GroupCensus.Result all, List<String> opening) {
     if (isClosed) {
       return;
     }
     String reason = reason(all, opening);
     attributes.put(Observation.REFILLING, reason);
+    silent = reason == null ? all.unreachable() : List.of();
     if (reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder)) {
       store(false);
     } else {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the nodes of replicas: for new groups, decommissions, rebalances and the registry. An
+ * Chooses the nodes of replicas: for new groups, restores, moves, repairs and the registry. An
  * instance serves one plan, and counts the replicas that the plan places.
  */
 public final class Placement {
@@ -124,6 +124,11 @@ public final class Placement {
     long others =
         voters.stream().filter(id -> !id.equals(nodeId) && haveSameLabel(id, nodeId)).count();
     return (int) Math.max(0, others + 1 - Math.max(1, (size - 1) / 2));
+  }
+
+  /** Returns whether the loss of one zone would cost a group of these voters its quorum. */
+  public boolean dependsOnZone(Collection<String> voters) {
+    return voters.stream().anyMatch(id -> crowding(id, voters, voters.size()) > 0);
   }
 
   /** Returns whether two nodes name the same zone, or both name none. */

@@ -137,4 +137,11 @@ public final class LifecycleErrors {
         format("%s; repeat the call to find out (%s)", effect, cause.getMessage()),
         null);
   }
+
+  /** Returns the refusal of a call that needs the registry's present format. */
+  public static Rejected notFinalized() {
+    return rejected(
+        Rejected.Reason.VERSION_UNSUPPORTED,
+        "the cluster's registry is missing or has an earlier format: upgrade all nodes, and run 'raftctl finalize-upgrade'");
+  }
 }

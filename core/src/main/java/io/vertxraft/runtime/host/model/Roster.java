@@ -24,6 +24,7 @@ import java.util.TreeMap;
  * @param awaited the nodes whose catalogues the registry still lacks
  * @param purges the number of groups that were destroyed or replaced without their quorum
  * @param duplicates the first ids that have more than one group
+ * @param intent where replicas should be
  */
 public record Roster(
     long cluster,
@@ -33,7 +34,8 @@ public record Roster(
     Map<String, Node> nodes,
     List<String> awaited,
     long purges,
-    List<String> duplicates) {
+    List<String> duplicates,
+    Intent intent) {
   /** The id of the registry's group, which applications cannot use. */
   public static final String REGISTRY = HostDirectory.REGISTRY;
 
@@ -44,12 +46,15 @@ public record Roster(
   public static final long ACCEPTED = 2;
 
   /** The roster of a host that knows no registry. */
-  public static final Roster NONE = new Roster(0, 0, 0, STAMP, Map.of(), List.of(), 0, List.of());
+  public static final Roster NONE =
+      new Roster(0, 0, 0, STAMP, Map.of(), List.of(), 0, List.of(), Intent.NONE);
 
+  /** A host of an earlier release passes a roster on without its intent. */
   private static final Comparator<Roster> AGE =
       Comparator.comparingLong(Roster::generation)
           .thenComparingLong(Roster::registry)
-          .thenComparingLong(Roster::version);
+          .thenComparingLong(Roster::version)
+          .thenComparing(roster -> roster.intent().isRecorded());
 
   /** How far a node's decommission has come. The names are part of the format. */
   public enum State {
@@ -106,12 +111,26 @@ public record Roster(
   }
 
   public Roster stamp() {
-    return new Roster(cluster, generation, registry, STAMP, Map.of(), List.of(), 0, List.of());
+    return new Roster(
+        cluster, generation, registry, STAMP, Map.of(), List.of(), 0, List.of(), Intent.NONE);
   }
 
   public Roster with(long newCluster, long newVersion, Map<String, Node> newNodes) {
     return new Roster(
-        newCluster, generation, registry, newVersion, newNodes, awaited, purges, duplicates);
+        newCluster,
+        generation,
+        registry,
+        newVersion,
+        newNodes,
+        awaited,
+        purges,
+        duplicates,
+        intent);
+  }
+
+  public Roster with(Intent newIntent) {
+    return new Roster(
+        cluster, generation, registry, version, nodes, awaited, purges, duplicates, newIntent);
   }
 
   /** Encodes a node's id, address and priority. */
@@ -141,18 +160,21 @@ public record Roster(
         nodes,
         JsonLists.strings(json.getJsonArray("awaited")),
         json.getLong("purges"),
-        JsonLists.strings(json.getJsonArray("duplicates")));
+        JsonLists.strings(json.getJsonArray("duplicates")),
+        Intent.fromJson(json.getJsonObject("intent")));
   }
 
   public JsonObject toJson() {
-    return new JsonObject()
-        .put("cluster", cluster)
-        .put("generation", generation)
-        .put("registry", registry)
-        .put("version", version)
-        .put("nodes", new JsonArray(nodes.values().stream().map(Node::toJson).toList()))
-        .put("awaited", new JsonArray(awaited))
-        .put("purges", purges)
-        .put("duplicates", new JsonArray(duplicates));
+    JsonObject json =
+        new JsonObject()
+            .put("cluster", cluster)
+            .put("generation", generation)
+            .put("registry", registry)
+            .put("version", version)
+            .put("nodes", new JsonArray(nodes.values().stream().map(Node::toJson).toList()))
+            .put("awaited", new JsonArray(awaited))
+            .put("purges", purges)
+            .put("duplicates", new JsonArray(duplicates));
+    return intent.equals(Intent.NONE) ? json : json.put("intent", intent.toJson());
   }
 }

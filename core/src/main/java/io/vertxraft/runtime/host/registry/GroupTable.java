@@ -1,6 +1,5 @@
 package io.vertxraft.runtime.host.registry;
 
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.host.model.GroupCharter;
@@ -11,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The registry's groups. Written by its state machine; readable from any thread. */
@@ -24,8 +25,12 @@ final class GroupTable {
     static final Reservation NONE = new Reservation(0, 0);
   }
 
-  private final Map<String, List<Registration>> groups = new ConcurrentSkipListMap<>();
+  private final NavigableMap<String, List<Registration>> groups = new ConcurrentSkipListMap<>();
   private final Map<String, Reservation> reservations = new ConcurrentSkipListMap<>();
+
+  /** The numbers of voters that are not those of the charters. A forced recovery keeps them. */
+  private final Map<String, Integer> wanted = new ConcurrentSkipListMap<>();
+
   private final Set<String> ending = new ConcurrentSkipListSet<>();
   private final Set<String> duplicates = new ConcurrentSkipListSet<>();
 
@@ -44,9 +49,36 @@ final class GroupTable {
 
   /** Returns the ids that have a group whose destruction is not decided. */
   List<String> live() {
-    return groups.keySet().stream()
-        .filter(id -> occupants(id).stream().anyMatch(group -> group.phase() != Phase.ENDING))
-        .toList();
+    return liveAfter("").toList();
+  }
+
+  /** Returns those of the {@link #live} ids that follow an id. */
+  Stream<String> liveAfter(String after) {
+    return groups.tailMap(after, false).keySet().stream()
+        .filter(id -> occupants(id).stream().anyMatch(group -> group.phase() != Phase.ENDING));
+  }
+
+  /** Returns whether no group was ever registered. */
+  boolean isEmpty() {
+    return groups.isEmpty();
+  }
+
+  /** Returns how many voters a group should have, or 0 if that is not known. */
+  int wanted(String groupId) {
+    Integer recorded = wanted.get(groupId);
+    return recorded != null
+        ? recorded
+        : occupants(groupId).stream()
+            .mapToInt(group -> group.charter().founders().size())
+            .max()
+            .orElse(0);
+  }
+
+  void want(String groupId, long identity, int replicas, boolean replaces) {
+    if (occupants(groupId).stream().anyMatch(group -> group.identity() == identity)
+        && (replaces || wanted(groupId) == 0)) {
+      wanted.put(groupId, replicas);
+    }
   }
 
   List<String> duplicates() {
@@ -113,6 +145,9 @@ final class GroupTable {
     groups.put(groupId, List.copyOf(all));
     index(ending, groupId, all.stream().anyMatch(group -> group.phase() == Phase.ENDING));
     index(duplicates, groupId, occupants(groupId).size() > 1);
+    if (occupants(groupId).isEmpty()) {
+      wanted.remove(groupId);
+    }
   }
 
   private static void index(Set<String> ids, String groupId, boolean belongs) {
@@ -125,33 +160,29 @@ final class GroupTable {
 
   /** Captures the table. The rows are encoded as they are read. */
   Iterator<JsonObject> rows() {
-    return Stream.concat(
-            List.copyOf(groups.entrySet()).stream()
-                .map(
-                    each ->
-                        JsonObject.of(
-                            "group",
-                            each.getKey(),
-                            "groups",
-                            new JsonArray(
-                                each.getValue().stream().map(Registration::toJson).toList()))),
-            List.copyOf(reservations.entrySet()).stream()
-                .map(
-                    each ->
-                        JsonObject.of(
-                            "group",
-                            each.getKey(),
-                            "reservedFor",
-                            each.getValue().identity(),
-                            "ticket",
-                            each.getValue().ticket())))
+    return Stream.of(
+            rows(
+                groups, all -> JsonObject.of("groups", JsonLists.array(all, Registration::toJson))),
+            rows(
+                reservations,
+                held -> JsonObject.of("reservedFor", held.identity(), "ticket", held.ticket())),
+            rows(wanted, replicas -> JsonObject.of("replicas", replicas)))
+        .reduce(Stream::concat)
+        .orElseThrow()
         .iterator();
+  }
+
+  private static <T> Stream<JsonObject> rows(Map<String, T> byId, Function<T, JsonObject> fields) {
+    return List.copyOf(byId.entrySet()).stream()
+        .map(each -> JsonObject.of("group", each.getKey()).mergeIn(fields.apply(each.getValue())));
   }
 
   void load(JsonObject row) {
     String groupId = row.getString("group");
     if (row.containsKey("groups")) {
       put(groupId, JsonLists.objects(row.getJsonArray("groups"), Registration::fromJson));
+    } else if (row.containsKey("replicas")) {
+      wanted.put(groupId, row.getInteger("replicas"));
     } else {
       reservations.put(groupId, new Reservation(row.getLong("reservedFor"), row.getLong("ticket")));
     }

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.registry;
 import io.vertx.core.Future;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
+import io.vertxraft.RegistryStatus;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.liveness.PeerHost;
@@ -14,8 +15,10 @@ import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.routing.GroupRouter;
+import io.vertxraft.runtime.host.wire.GroupRef;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.RegistryMessages.RosterNews;
+import io.vertxraft.runtime.host.wire.RegistryOperation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,7 @@ public final class Registry {
   private final RegistryClient client;
   private final RegistryServer server;
   private final CatalogReport report;
+  private final IntentKeeper intent;
   private final Map<String, Sent> sent = new HashMap<>();
   private Future<?> change = Future.succeededFuture();
   private Future<?> probe = Future.succeededFuture();
@@ -61,6 +65,7 @@ public final class Registry {
     this.client = new RegistryClient(parts, calls, router);
     this.server = new RegistryServer(parts, calls);
     this.report = new CatalogReport(parts, replicas, client);
+    this.intent = new IntentKeeper(parts, calls, client);
     parts.cluster().onChange(() -> parts.scheduler().execute(this::follow));
     parts.liveness().onChange(this::inform);
   }
@@ -113,9 +118,63 @@ public final class Registry {
     obstacle = why;
   }
 
+  /** Returns whether this host has the leading replica of the present registry. */
+  public boolean leads() {
+    return server.replica() != null && server.replica().view().ready();
+  }
+
+  /** Returns whether this host leads a registry whose upgrade awaits finalization. */
+  public boolean awaitsFinalization() {
+    return leads() && server.replica().view().hasOlderFormat();
+  }
+
+  /** Finalizes the registry's upgrade if this host runs its replica. */
+  public Future<Void> finalizeUpgrade() {
+    return awaitsFinalization()
+        ? intent.finalizeUpgrade(server.replica()).mapEmpty()
+        : Future.succeededFuture();
+  }
+
+  /** Returns what the local replica knows, or null if none runs. */
+  public RegistryStatus status(List<RegistryStatus.Gap> gaps) {
+    Replica own = server.replica();
+    if (own == null) {
+      return null;
+    }
+    String leaderId = own.view().leaderId();
+    return new RegistryStatus(
+        List.copyOf(own.view().configuration().configuration().voters()),
+        leaderId != null && parts.liveness().isUp(leaderId) ? leaderId : null,
+        gaps);
+  }
+
+  /** Returns whether the local replica records a group with an id. */
+  public boolean hasGroup(String groupId) {
+    return !server.state().table().occupants(groupId).isEmpty();
+  }
+
+  /** Returns how many voters a group should have, by the local replica; 0 if that is not known. */
+  public int wanted(String groupId) {
+    return server.state().table().wanted(groupId);
+  }
+
+  /** Records the number of voters of a group whose charter has none, as after a restore. */
+  public Future<Void> wantInitially(String groupId, int replicas) {
+    return server.state().table().occupants(groupId).stream()
+        .findFirst()
+        .map(
+            group ->
+                client
+                    .record(
+                        new RegistryOperation.Want(
+                            new GroupRef(groupId, group.identity()), replicas, false))
+                    .<Void>mapEmpty())
+        .orElseGet(Future::succeededFuture);
+  }
+
   /** On the leader, visits the groups whose destruction is unfinished, with their identities. */
   public void forEachEnding(ObjLongConsumer<String> action) {
-    if (server.replica() != null && server.replica().view().ready()) {
+    if (leads()) {
       GroupTable table = server.state().table();
       for (String groupId : table.ending()) {
         table.occupants(groupId).stream()
@@ -137,6 +196,9 @@ public final class Registry {
     if (server.replica() != null) {
       Future<Void> unused = parts.cluster().adopt(server.state().roster());
       replaceVoters(own);
+    }
+    if (leads()) {
+      intent.lead(own, server.state());
     }
     if (cleanUp.isComplete()
         && !works
@@ -169,6 +231,7 @@ public final class Registry {
       cleanUp = removeFormerRegistry();
     }
     parts.liveness().peers().forEach(this::inform);
+    intent.follow();
     report.run();
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
@@ -22,6 +23,7 @@ import io.vertxraft.runtime.host.wire.RegistryMessages.Apply;
 import io.vertxraft.runtime.host.wire.RegistryOperation;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Advance;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Create;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Declare;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Enrol;
 import io.vertxraft.runtime.host.wire.RegistryOperation.OnGroup;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Purge;
@@ -30,6 +32,7 @@ import io.vertxraft.runtime.host.wire.RegistryOperation.Refresh;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Release;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Reserve;
 import io.vertxraft.runtime.host.wire.RegistryOperation.SetState;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Want;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,6 +123,42 @@ public final class RegistryClient {
   /** Adds this node or updates its address, after it has reported its catalogue. */
   Future<Void> enrol() {
     return submit(new Enrol(calls.node(parts.nodeId()))).mapEmpty();
+  }
+
+  /** Fails with {@code VERSION_UNSUPPORTED} unless the registry has format 1. */
+  public Future<Void> requireIntent() {
+    boolean mayBeStale = parts.roster().exists() && !parts.roster().intent().isRecorded();
+    return (mayBeStale ? refresh() : Future.succeededFuture(parts.roster()))
+        .compose(
+            roster ->
+                roster.intent().isRecorded()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(LifecycleErrors.notFinalized()));
+  }
+
+  /** Submits an operation of format 1, which a replica of an earlier release could not apply. */
+  Future<Optional<IdStatus>> record(RegistryOperation op) {
+    return requireIntent().compose(recorded -> submit(op));
+  }
+
+  /** Records the cluster's store; see {@link ShardRegistry#recordShards}. */
+  public Future<ShardSet> declare(ShardSet store) {
+    return record(new Declare(store)).map(done -> parts.roster().intent().store());
+  }
+
+  /** Records how many voters a group should have. */
+  public Future<Void> want(String groupId, int replicas) {
+    return requireIntent()
+        .compose(recorded -> read(groupId))
+        .compose(
+            status -> {
+              if (status.groups().isEmpty()) {
+                throw LifecycleErrors.notFound(groupId);
+              }
+              GroupRef group = new GroupRef(groupId, status.groups().get(0).identity());
+              return record(new Want(group, replicas, true));
+            })
+        .mapEmpty();
   }
 
   /** Brings this host's roster up to date. */

@@ -14,6 +14,7 @@ import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
+import io.vertxraft.runtime.host.model.Intent;
 import io.vertxraft.runtime.host.model.Registration;
 import io.vertxraft.runtime.host.model.Registration.Phase;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
@@ -22,12 +23,15 @@ import io.vertxraft.runtime.host.wire.RegistryOperation;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Advance;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Begin;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Create;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Declare;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Describe;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Enrol;
 import io.vertxraft.runtime.host.wire.RegistryOperation.OnGroup;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Purge;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Release;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Reserve;
 import io.vertxraft.runtime.host.wire.RegistryOperation.SetState;
+import io.vertxraft.runtime.host.wire.RegistryOperation.Want;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -39,6 +43,9 @@ import java.util.TreeMap;
  * The registry's state machine. A command is a JSON array of {@link RegistryOperation}s, and its
  * reply has one result for each. A snapshot has one line of JSON with the version and the roster,
  * and one for each group id.
+ *
+ * <p>Format version 1 adds the {@link Intent} and the numbers of replicas. The state records none
+ * of that under version 0, so replicas of earlier releases stay equal.
  *
  * <p>The state is readable from any thread.
  */
@@ -59,12 +66,17 @@ public final class RegistryState implements StateMachine {
   }
 
   @Override
+  public int formatVersion() {
+    return 1;
+  }
+
+  @Override
   public Future<List<Buffer>> apply(List<Command> batch) {
     List<Buffer> replies = new ArrayList<>();
     for (Command command : batch) {
       List<Optional<IdStatus>> results = new ArrayList<>();
       for (RegistryOperation each : RegistryOperation.decode(new JsonArray(command.payload()))) {
-        execute(each, command.index());
+        execute(each, command.index(), command.formatVersion() > 0);
         results.add(result(each));
       }
       replies.add(RegistryOperation.encodeResults(results).toBuffer());
@@ -72,13 +84,37 @@ public final class RegistryState implements StateMachine {
     return Future.succeededFuture(replies);
   }
 
-  private void execute(RegistryOperation operation, long index) {
-    if (!roster.exists()) {
-      if (operation instanceof Begin begin) {
-        Roster first = begin.roster();
-        roster = first.with(first.cluster(), Roster.ACCEPTED + 1, first.nodes());
+  private void execute(RegistryOperation operation, long index, boolean hasIntent) {
+    if (!roster.exists() && operation instanceof Begin begin) {
+      Roster first = begin.roster();
+      roster =
+          first
+              .with(first.cluster(), Roster.ACCEPTED + 1, first.nodes())
+              .with(hasIntent ? first.intent().recorded(true) : Intent.NONE);
+    } else if (roster.exists()) {
+      if (hasIntent) {
+        record(operation);
       }
-    } else if (operation instanceof Enrol enrol) {
+      execute(operation, index);
+    }
+  }
+
+  private void record(RegistryOperation operation) {
+    Intent intent = roster.intent().recorded(true);
+    if (operation instanceof Describe node) {
+      intent = intent.with(node.nodeId(), node.zone(), node.isDrained());
+    } else if (operation instanceof Declare declare) {
+      intent = intent.with(declare.store());
+    } else if (operation instanceof Want want) {
+      table.want(want.group().groupId(), want.group().identity(), want.replicas(), want.replaces());
+    }
+    if (!intent.equals(roster.intent())) {
+      roster = roster.with(roster.cluster(), roster.version() + 1, roster.nodes()).with(intent);
+    }
+  }
+
+  private void execute(RegistryOperation operation, long index) {
+    if (operation instanceof Enrol enrol) {
       enrol(enrol.node());
     } else if (operation instanceof SetState change) {
       setState(change);
@@ -187,7 +223,8 @@ public final class RegistryState implements StateMachine {
               nodes,
               awaited,
               purges,
-              duplicates);
+              duplicates,
+              roster.intent());
     }
   }
 

@@ -51,9 +51,9 @@ public final class RegistryVoters {
             candidates,
             present,
             Math.min(VOTERS_MAX, (candidates.size() - 1) | 1));
-    if (voters.size() > VOTERS_MIN && dependsOnZone(placement, voters)) {
+    if (voters.size() > VOTERS_MIN && placement.dependsOnZone(voters)) {
       List<String> fewer = choose(parts, placement, candidates, present, VOTERS_MIN);
-      voters = dependsOnZone(placement, fewer) ? voters : fewer;
+      voters = placement.dependsOnZone(fewer) ? voters : fewer;
     }
     return voters.stream().sorted().map(parts.nodes()::get).toList();
   }
@@ -80,10 +80,6 @@ public final class RegistryVoters {
       voters.add(placement.choose(candidates, voters, count, need, preference));
     }
     return voters;
-  }
-
-  private static boolean dependsOnZone(Placement placement, List<String> voters) {
-    return voters.stream().anyMatch(id -> placement.crowding(id, voters, voters.size()) > 0);
   }
 
   private static boolean isAbsent(HostParts parts, String nodeId) {

@@ -179,7 +179,10 @@ public final class HostProtocol {
           new Codec<>(Changes::toJson, Changes::fromJson));
 
   public static final HostCall<Void, HostStatus> STATUS =
-      new HostCall<>("status", Codec.EMPTY, new Codec<>(HostStatus::toJson, HostStatus::fromJson));
+      new HostCall<>(
+          "status",
+          Codec.EMPTY,
+          new Codec<>(ListingMessages::encodeStatus, ListingMessages::decodeStatus));
 
   /** Only the registry's leader reports any. */
   public static final HostCall<Void, GroupOverview.Lost> LOST_GROUPS =

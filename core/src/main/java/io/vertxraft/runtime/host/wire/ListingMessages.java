@@ -2,11 +2,15 @@ package io.vertxraft.runtime.host.wire;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainReport;
+import io.vertxraft.HostStatus;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.GroupOverview;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The messages by which hosts compare their lists of nodes, leaders and replicas. */
 public final class ListingMessages {
@@ -111,6 +115,23 @@ public final class ListingMessages {
           .put("rows", new JsonArray(rows))
           .put("removed", new JsonArray(removed));
     }
+  }
+
+  /** Repairs have a field of their own, because earlier releases fail on an unknown operation. */
+  static JsonObject encodeStatus(HostStatus status) {
+    Map<Boolean, List<DrainReport>> byRepair =
+        status.operations().stream()
+            .collect(Collectors.partitioningBy(one -> one.kind() == DrainReport.Kind.REPAIR));
+    return status
+        .toJson()
+        .put("operations", JsonLists.array(byRepair.get(false), DrainReport::toJson))
+        .put("repairs", JsonLists.array(byRepair.get(true), DrainReport::toJson));
+  }
+
+  static HostStatus decodeStatus(JsonObject json) {
+    JsonArray operations = json.getJsonArray("operations", new JsonArray()).copy();
+    return HostStatus.fromJson(
+        json.put("operations", operations.addAll(json.getJsonArray("repairs", new JsonArray()))));
   }
 
   static JsonObject encodeLost(GroupOverview.Lost lost) {

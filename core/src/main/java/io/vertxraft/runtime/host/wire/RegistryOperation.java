@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.wire;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
@@ -135,6 +136,37 @@ public sealed interface RegistryOperation {
     }
   }
 
+  /** Records a node's zone, which may be null, and whether it is drained. Needs format 1. */
+  record Describe(String nodeId, String zone, boolean isDrained) implements RegistryOperation {
+
+    @Override
+    public JsonObject toJson() {
+      return JsonObject.of("op", "DESCRIBE", "node", nodeId, "zone", zone, "drained", isDrained);
+    }
+  }
+
+  /**
+   * Records how many voters a group should have. Needs format 1.
+   *
+   * @param replaces whether it also applies if a number is known
+   */
+  record Want(GroupRef group, int replicas, boolean replaces) implements OnGroup {
+
+    @Override
+    public JsonObject toJson() {
+      return group.toJson().put("op", "WANT").put("replicas", replicas).put("replaces", replaces);
+    }
+  }
+
+  /** Records the cluster's store, or that it is complete. Needs format 1. */
+  record Declare(ShardSet store) implements RegistryOperation {
+
+    @Override
+    public JsonObject toJson() {
+      return store.toJson().put("op", "DECLARE");
+    }
+  }
+
   static JsonArray encode(List<? extends RegistryOperation> operations) {
     return JsonLists.array(operations, RegistryOperation::toJson);
   }
@@ -183,6 +215,12 @@ public sealed interface RegistryOperation {
           new Advance(
               groupId, Registration.fromJson(json), JsonLists.numbers(json.getJsonArray("former")));
       case "PURGE" -> new Purge(GroupRef.fromJson(json));
+      case "DESCRIBE" ->
+          new Describe(json.getString("node"), json.getString("zone"), json.getBoolean("drained"));
+      case "WANT" ->
+          new Want(
+              GroupRef.fromJson(json), json.getInteger("replicas"), json.getBoolean("replaces"));
+      case "DECLARE" -> new Declare(ShardSet.fromJson(json));
       default ->
           throw new IllegalArgumentException(
               "the registry's replica does not support the operation '" + name + "': upgrade it");

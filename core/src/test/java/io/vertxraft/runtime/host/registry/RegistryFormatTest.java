@@ -41,6 +41,24 @@ class RegistryFormatTest {
   }
 
   @Test
+  void formatOneAddsTheIntent() throws IOException {
+    RegistryState state = new RegistryState();
+    long index = 0;
+    for (String entry : golden("log-1.jsonl")) {
+      state.apply(List.of(Command.of(++index, Buffer.buffer(entry))));
+    }
+    for (String entry : golden("log-intent.jsonl")) {
+      state.apply(List.of(Command.of(++index, Buffer.buffer(entry)).withFormatVersion(1)));
+    }
+    List<String> lines = encode(state.roster(), state.table());
+    GroupTable loaded = new GroupTable();
+    lines.stream().skip(1).map(JsonObject::new).forEach(loaded::load);
+
+    assertThat(lines).isEqualTo(golden("snapshot-intent.jsonl"));
+    assertThat(encode(Roster.fromJson(state.roster().toJson()), loaded)).isEqualTo(lines);
+  }
+
+  @Test
   void theGoldenSnapshotLoadsWithItsIndexes() throws IOException {
     List<String> lines = golden("snapshot-1.jsonl");
     GroupTable table = new GroupTable();

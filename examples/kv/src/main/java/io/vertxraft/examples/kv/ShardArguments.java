@@ -2,14 +2,11 @@ package io.vertxraft.examples.kv;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.Bootstrap;
-import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.server.impl.cli.GivenOptions;
 import io.vertxraft.server.impl.cli.NumberFlag;
 import io.vertxraft.server.impl.cli.Setting;
-import java.util.List;
 
 /** Reads the flags of a sharded store. */
 final class ShardArguments {
@@ -58,9 +55,9 @@ final class ShardArguments {
           "--priorities cannot be used with --shards, which balances the leaders; to keep"
               + " leaderships off a node, use 'raftctl nodes drain'");
     }
-    List<String> members = raft.getMembers().stream().map(Member::getNodeId).sorted().toList();
-    if (hasReplicas && replicas > members.size()) {
-      throw REPLICAS.outOfRange(replicas, 1, members.size(), ", the number of --members");
+    int members = raft.getMembers().size();
+    if (hasReplicas && replicas > members) {
+      throw REPLICAS.outOfRange(replicas, 1, members, ", the number of --members");
     }
     if (storeBytesMax / shards <= KvStateMachine.ENTRY_OVERHEAD_BYTES) {
       throw new IllegalArgumentException(
@@ -71,8 +68,7 @@ final class ShardArguments {
     }
     shareSnapshotTriggers(given, raft.getSnapshots(), shards);
     return new ShardedStore(
-        new ShardLayout(ShardLayout.Phase.NEW, shards, Math.min(replicas, members.size())),
-        new ShardCensus(raft.getNodeId(), members, raft.getBootstrap() == Bootstrap.AUTO),
+        new ShardLayout(ShardLayout.Phase.NEW, shards, Math.min(replicas, members)),
         storeBytesMax / shards);
   }
 

@@ -3,33 +3,24 @@ package io.vertxraft.examples.kv;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.examples.kv.ShardLayout.Phase;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+import io.vertxraft.impl.host.ShardSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.UUID;
 
 /**
- * Decides the next step of a node that does not know yet that the shards exist, from what the other
- * nodes advertise.
+ * Decides the next step of a node that does not know yet that the shards exist.
  *
- * <p>Only the first initial member creates shards, and only if every initial member is new, allows
- * it and has the same settings. A node that has seen the shards records that in its directory, so
- * one such node, or one initial member that does not answer, prevents a second creation. An initial
- * member that the cluster was bootstrapped without is not waited for.
+ * <p>The registry decides which store the cluster has, and keeps each shard unique. What the other
+ * nodes advertise only exposes a mistyped count before it is recorded, and speaks for a store whose
+ * upgrade is not finalized.
  *
- * @param members the ids of the initial members, sorted
- * @param mayBootstrap whether this node's {@code --bootstrap} is {@code auto}, or its cluster
- *     exists
- * @param absent the initial members that the cluster was bootstrapped without, and still lacks
+ * @param recorded the store in the registry, or null
+ * @param peers the attributes of the other nodes that are up; empty for one that has not answered
  */
-record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap, Set<String> absent) {
-  private static final String LAYOUT = "kv.layout";
-  private static final String MEMBERS = "kv.members";
-  private static final String NEVER = "never";
-  private static final String REMEDY = "; create a new cluster with 'raftctl bootstrap'";
+record ShardCensus(String nodeId, ShardSet recorded, SortedMap<String, Map<String, String>> peers) {
+  /** The host attribute with a node's {@link ShardLayout}. */
+  static final String LAYOUT = "kv.layout";
 
   /** The next step. */
   sealed interface Step {}
@@ -37,110 +28,68 @@ record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap, Se
   /** Ask again later. */
   record Wait(String reason) implements Step {}
 
-  /** Create the shards, or resume their creation. */
+  /** Record the store and create its shards, or resume that. */
   record Create() implements Step {}
 
-  /** Record the cluster's layout and serve. */
+  /** Store the cluster's layout and serve. */
   record Join(ShardLayout layout) implements Step {}
 
   /** Stop the node. */
   record Refuse(String reason) implements Step {}
 
-  ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
-    this(nodeId, members, mayBootstrap, Set.of());
-  }
-
-  /**
-   * Returns the census of a node whose cluster has these nodes, if it exists. Its registry then
-   * prevents a second creation of any shard.
-   */
-  ShardCensus in(Set<String> registered) {
-    if (registered.isEmpty()) {
-      return this;
+  Step next(ShardLayout own) {
+    Map<String, ShardLayout> known = new LinkedHashMap<>();
+    if (recorded != null) {
+      Phase phase = recorded.isComplete() ? Phase.CREATED : Phase.CREATING;
+      known.put("its registry", new ShardLayout(phase, recorded.shards(), recorded.replicas()));
     }
-    Set<String> missing = new TreeSet<>(members);
-    missing.removeAll(registered);
-    return new ShardCensus(nodeId, members, true, missing);
-  }
-
-  /** Returns the initial members that have to answer. */
-  List<String> present() {
-    return members.stream().filter(id -> !absent.contains(id)).toList();
-  }
-
-  /** Returns what this node advertises. */
-  Map<String, String> attributes(ShardLayout own) {
-    return Map.of(LAYOUT, own.toJson().encode(), MEMBERS, mayBootstrap ? digest() : NEVER);
-  }
-
-  /** The list itself could exceed the size of an attribute. */
-  private String digest() {
-    return UUID.nameUUIDFromBytes(String.join(",", members).getBytes(StandardCharsets.UTF_8))
-        .toString();
-  }
-
-  /**
-   * Returns the next step.
-   *
-   * @param peers the attributes of the other initial members and of further nodes that are up;
-   *     empty for a node that has not answered
-   */
-  Step next(ShardLayout own, SortedMap<String, Map<String, String>> peers) {
-    boolean resumes = own.phase() == Phase.CREATING;
-    String obstacle =
-        mayBootstrap || resumes
-            ? null
-            : "--bootstrap is never, and no node reports any shards" + REMEDY;
-    String creator = null;
-    for (Map.Entry<String, Map<String, String>> peer : peers.entrySet()) {
-      ShardLayout theirs = layoutIn(peer.getValue());
-      if (theirs == null || theirs.phase() == Phase.NEW) {
-        obstacle = obstacle != null ? obstacle : obstacle(own, peer.getKey(), peer.getValue());
-      } else if (theirs.shards() != own.shards()) {
+    peers.forEach((id, attributes) -> known.put(id, layoutIn(attributes)));
+    String obstacle = null;
+    for (Map.Entry<String, ShardLayout> source : known.entrySet()) {
+      ShardLayout theirs = source.getValue();
+      if (theirs != null && theirs.phase() != Phase.NEW && theirs.shards() != own.shards()) {
         return new Refuse(
             format(
                 "--shards is %d, but the cluster has %d shards, as %s reports; start with --shards %2$d",
-                own.shards(), theirs.shards(), peer.getKey()));
-      } else if (theirs.phase() == Phase.CREATED) {
+                own.shards(), theirs.shards(), source.getKey()));
+      } else if (theirs != null && theirs.phase() == Phase.CREATED) {
         return new Join(theirs);
-      } else {
-        creator = peer.getKey();
+      } else if (obstacle == null && recorded == null) {
+        obstacle = obstacle(own, source.getKey(), theirs);
       }
     }
-    if (creator != null && !resumes) {
-      return new Wait(creator + " is creating them");
+    if (own.phase() == Phase.CREATING) {
+      return new Create();
     }
     if (obstacle != null) {
       return new Wait(obstacle);
     }
-    String first = present().stream().findFirst().orElse(members.get(0));
-    return resumes || nodeId.equals(first)
-        ? new Create()
-        : new Wait(first + " has not created them yet");
+    // Any node could create them, but one node places them evenly.
+    return peers.keySet().stream()
+        .filter(id -> id.compareTo(nodeId) < 0 && known.get(id) != null)
+        .findFirst()
+        .<Step>map(first -> new Wait(first + " is creating them"))
+        .orElseGet(Create::new);
   }
 
-  private String obstacle(ShardLayout own, String peer, Map<String, String> attributes) {
-    ShardLayout theirs = layoutIn(attributes);
+  private String obstacle(ShardLayout own, String peer, ShardLayout theirs) {
     if (theirs == null) {
-      return format(
-          "%s does not answer as a sharded node; start all of --members with --shards %d",
-          peer, own.shards());
+      return silence(peer, own);
     }
-    if (own.phase() == Phase.CREATING || !members.contains(peer)) {
-      return null;
+    if (theirs.phase() == Phase.CREATING) {
+      return peer + " is creating them";
     }
-    if (!theirs.equals(own)) {
-      return format(
-          "%s has --shards %d --replicas %d, but %s has --shards %d --replicas %d; restart one of"
-              + " them with the other's values",
-          peer, theirs.shards(), theirs.replicas(), nodeId, own.shards(), own.replicas());
-    }
-    if (NEVER.equals(attributes.get(MEMBERS))) {
-      return peer + " has --bootstrap never" + REMEDY;
-    }
-    return digest().equals(attributes.get(MEMBERS))
+    return theirs.equals(own)
         ? null
-        : format("%s and %s differ in --members; give all nodes the same list", peer, nodeId);
+        : format(
+            "%s has --shards %d --replicas %d, but %s has --shards %d --replicas %d; restart one of them with the other's values",
+            peer, theirs.shards(), theirs.replicas(), nodeId, own.shards(), own.replicas());
+  }
+
+  static String silence(String peer, ShardLayout own) {
+    return format(
+        "%s does not answer as a sharded node; start all of --members with --shards %d",
+        peer, own.shards());
   }
 
   /** Returns null for a layout that is absent, or that only a later release can read. */

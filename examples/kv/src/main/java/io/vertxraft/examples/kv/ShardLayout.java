@@ -19,7 +19,7 @@ record ShardLayout(Phase phase, int shards, int replicas) {
   enum Phase {
     /** The node knows of no shards, so its counts may still change. */
     NEW,
-    /** This node is creating the shards, and resumes that after a restart. */
+    /** The shards are being created. Only an earlier release stores this, and the node resumes. */
     CREATING,
     /** All shards have been created. */
     CREATED

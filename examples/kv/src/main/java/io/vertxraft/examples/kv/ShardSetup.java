@@ -6,55 +6,55 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.GroupOptions;
+import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHost;
 import io.vertxraft.examples.kv.ShardLayout.Phase;
+import io.vertxraft.impl.host.ShardRegistry;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Polls the other nodes and takes the steps of {@link ShardCensus} until the shards exist. Confined
- * to one context.
+ * Takes the steps of {@link ShardCensus} until the shards exist, and then keeps them recorded in
+ * the registry. Confined to one context.
  */
 final class ShardSetup {
   private static final Logger LOG = Logs.of(ShardSetup.class);
   private static final long POLL_MS = 200;
-
-  /** Gives nodes that joined later the time to reconnect and report an existing cluster. */
-  private static final int POLLS_BEFORE_CREATION = 6;
-
+  private static final long RECORD_CHECK_MS = 2_000;
   private static final int POLLS_PER_WARNING = 50;
   private static final int CREATIONS_IN_FLIGHT_MAX = 64;
 
   private final Vertx vertx;
   private final RaftHost host;
+  private final ShardRegistry registry;
   private final LayoutFile file;
-  private final ShardCensus configured;
   private final SortedMap<String, Map<String, String>> peers = new TreeMap<>();
   private final Set<String> asked = new HashSet<>();
   private final Promise<ShardLayout> done = Promise.promise();
-  private ShardCensus census;
   private ShardLayout layout;
   private String waitingFor = "this node is starting";
+  private Future<?> creation = Future.succeededFuture();
   private long polls;
-  private int unopposedPolls;
   private int created;
 
-  ShardSetup(Vertx vertx, RaftHost host, LayoutFile file, ShardCensus census, ShardLayout layout) {
+  ShardSetup(Vertx vertx, RaftHost host, LayoutFile file, ShardLayout layout) {
     this.vertx = vertx;
     this.host = host;
+    this.registry = (ShardRegistry) host;
     this.file = file;
-    this.configured = census;
-    this.census = census;
     this.layout = layout;
   }
 
@@ -70,21 +70,17 @@ final class ShardSetup {
   }
 
   private void proceed() {
-    census = configured.in(RegisteredNodes.of(host));
-    census.attributes(layout).forEach(host::advertise);
+    host.advertise(ShardCensus.LAYOUT, layout.toJson().encode());
     if (layout.phase() == Phase.CREATED) {
       done.complete(layout);
+      keepRecorded();
       return;
     }
     if (++polls % POLLS_PER_WARNING == 0) {
       LOG.log(Level.WARNING, "{0}: {1}", host.nodeId(), whyNotReady());
     }
     host.status()
-        .compose(
-            status -> {
-              ask(status.nodes());
-              return take(census.next(layout, peers));
-            })
+        .compose(this::step)
         .onFailure(failure -> waitingFor = failure.getMessage())
         .onComplete(
             taken -> {
@@ -94,9 +90,54 @@ final class ShardSetup {
             });
   }
 
+  /** A store that was upgraded or restored is recorded once the registry can do so. */
+  private void keepRecorded() {
+    ShardSet recorded = registry.recordedShards();
+    Future<?> checked =
+        registry.recordsShards() && (recorded == null || !recorded.isComplete())
+            ? registry.recordShards(new ShardSet(layout.shards(), layout.replicas(), true))
+            : Future.succeededFuture();
+    checked.onComplete(any -> vertx.setTimer(RECORD_CHECK_MS, id -> keepRecorded()));
+  }
+
+  private Future<Void> step(HostStatus status) {
+    ask(status.nodes());
+    ShardCensus.Step step =
+        new ShardCensus(host.nodeId(), registry.recordedShards(), peers).next(layout);
+    String obstacle = layout.phase() == Phase.NEW ? whyNoCluster(status) : null;
+    if (step instanceof ShardCensus.Join join) {
+      return store(join.layout());
+    } else if (step instanceof ShardCensus.Refuse refuse) {
+      waitingFor = refuse.reason();
+      done.fail(new IllegalStateException(refuse.reason()));
+    } else if (obstacle != null) {
+      waitingFor = obstacle;
+    } else if (step instanceof ShardCensus.Wait wait) {
+      waitingFor = wait.reason();
+    } else if (creation.isComplete()) {
+      creation = createMore().onFailure(failure -> waitingFor = failure.getMessage());
+    }
+    return created == layout.shards() ? store(layout.in(Phase.CREATED)) : Future.succeededFuture();
+  }
+
+  /** Returns what keeps a new cluster from its registry, or null. */
+  private String whyNoCluster(HostStatus status) {
+    Stream<String> alarms =
+        status.alarms().stream()
+            .filter(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()))
+            .map(RaftAlarm::getText);
+    Stream<String> down =
+        status.nodes().stream()
+            .filter(node -> !node.up())
+            .map(node -> ShardCensus.silence(node.nodeId(), layout));
+    return RegisteredNodes.of(host).isEmpty()
+        ? Stream.concat(alarms, down).findFirst().orElse(null)
+        : null;
+  }
+
   /** Does not wait for the answers, so that a silent node cannot delay those of the others. */
   private void ask(List<NodeInfo> nodes) {
-    Set<String> ids = new HashSet<>(census.present());
+    Set<String> ids = new HashSet<>();
     nodes.stream().filter(NodeInfo::up).map(NodeInfo::nodeId).forEach(ids::add);
     ids.remove(host.nodeId());
     peers.keySet().retainAll(ids);
@@ -113,44 +154,39 @@ final class ShardSetup {
     }
   }
 
-  private Future<Void> take(ShardCensus.Step step) {
-    unopposedPolls = step instanceof ShardCensus.Create ? unopposedPolls + 1 : 0;
-    if (step instanceof ShardCensus.Join join) {
-      return store(join.layout());
-    } else if (step instanceof ShardCensus.Refuse refuse) {
-      waitingFor = refuse.reason();
-      done.fail(new IllegalStateException(refuse.reason()));
-    } else if (step instanceof ShardCensus.Wait wait) {
-      waitingFor = wait.reason();
-    } else if (layout.phase() == Phase.CREATING) {
-      return createMore();
-    } else {
-      waitingFor = host.nodeId() + " is creating them";
-      if (unopposedPolls >= POLLS_BEFORE_CREATION) {
-        return store(layout.in(Phase.CREATING));
-      }
-    }
-    return Future.succeededFuture();
+  /**
+   * Reads the record before each batch, so that a node that was away creates no shard of a store
+   * that is complete. A creation that an earlier release has begun has no record.
+   */
+  private Future<Void> createMore() {
+    ShardSet own = new ShardSet(layout.shards(), layout.replicas(), false);
+    boolean isRecorded = layout.phase() == Phase.NEW;
+    waitingFor = format("%s has created %d of %d", host.nodeId(), created, layout.shards());
+    return (isRecorded ? registry.recordShards(own) : Future.succeededFuture(own))
+        .compose(
+            store ->
+                store.isComplete() || store.shards() != own.shards()
+                    ? Future.succeededFuture()
+                    : createBatch(store, isRecorded));
   }
 
-  /** Each request depends only on the layout, so a repeated one resumes the earlier. */
-  private Future<Void> createMore() {
-    Sharding sharding = new Sharding(layout.shards());
-    int end = Math.min(layout.shards(), created + CREATIONS_IN_FLIGHT_MAX);
-    List<Future<Void>> creations = new ArrayList<>();
-    for (int shard = created; shard < end; shard++) {
-      creations.add(
-          host.createGroup(
-              sharding.groupId(shard), new GroupOptions().setReplicaCount(layout.replicas())));
-    }
-    return Future.join(creations)
+  private Future<Void> createBatch(ShardSet store, boolean isRecorded) {
+    int end = Math.min(store.shards(), created + CREATIONS_IN_FLIGHT_MAX);
+    GroupOptions options = new GroupOptions().setReplicaCount(store.replicas());
+    return Future.join(
+            IntStream.range(created, end)
+                .mapToObj(
+                    shard -> host.createGroup(ShardSet.groupId(shard, store.shards()), options))
+                .toList())
         .compose(
-            all -> {
+            all ->
+                end == store.shards() && isRecorded
+                    ? registry.recordShards(store.completed())
+                    : Future.succeededFuture())
+        .map(
+            recorded -> {
               created = end;
-              waitingFor = format("%s has created %d of %d", host.nodeId(), end, layout.shards());
-              return end < layout.shards()
-                  ? Future.succeededFuture()
-                  : store(layout.in(Phase.CREATED));
+              return null;
             });
   }
 
@@ -165,7 +201,6 @@ final class ShardSetup {
         .map(
             written -> {
               layout = next;
-              census.attributes(next).forEach(host::advertise);
               return null;
             });
   }

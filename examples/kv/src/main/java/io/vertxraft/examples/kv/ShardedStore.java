@@ -22,7 +22,6 @@ final class ShardedStore implements KvStore, HostedGroups {
   private static final long HEAP_CHECK_INTERVAL_MS = 10_000;
 
   private final ShardLayout wanted;
-  private final ShardCensus census;
   private final Sharding sharding;
   private final long shardBytesMax;
   private volatile LayoutFile file;
@@ -36,9 +35,8 @@ final class ShardedStore implements KvStore, HostedGroups {
    *
    * @param wanted the configured counts
    */
-  ShardedStore(ShardLayout wanted, ShardCensus census, long shardBytesMax) {
+  ShardedStore(ShardLayout wanted, long shardBytesMax) {
     this.wanted = wanted;
-    this.census = census;
     this.sharding = new Sharding(wanted.shards());
     this.shardBytesMax = shardBytesMax;
   }
@@ -65,7 +63,7 @@ final class ShardedStore implements KvStore, HostedGroups {
   @Override
   public Future<Void> run(Vertx vertx, RaftHost started) {
     host = started;
-    setup = new ShardSetup(vertx, host, file, census, stored);
+    setup = new ShardSetup(vertx, host, file, stored);
     vertx.setPeriodic(
         HEAP_CHECK_INTERVAL_MS,
         id -> host.status().onSuccess(status -> checkHeap(status.replicaCount())));
@@ -78,9 +76,7 @@ final class ShardedStore implements KvStore, HostedGroups {
         ClusterDescription.PROGRAM,
         KvProgram.NAME,
         ClusterDescription.SHARDS,
-        Integer.toString(sharding.shards()),
-        ClusterDescription.SHARD_IDS,
-        sharding.groupIdPattern());
+        Integer.toString(sharding.shards()));
   }
 
   private void checkReplicas(ShardLayout layout) {

@@ -2,6 +2,7 @@ package io.vertxraft.examples.kv;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.host.ShardSet;
 import java.util.zip.CRC32;
 
 /**
@@ -44,14 +45,7 @@ public record Sharding(int shards) {
       throw new IllegalArgumentException(
           format("shard is %d; expected 0 to %d", shard, shards - 1));
     }
-    String number = Integer.toString(shard);
-    int width = Integer.toString(shards - 1).length();
-    return "shard-" + "0".repeat(width - number.length()) + number + "-of-" + shards;
-  }
-
-  /** Returns a regular expression for the ids of the shards' groups. */
-  String groupIdPattern() {
-    return "shard-[0-9]+-of-" + shards;
+    return ShardSet.groupId(shard, shards);
   }
 
   /** Returns the id of the group that holds a key. */

@@ -140,6 +140,23 @@ class ShardedClusterTest {
   }
 
   @Test
+  void a_destroyed_shard_is_reported_and_not_created_again() throws Exception {
+    initialMembers("n1");
+    start("n1", "--shards 2");
+    fill("n1");
+    running.get("n1").host().destroyGroup("shard-1-of-2").await();
+    stop("n1");
+    new LayoutFile(directory.resolve("n1")).write(new ShardLayout(Phase.NEW, 2, 1));
+
+    start("n1", "--shards 2");
+
+    Await.until(
+        "the alarm",
+        () -> http("n1").get("/health").text().contains("shard-1-of-2 is missing from the store"));
+    assertThat(groups("n1")).extracting(GroupInfo::groupId).containsExactly("shard-0-of-2");
+  }
+
+  @Test
   void a_bootstrap_creates_the_shards_and_can_leave_out_the_first_member() throws Exception {
     initialMembers("n1", "n2", "n3");
     String flags = "--shards 2 --bootstrap never";

@@ -37,6 +37,10 @@ final class HostRecovery {
     settle("after the faults");
     SimHost victim = hosts.host(HostRun.pick(random, HostRun.NODES));
     List<GroupHistory> survivors = survivors(victim);
+    RepairCheck repairs =
+        victim.options().getReplaceAfterMs() == 0
+            ? null
+            : new RepairCheck(run, victim, survivors, random.chance(0.25));
     lose(victim);
     await(
         SimHosts.PROGRESS,
@@ -50,6 +54,10 @@ final class HostRecovery {
       if (leader != null && leader.host().isHost() && leader.host() != victim) {
         hosts.failureOf(clients.write(leader.host(), groupId));
       }
+    }
+    // Otherwise the node returns at some moment of its repair.
+    if (repairs != null && random.chance(0.7)) {
+      repairs.await();
     }
     if (!victim.isUp()) {
       await(

@@ -65,6 +65,7 @@ public final class HostSimulation {
     RaftHostOptions options = options(HostPlan.electionTimeoutMs(seed));
     hosts = new SimHosts(seed, HostRun.NODES.size() + (mixed ? 1 : 0), options);
     run = new HostRun(hosts, options.getGroupDefaults().getElectionTimeoutMs(), groups);
+    drawRepairs(new SimRandom(seed, "host repairs"));
     run.note(
         format(
             "election timeout %d ms, quiesceAfterMs %d, campaignsMax %d",
@@ -128,6 +129,19 @@ public final class HostSimulation {
       options.setQuiesceAfterMs(draw.between(timeoutMs / 4, 2 * timeoutMs));
     }
     return draw.chance(0.3) ? options.setCampaignsMax((int) draw.between(4, 16)) : options;
+  }
+
+  /** Lets half of the clusters repair themselves, sooner than many of their faults end. */
+  private void drawRepairs(SimRandom random) {
+    if (random.chance(0.5)) {
+      long delayMs = random.between(3, 12) * run.electionTimeoutMs;
+      String zones = random.chance(0.5) ? "aabbcc" : null;
+      for (int i = 0; i < hosts.hosts().size(); i++) {
+        RaftHostOptions options = hosts.hosts().get(i).options().setReplaceAfterMs(delayMs);
+        options.setZone(zones == null ? null : zones.substring(i, i + 1));
+      }
+      run.note(format("replaceAfterMs %d, zones %s", delayMs, zones));
+    }
   }
 
   private void play(HostPlan plan) {

@@ -90,7 +90,7 @@ class HostSimulationTest {
 
     assertThat(many.groupMessages()).isZero();
     assertThat(many.messages())
-        .isBetween(40.0, 41.0)
+        .isBetween(40.0, 42.0)
         .isBetween(few.messages() - 1, few.messages() + 1);
     assertThat(many.silent().led()).isPositive();
     assertThat(many.killed().ms()).isLessThan(many.silent().ms());

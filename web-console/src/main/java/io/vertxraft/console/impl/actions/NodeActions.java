@@ -203,6 +203,7 @@ final class NodeActions {
       case DRAIN -> "the drain of " + report.nodeId();
       case DECOMMISSION -> "the decommission of " + report.nodeId();
       case REBALANCE -> "the rebalance";
+      case REPAIR -> "the repair of " + report.nodeId();
     };
   }
 

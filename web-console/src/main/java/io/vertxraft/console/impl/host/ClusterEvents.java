@@ -149,6 +149,7 @@ public final class ClusterEvents {
       case DRAIN -> "The drain of " + operation.nodeId();
       case DECOMMISSION -> "The decommission of " + operation.nodeId();
       case REBALANCE -> "The rebalance on " + operation.nodeId();
+      case REPAIR -> "The repair of " + operation.nodeId();
     };
   }
 

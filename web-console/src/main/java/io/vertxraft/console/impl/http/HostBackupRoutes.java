@@ -13,6 +13,7 @@ import io.vertxraft.console.impl.actions.ActionRuns;
 import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.backup.ClusterDescription;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.runtime.host.HostBackups;
 import java.util.Base64;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 
 /** Serves the parts of a cluster's backup: the list of its groups, and each local replica. */
 final class HostBackupRoutes {
@@ -53,13 +53,9 @@ final class HostBackupRoutes {
 
   private ClusterDescription describe(Map<String, String> attributes, Set<String> ids) {
     int shards = 0;
-    if (attributes.containsKey(ClusterDescription.SHARD_IDS)) {
+    if (attributes.containsKey(ClusterDescription.SHARDS)) {
       shards = Integer.parseInt(attributes.get(ClusterDescription.SHARDS));
-      long found =
-          ids.stream()
-              .filter(
-                  Pattern.compile(attributes.get(ClusterDescription.SHARD_IDS)).asMatchPredicate())
-              .count();
+      long found = ShardSet.groupIds(shards).stream().filter(ids::contains).count();
       if (found < shards) {
         throw new IllegalStateException(
             format(

@@ -1,0 +1,38 @@
+package io.vertxraft.impl.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.RegistryStatus;
+
+/** Puts a gap into words, for alarms and the console. */
+public final class GapText {
+  private GapText() {}
+
+  /** Returns the condition, without a capital or a full stop. */
+  public static String problem(RegistryStatus.Gap gap) {
+    boolean isOne = gap.count() == 1;
+    String groups = isOne ? "group " + gap.first().get(0) : format("%,d groups", gap.count());
+    return switch (gap.kind()) {
+      case MISSING_SHARD -> groups + (isOne ? " is" : " are") + " missing from the store";
+      case FEW_REPLICAS -> groups + (isOne ? " lacks" : " lack") + " a replica";
+      case ONE_ZONE, FEW_ZONES -> groups + (isOne ? " depends" : " depend") + " on one zone";
+    };
+  }
+
+  /** Returns the remedy as whole sentences. */
+  public static String remedy(RegistryStatus.Gap gap) {
+    String first = gap.first().get(0);
+    return switch (gap.kind()) {
+      case MISSING_SHARD ->
+          format(
+              "Restore it from a backup with 'raftctl groups restore %s FILE', or create it empty with 'raftctl groups create %1$s'.",
+              first);
+      case FEW_REPLICAS ->
+          format(
+              "Add a member with 'raftctl members add --group %s', or record the lower number with 'raftctl groups set-replica-count'.",
+              first);
+      case ONE_ZONE -> "Run 'raftctl nodes rebalance' to spread the voters over the zones.";
+      case FEW_ZONES -> "Add nodes in further zones, and run 'raftctl nodes rebalance'.";
+    };
+  }
+}

@@ -1,0 +1,138 @@
+package io.vertxraft.runtime.host.listing;
+
+import io.vertx.core.Future;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.RegistryStatus.Gap;
+import io.vertxraft.RegistryStatus.Kind;
+import io.vertxraft.impl.host.ShardSet;
+import io.vertxraft.runtime.host.liveness.Placement;
+import io.vertxraft.runtime.host.registry.Registry;
+import io.vertxraft.runtime.host.replica.HostParts;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Compares the groups with what the registry records, on the registry's leader. It wakes no group.
+ * Confined to the host's context.
+ */
+public final class Gaps {
+  private static final int PAUSE_TIMEOUTS = 5;
+
+  /** A comparison takes time on the context that also carries the pings. */
+  private static final int GROUPS_PER_FURTHER_TIMEOUT = 1_000;
+
+  private static final int NAMED_MAX = 5;
+  private static final int RECORDS_PER_ROUND_MAX = 1_000;
+
+  /** With fewer voters, a group depends on each of its nodes anyway. */
+  private static final int VOTERS_MIN = 3;
+
+  private final HostParts parts;
+  private final Registry registry;
+  private final GroupCensus census;
+  private List<Gap> found = List.of();
+  private Future<?> round = Future.succeededFuture();
+
+  /** The ticks until the next comparison. */
+  private int pause;
+
+  public Gaps(HostParts parts, Registry registry, GroupCensus census) {
+    this.parts = parts;
+    this.registry = registry;
+    this.census = census;
+  }
+
+  /** Returns the result of the last comparison; none unless this host leads the registry. */
+  public List<Gap> current() {
+    return registry.leads() ? found : List.of();
+  }
+
+  /** Runs once per election timeout. */
+  public void tick() {
+    if (!isJudge()) {
+      found = List.of();
+      pause = 0;
+    } else if (round.isComplete() && --pause <= 0) {
+      round = census.take().compose(this::compare);
+    }
+  }
+
+  private boolean isJudge() {
+    return registry.leads() && parts.roster().isComplete();
+  }
+
+  private Future<?> compare(GroupCensus.Result all) {
+    if (!isJudge()) {
+      return Future.succeededFuture();
+    }
+    pause = PAUSE_TIMEOUTS + all.groups().size() / GROUPS_PER_FURTHER_TIMEOUT;
+    Map<Kind, List<String>> ids = new EnumMap<>(Kind.class);
+    BiConsumer<Kind, String> add =
+        (kind, id) -> ids.computeIfAbsent(kind, none -> new ArrayList<>()).add(id);
+    missingShards().forEach(id -> add.accept(Kind.MISSING_SHARD, id));
+    Placement placement = parts.conditions().placement();
+    Map<List<String>, Optional<Kind>> byVoters = new HashMap<>();
+    List<Future<?>> records = new ArrayList<>();
+    for (GroupInfo group : all.groups()) {
+      String id = group.groupId();
+      List<String> voters = group.quorum().nextVoters();
+      if (voters.isEmpty() || !registry.hasGroup(id)) {
+        continue;
+      }
+      int wanted = registry.wanted(id);
+      if (voters.size() < wanted) {
+        add.accept(Kind.FEW_REPLICAS, id);
+      } else if (wanted == 0 && mayRecord(group) && records.size() < RECORDS_PER_ROUND_MAX) {
+        records.add(registry.wantInitially(id, voters.size()));
+      }
+      byVoters
+          .computeIfAbsent(voters, same -> zoneGap(placement, same))
+          .ifPresent(kind -> add.accept(kind, id));
+    }
+    found =
+        ids.entrySet().stream()
+            .map(
+                each ->
+                    new Gap(
+                        each.getKey(),
+                        each.getValue().size(),
+                        each.getValue().stream().limit(NAMED_MAX).toList()))
+            .toList();
+    return Future.join(records);
+  }
+
+  private boolean mayRecord(GroupInfo group) {
+    return parts.roster().intent().isRecorded()
+        && group.leaderId() != null
+        && !group.quorum().changing();
+  }
+
+  private List<String> missingShards() {
+    ShardSet store = parts.roster().intent().store();
+    return store == null || !store.isComplete()
+        ? List.of()
+        : ShardSet.groupIds(store.shards()).stream().filter(id -> !registry.hasGroup(id)).toList();
+  }
+
+  /** A node that is down or drained still counts as a better place, because it will be back. */
+  private Optional<Kind> zoneGap(Placement placement, List<String> voters) {
+    if (voters.size() < VOTERS_MIN || !placement.dependsOnZone(voters)) {
+      return Optional.empty();
+    }
+    List<String> candidates =
+        placement.nodes(Placement.Condition.DRAINED).stream()
+            .filter(id -> !parts.roster().excludes(id))
+            .toList();
+    List<String> best = new ArrayList<>();
+    while (best.size() < Math.min(voters.size(), candidates.size())) {
+      best.add(placement.choose(candidates, best, voters.size(), (a, b) -> 0, (a, b) -> 0));
+    }
+    boolean isAvoidable = best.size() == voters.size() && !placement.dependsOnZone(best);
+    return Optional.of(isAvoidable ? Kind.ONE_ZONE : Kind.FEW_ZONES);
+  }
+}
