@@ -204,6 +204,8 @@ paths:
         | `series.json` | The responses of `series`, keyed by range; absent from bundles of simulations |
         | `outages.json`, `audit.json` | `{outages}` and `{entries}` |
         | `options.json` | Options of the console and those that the application added; secrets are `"(hidden)"` |
+
+        The bundle of a cluster of hosts has the format `vertx-raft-cluster-bundle`, and lists its entries in the manifest.
       responses:
         '200': {description: OK, content: {application/zip: {}}}
         default: {$ref: '#/components/responses/Error'}
@@ -295,6 +297,7 @@ paths:
         | `stop-replica` | `group`; optionally `node`, which must be the serving node, and `force` to accept the loss of the quorum |
         | `start-replica` | `group`; optionally `node` |
         | `move-replica` | `group`, `from`, `to` |
+        | `set-replica-count` | `group`, `replicaCount` |
         | `destroy-group` | `group`, and `confirm` with the same value; optionally `force`, and with it `node` |
         | `rebuild-registry` | optionally `lost` (`n4,n5`) |
         | `drain`, `undrain`, `decommission` | `node` |
@@ -359,9 +362,9 @@ paths:
         - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
       requestBody:
         description: >-
-          An empty object, or local set to true for a backup without a quorum. A host needs group, and answers 421
-          without a running replica of it, or if the optional clusterIdentity is not its own. It sends the group's
-          overrides in the header X-Raft-Overrides, as JSON in Base64.
+          An empty object, or local set to true for a backup without a quorum. A host needs group, which it relays
+          from another node if necessary, and answers 421 if the optional clusterIdentity is not its own. It sends the
+          group's overrides in the header X-Raft-Overrides, as JSON in Base64.
         required: true
         content: {application/json: {schema: {type: object}}}
       responses:
@@ -371,8 +374,29 @@ paths:
     get:
       summary: What a backup of a host's cluster must contain
       description: 503 if the list could lack a group or a shard.
+      parameters:
+        - {name: partial, in: query, schema: {type: boolean}, description: Names what is missing instead.}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/BackupContents'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /restore:
+    post:
+      summary: Creates a group of a host's cluster from a backup
+      description: |
+        409 if it is refused, as for an id that is in use. The message of a 500 states whether the group may exist.
+        The authorizer sees the action restore-group.
+      parameters:
+        - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
+        - {name: X-Raft-Overrides, in: header, schema: {type: string}, description: As in a backup.}
+        - {name: group, in: query, required: true, schema: {type: string}}
+        - {name: replicaCount, in: query, schema: {type: integer, format: int64}}
+        - {name: dryRun, in: query, schema: {type: boolean}}
+      requestBody:
+        description: >-
+          The length of the snapshot's manifest as four bytes, big-endian, then the manifest, then the files in its order.
+        content: {application/octet-stream: {}}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {type: object, properties: {text: {type: string}}}}}}
         default: {$ref: '#/components/responses/Error'}
   /audit:
     get:
@@ -829,8 +853,8 @@ components:
             corrected.
     NodeOutage:
       description: >-
-        A period in which a node of a cluster of hosts was down. The last 200 are kept in memory; without recordAlways,
-        only those that somebody has watched.
+        A period in which a node of a cluster of hosts was down. The last 200 are kept, and 50 survive a restart;
+        without recordAlways, only those that somebody has watched.
       type: object
       properties:
         id: {type: string}
@@ -842,6 +866,9 @@ components:
         replicas: {type: integer, format: int64}
         leaders: {type: integer, format: int64}
         leaderlessMax: {type: integer, format: int64}
+        unavailableMax: {type: integer, format: int64, description: The most groups that were unavailable at a time.}
+        unavailableMs: {type: integer, format: int64, description: How long any group was unavailable.}
+        groups: {type: integer, format: int64, description: All groups of the cluster.}
     Capabilities:
       description: Omits what the caller's role may not use.
       type: object
@@ -968,6 +995,10 @@ components:
         local: {type: boolean}
         groups: {type: integer, format: int64}
         groupIds: {type: array, items: {type: string}}
+        missingShards: {$ref: '#/components/schemas/Ids', description: 'Only with partial, like the following fields.'}
+        withoutReplica: {$ref: '#/components/schemas/Ids'}
+        withoutLeader: {$ref: '#/components/schemas/Ids'}
+        silentNodes: {$ref: '#/components/schemas/Ids', description: They may hold groups that the list lacks.}
     Audit:
       type: object
       properties:
@@ -1291,6 +1322,7 @@ components:
             unavailable: {type: integer, format: int64}
             unknown: {type: integer, format: int64}
             faultTolerance: {type: [integer, 'null'], format: int64, description: How many more nodes may fail.}
+        registry: {type: object, additionalProperties: true, description: See io.vertxraft.RegistryStatus; gaps by kind.}
         total: {type: integer, format: int64}
         counts: {$ref: '#/components/schemas/Counts'}
         states: {type: object, additionalProperties: {type: integer, format: int64}, description: Groups by GroupState.}
@@ -1316,6 +1348,7 @@ components:
               leaders: {type: integer, format: int64, description: 0 for a node that is down.}
               budget: {type: [object, 'null'], additionalProperties: {type: integer, format: int64}}
               zone: {type: [string, 'null']}
+              trouble: {type: [string, 'null']}
               process: {type: [object, 'null'], additionalProperties: true, description: See io.vertxraft.ProcessStatus.}
               groups:
                 type: object
@@ -1334,8 +1367,8 @@ components:
         summary:
           type: object
           description: >-
-            writesPerSecond, readsPerSecond, commitP50Ms (of the busiest node) and commitP99Ms (the highest), from the
-            nodes that answer; see io.vertxraft.HostStatus.Traffic.
+            writesPerSecond, readsPerSecond, failuresPerSecond, commitP50Ms (of the busiest node) and commitP99Ms (the
+            highest), from the nodes that answer; see io.vertxraft.HostStatus.Traffic.
           additionalProperties: {type: [number, 'null'], format: double}
         events: {type: array, items: {$ref: '#/components/schemas/ClusterEvent'}, description: 'The last 20, oldest first.'}
         finalizationsPending:
@@ -1357,11 +1390,12 @@ components:
               peerId: {type: string}
               text: {type: string}
               ageMs: {type: integer, format: int64}
+              repeats: {type: boolean, description: Whether the banner or an earlier alarm says the same.}
     Operation:
-      description: A drain, decommission or rebalance; see io.vertxraft.DrainReport.
+      description: A drain, decommission, rebalance or repair; see io.vertxraft.DrainReport.
       type: object
       properties:
-        kind: {type: string, enum: [DRAIN, DECOMMISSION, REBALANCE]}
+        kind: {type: string, enum: [DRAIN, DECOMMISSION, REBALANCE, REPAIR]}
         nodeId: {type: string}
         runsOn: {type: string}
         dryRun: {type: boolean}

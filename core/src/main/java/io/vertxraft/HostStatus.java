@@ -177,22 +177,31 @@ public record HostStatus(
   }
 
   /**
-   * The successful calls of a host's replicas. A forwarded call counts on one host only.
+   * The calls of a host. A successful one counts on the host of its replica only.
    *
    * @param writes the commands since the host started
    * @param reads the queries since the host started
    * @param commitP50Micros the median time from the submission of a command to its reply, in the
    *     last 10 to 20 seconds and sampled once per batch; -1 if there was no command
    * @param commitP99Micros the 99th percentile, likewise
+   * @param failures the attempts of commands and queries that the host has rejected, or left with
+   *     an unknown outcome, since it started. A call that a client retries counts each time
    */
-  public record Traffic(long writes, long reads, long commitP50Micros, long commitP99Micros) {
+  public record Traffic(
+      long writes, long reads, long commitP50Micros, long commitP99Micros, long failures) {
+    /** Creates figures without failures. */
+    public Traffic(long writes, long reads, long commitP50Micros, long commitP99Micros) {
+      this(writes, reads, commitP50Micros, commitP99Micros, 0);
+    }
+
     /** Reads the JSON form. */
     public static Traffic fromJson(JsonObject json) {
       return new Traffic(
           json.getLong("writes", 0L),
           json.getLong("reads", 0L),
           json.getLong("commitP50Micros", -1L),
-          json.getLong("commitP99Micros", -1L));
+          json.getLong("commitP99Micros", -1L),
+          json.getLong("failures", 0L));
     }
 
     /** Returns the JSON form. */
@@ -201,7 +210,8 @@ public record HostStatus(
           .put("writes", writes)
           .put("reads", reads)
           .put("commitP50Micros", commitP50Micros)
-          .put("commitP99Micros", commitP99Micros);
+          .put("commitP99Micros", commitP99Micros)
+          .put("failures", failures);
     }
   }
 

@@ -16,6 +16,7 @@ import io.vertx.core.json.JsonObject;
  * @param draining whether it is drained or being drained
  * @param decommissioning whether it is being decommissioned
  * @param zone its {@linkplain RaftHostOptions#getZone() zone}, or null
+ * @param trouble why the connection to it fails, or null if it is up or no cause is known
  */
 public record NodeInfo(
     String nodeId,
@@ -26,7 +27,8 @@ public record NodeInfo(
     int leaders,
     boolean draining,
     boolean decommissioning,
-    String zone) {
+    String zone,
+    String trouble) {
   /** Creates a node without a zone. */
   public NodeInfo(
       String nodeId,
@@ -37,7 +39,17 @@ public record NodeInfo(
       int leaders,
       boolean draining,
       boolean decommissioning) {
-    this(nodeId, address, up, contactAgeMs, replicas, leaders, draining, decommissioning, null);
+    this(
+        nodeId,
+        address,
+        up,
+        contactAgeMs,
+        replicas,
+        leaders,
+        draining,
+        decommissioning,
+        null,
+        null);
   }
 
   /** Reads the JSON form. */
@@ -51,7 +63,8 @@ public record NodeInfo(
         json.getInteger("leaders", 0),
         json.getBoolean("draining", false),
         json.getBoolean("decommissioning", false),
-        json.getString("zone"));
+        json.getString("zone"),
+        json.getString("trouble"));
   }
 
   /** Returns the JSON form. */
@@ -65,6 +78,7 @@ public record NodeInfo(
         .put("leaders", leaders)
         .put("draining", draining)
         .put("decommissioning", decommissioning)
-        .put("zone", zone);
+        .put("zone", zone)
+        .put("trouble", trouble);
   }
 }

@@ -30,6 +30,7 @@ import io.vertxraft.testkit.LocalNetwork;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -318,13 +320,100 @@ class ClusterBackupTest {
 
   @Test
   void a_backup_that_may_lack_a_group_fails() throws IOException {
-    backupFails("n1,n2", " --timeout 2", "group 'lonely' cannot be read");
     loseDisk("n3", "n1,n2,n3");
     backupFails("n1,n2,n3", " --timeout 2", "group 'lonely' cannot be read");
     stop("n3");
     backupFails("n1,n2,n3", " --timeout 2", "group 'lonely' cannot be read");
     stop("n2");
     backupFails("n1", " --local", "has no answer from n2, n3");
+  }
+
+  @Test
+  void one_console_relays_the_groups_that_its_node_lacks() throws IOException {
+    Buffer large = Buffer.buffer("0123456789".repeat(90_000));
+    eventually(() -> host("n1").createGroup("large", new GroupOptions().setReplicas("n3")));
+    eventually(() -> host("n1").group("large").apply(large));
+
+    succeeds(backup("n1"), "all 4 groups");
+    succeeds(
+        "groups restore copy ~/all.zip --from large --replica-count 3" + url("n2"), "was restored");
+    assertThat(
+            Await.value(
+                "a reply",
+                () ->
+                    host("n1").group("copy").apply(Buffer.buffer("new")).otherwiseEmpty().await()))
+        .isEqualTo(large);
+
+    Files.delete(home.resolve("all.zip"));
+    succeeds(backup("n1") + " --group lonely", "group lonely");
+    succeeds("groups restore second ~/all.zip" + url("n1"), "group second was restored");
+    assertThat(info("n1", "second").voters()).hasSize(1);
+  }
+
+  @Test
+  void a_destroyed_group_is_restored_with_its_overrides() {
+    succeeds(backup("n1"), "all 3 groups");
+    fails("groups restore tuned ~/all.zip" + url("n1"), "destroy the group first");
+    fails("groups restore other ~/all.zip" + url("n1"), "name the source with --from");
+    eventually(() -> host("n1").destroyGroup("tuned"));
+    fails("groups restore tuned ~/all.zip --replica-count 5" + url("n1"), "there are 3 nodes");
+    succeeds("groups restore tuned ~/all.zip --dry-run" + url("n1"), "would: ");
+
+    succeeds("groups restore tuned ~/all.zip" + url("n1"), "group tuned was restored");
+
+    hasValue("n2", "tuned");
+    assertThatThrownBy(
+            () -> host("n1").group("tuned").apply(Buffer.buffer(new byte[3_000])).await())
+        .hasMessageContaining("commandBytesMax");
+  }
+
+  @Test
+  void a_partial_backup_names_what_it_lacks_and_is_restored_only_on_request() {
+    stop("n3");
+    Await.until(
+        () ->
+            host("n1").listGroups(new GroupFilter()).await().groups().stream()
+                    .filter(group -> group.leaderId() != null)
+                    .count()
+                == 2);
+
+    assertThat(raftctl(backup("n1") + " --skip-unavailable --timeout 3")).as("%s", output).isOne();
+
+    assertThat(output).contains("a PARTIAL backup with 2 groups", "It lacks lonely");
+    succeeds("backup verify ~/all.zip", "It lacks lonely");
+    fails("groups restore lonely ~/all.zip" + url("n1"), "is a partial backup without group");
+    fails(restore("a1", "a1"), "add --allow-partial");
+    succeeds(restore("a1", "a1") + " --allow-partial", "with 2 replicas");
+  }
+
+  @Test
+  void an_outage_survives_a_restart_and_the_bundle_of_the_cluster_has_it() throws IOException {
+    Await.untilAsserted(
+        "a healthy cluster",
+        () -> succeeds("status" + url("n1"), "registry on n1, n2, n3, led by"));
+    stop("n3");
+    Await.untilAsserted("the report", () -> fails("outages" + url("n1"), " groups w"));
+    start("n3", "n1,n2,n3");
+    Await.untilAsserted("its end", () -> succeeds("outages" + url("n1"), "n3 was down"));
+
+    stop("n1");
+    start("n1", "n1,n2,n3");
+
+    Await.untilAsserted(
+        "the stored report", () -> succeeds("outages" + url("n1"), "of 3 groups w"));
+    succeeds("bundle ~/bundle.zip" + url("n1"), "wrote");
+    try (ZipFile bundle = new ZipFile(home.resolve("bundle.zip").toFile())) {
+      assertThat(bundle.getInputStream(bundle.getEntry("outages.json")))
+          .asString(StandardCharsets.UTF_8)
+          .contains("n3 was down");
+      assertThat(bundle.getInputStream(bundle.getEntry("groups.json")))
+          .asString(StandardCharsets.UTF_8)
+          .contains("tuned");
+    }
+  }
+
+  private String url(String node) {
+    return " --url " + root + "/" + node + "/";
   }
 
   @Test

@@ -60,6 +60,10 @@ final class HostMeters {
               "raft.host.overloads",
               "Commands rejected by the memory limit",
               s -> s.budget().overloads()),
+          counter(
+              "raft.host.failures",
+              "Attempts of commands and queries that have failed",
+              s -> s.traffic() == null ? 0 : s.traffic().failures()),
           gauge(
               "raft.host.snapshot.saves",
               "Snapshot saves in progress",

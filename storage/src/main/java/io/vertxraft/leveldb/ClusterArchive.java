@@ -4,11 +4,12 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.bytes.Tee;
-import io.vertxraft.spi.SnapshotFile;
+import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.BufferedInputStream;
@@ -36,9 +37,10 @@ import java.util.zip.ZipOutputStream;
  *
  * <p>It is a zip file that is written and read as a stream. {@code cluster.json} has the format
  * version and the description. Each group follows, ordered by id, as {@code groups/ID.json} with
- * its overrides and {@code groups/ID.zip} with its {@link SnapshotArchive}. The last entry, {@code
- * end}, has the SHA-256 of all JSON entries and manifests, so that no group can be missing or
- * exchanged unnoticed.
+ * its overrides and {@code groups/ID.zip} with its {@link SnapshotArchive}. A partial backup then
+ * has entries {@code missing/N.json}, which earlier releases refuse. The last entry, {@code end},
+ * has the SHA-256 of all JSON entries and manifests, so that no group can be missing or exchanged
+ * unnoticed.
  */
 public final class ClusterArchive {
   /**
@@ -47,7 +49,22 @@ public final class ClusterArchive {
    * @param groupIds without the groups that were destroyed during the backup
    * @param bytes the size of their snapshots
    */
-  public record Summary(ClusterDescription cluster, List<String> groupIds, long bytes) {}
+  public record Summary(
+      ClusterDescription cluster, List<String> groupIds, long bytes, Missing missing) {}
+
+  /**
+   * What a partial backup lacks.
+   *
+   * @param groupIds the groups that were unavailable
+   * @param nodeIds the silent nodes, which may have held groups that nobody could name
+   */
+  public record Missing(List<String> groupIds, List<String> nodeIds) {
+    public static final Missing NONE = new Missing(List.of(), List.of());
+
+    public boolean isEmpty() {
+      return equals(NONE);
+    }
+  }
 
   /** Receives the groups of an archive before it is known to be complete. */
   interface Groups {
@@ -56,6 +73,8 @@ public final class ClusterArchive {
 
   static final String HEAD = "cluster.json";
   private static final String END = "end";
+  private static final String MISSING = "missing/";
+  private static final int MISSING_PER_ENTRY = 400;
   private static final int VERSION = 1;
   private static final int JSON_BYTES_MAX = 64 * 1024;
   private static final int BUFFER_BYTES = 64 * 1024;
@@ -100,19 +119,7 @@ public final class ClusterArchive {
   /** Verifies an archive, and passes on each group's manifest before the end is verified. */
   public static Summary verify(InputStream in, String name, Consumer<SnapshotManifest> manifests)
       throws IOException {
-    SnapshotArchive.Sink sink =
-        new SnapshotArchive.Sink() {
-          @Override
-          public void manifest(SnapshotManifest manifest) {
-            manifests.accept(manifest);
-          }
-
-          @Override
-          public void write(SnapshotFile file, Buffer piece) {
-            // The reader verifies the content.
-          }
-        };
-    return read(in, name, overrides -> sink);
+    return read(in, name, overrides -> SnapshotArchive.manifests(manifests));
   }
 
   static Summary read(InputStream in, String name, Groups groups) throws IOException {
@@ -122,7 +129,8 @@ public final class ClusterArchive {
       ClusterDescription cluster = head(zip, name, digest);
       List<String> ids = new ArrayList<>();
       long bytes = 0;
-      while (!next(zip).equals(END)) {
+      String next = next(zip);
+      for (; !next.equals(END) && !next.startsWith(MISSING); next = next(zip)) {
         JsonObject overrides = json(zip, digest);
         String entry = next(zip);
         SnapshotManifest manifest =
@@ -138,14 +146,20 @@ public final class ClusterArchive {
         ids.add(manifest.groupId());
         bytes += manifest.bytes();
       }
+      Missing missing = new Missing(new ArrayList<>(), new ArrayList<>());
+      for (; !next.equals(END); next = next(zip)) {
+        JsonObject part = json(zip, digest);
+        missing.groupIds().addAll(JsonLists.strings(part.getJsonArray("groups")));
+        missing.nodeIds().addAll(JsonLists.strings(part.getJsonArray("nodes")));
+      }
       if (!Arrays.equals(zip.readNBytes(JSON_BYTES_MAX), digest.digest())) {
         throw new ZipException("a group is missing or was changed");
       }
       if (zip.getNextEntry() != null || !end.isComplete()) {
         throw new ZipException("it is truncated, or has bytes after its end");
       }
-      return new Summary(cluster, ids, bytes);
-    } catch (ZipException | EOFException | IllegalArgumentException e) {
+      return new Summary(cluster, ids, bytes, missing);
+    } catch (ZipException | EOFException | ClassCastException | IllegalArgumentException e) {
       throw corrupt(name, e);
     }
   }
@@ -257,13 +271,24 @@ public final class ClusterArchive {
       zip.write(text);
     }
 
-    /** Marks the archive as complete, and flushes it. */
-    public Summary finish() throws IOException {
+    /** Ends the archive, and flushes it. */
+    public Summary finish(Missing missing) throws IOException {
+      int count = Math.max(missing.groupIds().size(), missing.nodeIds().size());
+      for (int from = 0; from < count; from += MISSING_PER_ENTRY) {
+        put(
+            MISSING + from / MISSING_PER_ENTRY + ".json",
+            JsonObject.of(
+                "groups", part(missing.groupIds(), from), "nodes", part(missing.nodeIds(), from)));
+      }
       zip.putNextEntry(new ZipEntry(END));
       zip.write(digest.digest());
       zip.finish();
       zip.flush();
-      return new Summary(cluster, ids, bytes);
+      return new Summary(cluster, ids, bytes, missing);
+    }
+
+    private static JsonArray part(List<String> ids, int from) {
+      return new JsonArray(ids.stream().skip(from).limit(MISSING_PER_ENTRY).toList());
     }
   }
 }

@@ -5,6 +5,7 @@ import static io.vertxraft.leveldb.SnapshotImport.await;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.backup.HostDirectory;
+import io.vertxraft.impl.host.Placement;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.RestoreNote;
@@ -17,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -25,8 +28,8 @@ import java.util.UUID;
  * Initializes one host of a new cluster from a {@link ClusterArchive}. Internal: only {@code
  * raftctl} may use this class.
  *
- * <p>The replicas are dealt to the nodes in turn, so every node computes the same placement. Each
- * group then starts as after a {@link SnapshotImport}.
+ * <p>Every node computes the same {@link Placement} from the same arguments. Each group then starts
+ * as after a {@link SnapshotImport}.
  */
 public final class ClusterImport {
   /**
@@ -35,8 +38,14 @@ public final class ClusterImport {
    * @param nodes the ids of all hosts
    * @param replicas the number of replicas of each group; 0 for as many as it had voters, and at
    *     most one per node
+   * @param zones by node, for those that have one
    */
-  public record Target(String clusterId, String nodeId, Set<String> nodes, int replicas) {}
+  public record Target(
+      String clusterId,
+      String nodeId,
+      Set<String> nodes,
+      int replicas,
+      Map<String, String> zones) {}
 
   /**
    * A finished import.
@@ -50,12 +59,12 @@ public final class ClusterImport {
   private final Target target;
   private final List<String> nodes;
   private final LevelDbStorage storage;
+  private final Placement placement;
 
   /** The voters of the groups, each set joined by commas. */
   private final Set<String> placements = new TreeSet<>();
 
   private SnapshotImport.Unpacking unpacking;
-  private int dealt;
   private int replicasMax;
   private int held;
 
@@ -63,6 +72,14 @@ public final class ClusterImport {
     this.target = target;
     this.nodes = target.nodes().stream().sorted().toList();
     this.storage = storage;
+    Map<String, Placement.Node> ready = new TreeMap<>();
+    for (String id : nodes) {
+      ready.put(
+          id,
+          new Placement.Node(
+              Placement.Condition.READY, target.zones().get(id), Integer.MAX_VALUE, 0, true));
+    }
+    this.placement = new Placement(ready);
   }
 
   /**
@@ -77,6 +94,12 @@ public final class ClusterImport {
     if (!target.nodes().contains(target.nodeId())) {
       throw new IllegalArgumentException(
           format("node '%s' is not one of the members %s", target.nodeId(), target.nodes()));
+    }
+    if (!target.nodes().containsAll(target.zones().keySet())) {
+      throw new IllegalArgumentException(
+          format(
+              "the zones %s name a node that is not one of the members %s",
+              target.zones(), target.nodes()));
     }
     int limit = Math.min(VOTERS_MAX, target.nodes().size());
     if (target.replicas() < 0 || target.replicas() > limit) {
@@ -138,7 +161,9 @@ public final class ClusterImport {
     replicasMax = Math.max(replicasMax, count);
     Set<String> voters = new TreeSet<>();
     while (voters.size() < count) {
-      voters.add(nodes.get(dealt++ % nodes.size()));
+      String chosen = placement.choose(nodes, voters, count);
+      voters.add(chosen);
+      placement.addReplicas(chosen, 1);
     }
     placements.add(String.join(",", voters));
     if (!voters.contains(target.nodeId())) {
@@ -158,7 +183,7 @@ public final class ClusterImport {
   /**
    * Counts the target roles, because a move or a lost disk changes the present ones for a while.
    */
-  private static int voterCount(SnapshotManifest exported) {
+  static int voterCount(SnapshotManifest exported) {
     long wished =
         exported.membership().members().stream()
             .filter(member -> member.wish() == MembershipEntry.Seat.VOTER)

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -53,22 +54,26 @@ public final class SnapshotArchive {
     void write(SnapshotFile file, Buffer piece) throws IOException;
   }
 
-  static final Sink NOWHERE =
-      new Sink() {
-        @Override
-        public void manifest(SnapshotManifest manifest) {
-          // The manifest is also the result of the read.
-        }
-
-        @Override
-        public void write(SnapshotFile file, Buffer piece) {
-          // Only the checksum matters.
-        }
-      };
+  static final Sink NOWHERE = manifests(manifest -> {});
 
   private static final int PIECE_BYTES = 1024 * 1024;
 
   private SnapshotArchive() {}
+
+  /** Returns a sink that passes on only the manifest. The reader verifies the files. */
+  static Sink manifests(Consumer<SnapshotManifest> receiver) {
+    return new Sink() {
+      @Override
+      public void manifest(SnapshotManifest manifest) {
+        receiver.accept(manifest);
+      }
+
+      @Override
+      public void write(SnapshotFile file, Buffer piece) {
+        // Only the checksum matters.
+      }
+    };
+  }
 
   /**
    * Verifies every byte of an archive.

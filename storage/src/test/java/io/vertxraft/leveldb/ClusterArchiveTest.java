@@ -14,8 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -25,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The golden archive has the two shards of a key-value store. */
 class ClusterArchiveTest {
   @TempDir Path home;
+  private Map<String, String> zones = Map.of();
 
   private static byte[] golden() throws IOException {
     try (InputStream in = ClusterArchiveTest.class.getResourceAsStream("/golden/cluster-1.zip")) {
@@ -38,8 +42,13 @@ class ClusterArchiveTest {
 
   /** Repacks the golden archive; an edit returns null to drop an entry. */
   private static byte[] edited(BiFunction<String, byte[], byte[]> edit) throws IOException {
+    return edited(golden(), edit);
+  }
+
+  private static byte[] edited(byte[] archive, BiFunction<String, byte[], byte[]> edit)
+      throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(golden()));
+    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(archive));
         ZipOutputStream out = new ZipOutputStream(bytes)) {
       for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
         byte[] content = edit.apply(entry.getName(), in.readAllBytes());
@@ -58,7 +67,7 @@ class ClusterArchiveTest {
         Files.write(home.resolve("backup.zip"), archive),
         new ByteArrayInputStream(archive),
         home.resolve(node),
-        new ClusterImport.Target("new", node, Set.of(nodes), 2),
+        new ClusterImport.Target("new", node, Set.of(nodes), 2, zones),
         StorageEngine.AUTO);
   }
 
@@ -107,6 +116,32 @@ class ClusterArchiveTest {
     restore(golden(), "c", "a", "c");
 
     assertThat(startIndex("a")).isEqualTo(startIndex("b")).isNotEqualTo(startIndex("c"));
+  }
+
+  @Test
+  void no_group_is_restored_into_one_zone() throws IOException {
+    zones = Map.of("a", "east", "b", "east", "c", "west", "d", "west");
+
+    restore(golden(), "a", "a", "b", "c", "d");
+    restore(golden(), "c", "a", "b", "c", "d");
+
+    assertThat(startIndex("a")).isEqualTo(startIndex("c"));
+  }
+
+  @Test
+  void a_partial_archive_names_all_that_it_lacks_and_cannot_pass_for_a_whole_one()
+      throws IOException {
+    List<String> ids = IntStream.range(0, 2_000).mapToObj(i -> "g".repeat(60) + i).toList();
+    ClusterArchive.Missing missing = new ClusterArchive.Missing(ids, List.of("n4"));
+    ByteArrayOutputStream partial = new ByteArrayOutputStream();
+    new ClusterArchive.Writer(partial, verify(golden()).cluster()).finish(missing);
+
+    assertThat(verify(partial.toByteArray()).missing()).isEqualTo(missing);
+    assertThat(verify(golden()).missing().isEmpty()).isTrue();
+    byte[] stripped =
+        edited(
+            partial.toByteArray(), (name, content) -> name.startsWith("missing") ? null : content);
+    assertThatThrownBy(() -> verify(stripped)).hasMessageContaining("a group is missing");
   }
 
   @Test

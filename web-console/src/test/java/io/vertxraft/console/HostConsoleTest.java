@@ -369,6 +369,7 @@ class HostConsoleTest {
     requests.put("stop-replica", "{'group':'g00000'}");
     requests.put("start-replica", "{'group':'g00000','node':'n1'}");
     requests.put("move-replica", "{'group':'g00001','from':'n2','to':'n5'}");
+    requests.put("set-replica-count", "{'group':'g00001','replicaCount':3}");
     requests.put("destroy-group", "{'group':'g00001','confirm':'g00001'}");
     requests.put("drain", "{'node':'n2'}");
     requests.put("undrain", "{'node':'n2'}");

@@ -11,6 +11,7 @@ public final class HostTraffic {
   private final LatencyMeter latency;
   private long writes;
   private long reads;
+  private long failures;
 
   public HostTraffic() {
     this(new LatencyMeter());
@@ -39,11 +40,17 @@ public final class HostTraffic {
     }
   }
 
+  /** Counts an attempt of a write or read that has failed. */
+  public synchronized void failed() {
+    failures++;
+  }
+
   /** Returns the totals and the recent latency. */
   public synchronized HostStatus.Traffic describe(long now) {
     LatencyStatus recent = latency.describe(now);
     return recent == null
-        ? new HostStatus.Traffic(writes, reads, -1, -1)
-        : new HostStatus.Traffic(writes, reads, recent.getP50Micros(), recent.getP99Micros());
+        ? new HostStatus.Traffic(writes, reads, -1, -1, failures)
+        : new HostStatus.Traffic(
+            writes, reads, recent.getP50Micros(), recent.getP99Micros(), failures);
   }
 }

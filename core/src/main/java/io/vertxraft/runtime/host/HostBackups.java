@@ -3,21 +3,40 @@ package io.vertxraft.runtime.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
+import io.vertxraft.impl.backup.ChunkReader;
+import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.runtime.host.backup.BackupServer;
+import io.vertxraft.runtime.host.backup.GroupBackup;
+import io.vertxraft.runtime.host.backup.RemoteBackup;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.registry.RegisteredGroups;
 import io.vertxraft.runtime.host.replica.HostParts;
-import io.vertxraft.runtime.host.replica.Replica;
-import io.vertxraft.runtime.host.replica.ReplicaTable;
+import io.vertxraft.runtime.host.routing.GroupRoute;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 
-/** Determines what a backup of a host's cluster must contain. Thread-safe. */
+/** Lists, backs up and restores the groups of a host's cluster, for its console. Thread-safe. */
 public final class HostBackups {
+  /**
+   * The groups of a cluster.
+   *
+   * @param ids complete if {@code silent} is empty
+   * @param listed those of which a replica has answered
+   * @param led those that have a leader
+   * @param silent the nodes that may hold further groups, if the registry cannot be read
+   */
+  public record Contents(
+      SortedSet<String> ids, Set<String> listed, Set<String> led, SortedSet<String> silent) {}
+
   private final HostRuntime host;
   private final HostParts parts;
 
@@ -45,69 +64,91 @@ public final class HostBackups {
   }
 
   /**
-   * Returns whether a restarted host has yet to open a group's replica, which it then does first.
+   * Opens the backup of any group, from the local replica if that can take one.
+   *
+   * @param reader the caller's context, on which the stream's handlers run
    */
-  public boolean isOpening(String groupId) {
-    Replica replica = parts.replicas().get(groupId);
-    parts.scheduler().execute(() -> parts.replicas().need(groupId, ReplicaTable.Need.CALL));
-    return replica != null && replica.isReopening();
+  public Future<GroupBackup> open(String groupId, boolean isLocal, Executor reader) {
+    return BackupServer.openLocal(parts, groupId, isLocal)
+        .recover(
+            cause ->
+                cause instanceof Rejected
+                    ? host.locate(groupId)
+                        .compose(route -> relay(route, groupId, isLocal, reader, cause))
+                    : Future.failedFuture(cause));
   }
 
-  /** Returns the overrides of a local replica's group, or null if there is no such replica. */
-  public JsonObject overrides(String groupId) {
-    Replica replica = parts.replicas().get(groupId);
-    return replica == null ? null : replica.record().charter().overrides().copy();
+  private Future<GroupBackup> relay(
+      GroupRoute route, String groupId, boolean isLocal, Executor reader, Throwable own) {
+    Iterator<String> others =
+        route.nodes().stream()
+            .filter(id -> !id.equals(host.nodeId()) && parts.liveness().isUp(id))
+            .iterator();
+    return CallerFutures.onContext(
+        parts.scheduler(), () -> RemoteBackup.open(parts, others, groupId, isLocal, reader, own));
   }
 
   /**
-   * Returns the ids of all groups. The list is complete if the registry or every node has answered.
-   *
-   * @return fails if the list may be incomplete, or an id has two groups
+   * Creates a group from the {@link io.vertxraft.impl.backup.Upload} of a snapshot. Only {@link
+   * io.vertxraft.RaftException.Unknown} leaves open whether it exists afterwards.
    */
-  public Future<SortedSet<String>> groupIds() {
-    SortedSet<String> ids = new TreeSet<>();
-    SortedSet<String> silent = new TreeSet<>();
-    return RegisteredGroups.ids(parts)
+  public Future<Void> restore(String groupId, GroupOptions options, ChunkReader content) {
+    return host.restoreGroup(groupId, new GroupOptions(options), content);
+  }
+
+  /**
+   * Lists all groups.
+   *
+   * @param mayBePartial whether to succeed even if groups may be missing from the list
+   * @return fails if an id has two groups
+   */
+  public Future<Contents> contents(boolean mayBePartial) {
+    Contents all = new Contents(new TreeSet<>(), new HashSet<>(), new HashSet<>(), new TreeSet<>());
+    return CallerFutures.onContext(parts.scheduler(), () -> RegisteredGroups.ids(parts))
         .transform(
             registered -> {
               if (registered.succeeded()) {
-                ids.addAll(registered.result());
+                all.ids().addAll(registered.result());
                 // A node may have adopted groups that it has yet to register.
-                return list(null, ids, new TreeSet<>());
+                return list(null, all).andThen(listed -> all.silent().clear());
               }
               // Nodes answer at different times, so one listing can miss a replica that moves.
-              return list(null, ids, silent).compose(first -> list(null, ids, silent));
+              return list(null, all).compose(first -> list(null, all));
             })
         .map(
             listed -> {
-              requireCertainty(silent);
-              return ids;
+              all.ids().addAll(all.listed());
+              all.silent().removeIf(id -> parts.roster().state(id) == Roster.State.LEFT);
+              requireCertainty(mayBePartial ? Set.of() : all.silent());
+              return all;
             });
   }
 
-  private Future<Void> list(String after, Set<String> ids, Set<String> silent) {
+  private Future<Void> list(String after, Contents all) {
     parts.roster().nodes().keySet().stream()
         .filter(id -> parts.nodes().get(id) == null)
-        .forEach(silent::add);
+        .forEach(all.silent()::add);
     return host.listGroups(new GroupFilter().setAfter(after).setLimit(GroupFilter.LIMIT_MAX))
         .compose(
             page -> {
-              page.groups().forEach(group -> ids.add(group.groupId()));
-              silent.addAll(page.unreachable());
-              return page.next() == null
-                  ? Future.succeededFuture()
-                  : list(page.next(), ids, silent);
+              for (GroupInfo group : page.groups()) {
+                all.listed().add(group.groupId());
+                if (group.leaderId() != null) {
+                  all.led().add(group.groupId());
+                }
+              }
+              all.silent().addAll(page.unreachable());
+              return page.next() == null ? Future.succeededFuture() : list(page.next(), all);
             });
   }
 
   private void requireCertainty(Set<String> silent) {
     Roster roster = parts.roster();
-    silent.removeIf(id -> roster.state(id) == Roster.State.LEFT);
     if (!silent.isEmpty()) {
       throw new Rejected(
           Rejected.Reason.NODE_UNAVAILABLE,
           format(
-              "a backup could lack a group, because %s cannot read the registry and has no answer from %s: start those nodes, or back up single groups with --group",
+              "a backup could lack a group, because %s cannot read the registry and has no answer from %s: start those nodes, or take a partial backup with --skip-unavailable",
               host.nodeId(), String.join(", ", silent)),
           null);
     }

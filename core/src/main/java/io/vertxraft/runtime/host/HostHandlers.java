@@ -1,8 +1,10 @@
 package io.vertxraft.runtime.host;
 
+import io.vertxraft.runtime.host.backup.BackupServer;
 import io.vertxraft.runtime.host.balancing.HostOperations;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.link.HostCalls;
+import io.vertxraft.runtime.host.registry.RegisteredGroups;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.routing.GroupRouter;
 import io.vertxraft.runtime.host.wire.HostProtocol;
@@ -19,6 +21,7 @@ final class HostHandlers {
 
     calls.handle(HostProtocol.PREPARE, groups.founders()::prepare);
     calls.handle(HostProtocol.ABORT, groups.founders()::abort);
+    calls.handle(HostProtocol.FILL, groups.founders()::fill);
     calls.handle(HostProtocol.START, groups.founders()::start);
     calls.handle(HostProtocol.ELECT, groups.founders()::elect);
     calls.handleFrom(HostProtocol.COORDINATE, groups.coordinator()::create);
@@ -51,5 +54,11 @@ final class HostHandlers {
     calls.handle(HostProtocol.CHANGES, node.feed()::page);
     calls.handle(HostProtocol.STATUS, none -> operations.status());
     calls.handle(HostProtocol.LOST_GROUPS, none -> node.lost().compare());
+
+    BackupServer backups = new BackupServer(parts);
+    calls.handle(HostProtocol.REGISTERED, request -> RegisteredGroups.page(parts, request));
+    calls.handle(HostProtocol.OPEN_BACKUP, backups::open);
+    calls.handleFrom(HostProtocol.READ_BACKUP, backups::read);
+    calls.handle(HostProtocol.CLOSE_BACKUP, backups::close);
   }
 }

@@ -6,6 +6,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
 import io.vertxraft.GroupFilter;
@@ -22,7 +23,9 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.client.Replies;
+import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.host.HostNotes;
 import io.vertxraft.impl.host.ShardRegistry;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.quorum.GroupOverview;
@@ -49,6 +52,7 @@ import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.NodeFactory;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaTable;
+import io.vertxraft.runtime.host.routing.GroupRoute;
 import io.vertxraft.runtime.host.routing.GroupRouter;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -71,10 +75,13 @@ import java.util.function.Function;
  * It depends on neither Vert.x contexts nor real time, so the simulator runs the same code.
  */
 public final class HostRuntime
-    implements RaftHost, GroupOverview.Source, RegisteredNodes, ShardRegistry {
+    implements RaftHost, GroupOverview.Source, RegisteredNodes, ShardRegistry, HostNotes {
   /** The components of a host that has opened its catalogue and listens. */
   private record Running(
       HostParts parts, GroupRouter router, GroupLifecycle lifecycle, HostOperations operations) {}
+
+  /** Keeps notes apart from the other sections of the host record. */
+  private static final String NOTE = "note.";
 
   private final RaftHostOptions options;
   private final Function<String, ? extends StateMachine> stateMachines;
@@ -108,7 +115,8 @@ public final class HostRuntime
     this.transport = Objects.requireNonNull(transport, "transport");
     this.contexts = contexts;
     this.scheduler = contexts.host();
-    this.access = new HostAccess(this.options, scheduler, replicas, this::serve);
+    this.access =
+        new HostAccess(this.options, scheduler, replicas, this::serve, this::countFailure);
   }
 
   /** Returns the host's components, or null before it has started; for observers. */
@@ -151,6 +159,16 @@ public final class HostRuntime
   @Override
   public Future<ShardSet> recordShards(ShardSet store) {
     return whileRunning(host -> host.lifecycle().recordShards(store));
+  }
+
+  @Override
+  public Future<JsonObject> readNote(String name) {
+    return whileRunning(host -> Future.succeededFuture(host.parts().stored().get(NOTE + name)));
+  }
+
+  @Override
+  public Future<Void> writeNote(String name, JsonObject content) {
+    return whileRunning(host -> host.parts().stored().put(NOTE + name, content));
   }
 
   @Override
@@ -366,7 +384,25 @@ public final class HostRuntime
     Running host = running;
     return host == null
         ? CallerFutures.bind(scheduler, Future.succeededFuture(Replies.failed(null, notRunning())))
-        : host.router().serve(groupId, request);
+        : host.router().serve(groupId, request).onSuccess(reply -> count(request, reply));
+  }
+
+  private void count(ClientRequest request, ClientReply reply) {
+    boolean isCall =
+        switch (request.kind()) {
+          case COMMAND, COMMANDS, COMMAND_IN_TERM, COMMANDS_IN_TERM, READ, OPEN_SESSION -> true;
+          default -> false;
+        };
+    if (isCall && reply.outcome() != ClientReply.Outcome.OK) {
+      countFailure();
+    }
+  }
+
+  private void countFailure() {
+    Running host = running;
+    if (host != null) {
+      host.parts().nodeFactory().traffic().failed();
+    }
   }
 
   @Override
@@ -419,6 +455,20 @@ public final class HostRuntime
   public Future<Void> createGroup(String groupId, GroupOptions group) {
     GroupOptions copy = new GroupOptions(group);
     return whileRunning(host -> host.lifecycle().createGroup(groupId, copy));
+  }
+
+  /** See {@link HostBackups#restore}. */
+  Future<Void> restoreGroup(String groupId, GroupOptions group, ChunkReader content) {
+    return whileRunning(host -> host.lifecycle().restoreGroup(groupId, group, content));
+  }
+
+  /** Asks all hosts for the nodes of a group. */
+  Future<GroupRoute> locate(String groupId) {
+    return whileRunning(
+        host -> {
+          host.router().forget(groupId);
+          return host.router().locate(groupId);
+        });
   }
 
   @Override

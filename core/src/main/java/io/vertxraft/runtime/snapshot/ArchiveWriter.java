@@ -19,7 +19,7 @@ import java.util.zip.ZipOutputStream;
  * {@code files/NAME} in manifest order. Confined to the node's context, which is why the chunks are
  * small and not compressed.
  */
-final class ArchiveWriter {
+final class ArchiveWriter implements BackupStream.Source {
   private static final int CHUNK_BYTES = 64 * 1024;
 
   /** The manifest has the real time. A fixed one makes archives of one snapshot identical. */
@@ -46,12 +46,14 @@ final class ArchiveWriter {
   }
 
   /** Returns whether the last bytes have been returned. */
-  boolean isComplete() {
+  @Override
+  public boolean isComplete() {
     return closed;
   }
 
   /** Returns the next bytes, which may be none. One call may be in flight at a time. */
-  Future<Buffer> next() {
+  @Override
+  public Future<Buffer> next() {
     return GuardedCalls.guarded(this::advance).map(advanced -> take());
   }
 
@@ -97,9 +99,20 @@ final class ArchiveWriter {
   }
 
   /** Releases the snapshot and the deflater's native memory. */
-  void release() {
+  @Override
+  public void release() {
     call(zip::close);
     snapshot.close();
+  }
+
+  @Override
+  public long lastIndex() {
+    return snapshot.manifest().lastIndex();
+  }
+
+  @Override
+  public long bytes() {
+    return snapshot.manifest().bytes();
   }
 
   private static void call(ZipCall call) {

@@ -8,24 +8,38 @@ import io.vertxraft.Backup;
 import io.vertxraft.runtime.context.ReadStreamHandlers;
 import io.vertxraft.runtime.context.SerialLoop;
 import io.vertxraft.spi.RaftScheduler;
-import io.vertxraft.spi.SnapshotManifest;
-import io.vertxraft.spi.StoredSnapshot;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Streams one backup. The archive is encoded on the node's context and delivered on the reader's,
- * with at most one chunk between them.
+ * Streams one backup. The archive is read on the node's context and delivered on the reader's, with
+ * at most one chunk between them.
  */
-final class BackupStream implements Backup {
+public final class BackupStream implements Backup {
   private static final long IDLE_MINUTES = 5;
+
+  /** Supplies the archive. Confined to the node's context. */
+  public interface Source {
+    long lastIndex();
+
+    long bytes();
+
+    /** Returns the next bytes, which may be none. */
+    Future<Buffer> next();
+
+    /** Returns whether the last call of {@link #next} has returned the end. */
+    boolean isComplete();
+
+    void release();
+  }
 
   /** The outcome of one read. */
   private record Chunk(Buffer bytes, boolean isLast) {}
 
   private final RaftScheduler scheduler;
-  private final SnapshotManifest manifest;
+  private final long lastIndex;
+  private final long bytes;
   private final Consumer<BackupStream> released;
   private final SerialLoop loop;
   private final ReadStreamHandlers<Buffer> handlers;
@@ -35,7 +49,7 @@ final class BackupStream implements Backup {
   private volatile Throwable failure;
 
   // Confined to the node's context. The writer is null once it is released.
-  private ArchiveWriter writer;
+  private Source writer;
   private RaftScheduler.Timer idleTimer;
   private long readAt;
 
@@ -49,15 +63,13 @@ final class BackupStream implements Backup {
    * @param reader the context on which the handlers run
    * @param released is called on the node's context when the snapshot is no longer needed
    */
-  BackupStream(
-      RaftScheduler scheduler,
-      StoredSnapshot snapshot,
-      Executor reader,
-      Consumer<BackupStream> released) {
+  public BackupStream(
+      RaftScheduler scheduler, Source source, Executor reader, Consumer<BackupStream> released) {
     this.scheduler = scheduler;
-    this.manifest = snapshot.manifest();
+    this.lastIndex = source.lastIndex();
+    this.bytes = source.bytes();
     this.released = released;
-    this.writer = new ArchiveWriter(snapshot);
+    this.writer = source;
     this.loop = new SerialLoop(reader, this::deliver);
     this.handlers = new ReadStreamHandlers<>(loop::request);
     this.readAt = scheduler.nanoTime();
@@ -85,13 +97,13 @@ final class BackupStream implements Backup {
     Future<Buffer> next = writer.next();
     next.onFailure(this::abort);
     next.onSuccess(
-        bytes -> {
+        data -> {
           if (writer != null) {
             boolean isLast = writer.isComplete();
             if (isLast) {
               release();
             }
-            arrived = new Chunk(bytes, isLast);
+            arrived = new Chunk(data, isLast);
             loop.request();
           }
         });
@@ -149,12 +161,12 @@ final class BackupStream implements Backup {
 
   @Override
   public long lastIndex() {
-    return manifest.lastIndex();
+    return lastIndex;
   }
 
   @Override
   public long bytes() {
-    return manifest.bytes();
+    return bytes;
   }
 
   @Override

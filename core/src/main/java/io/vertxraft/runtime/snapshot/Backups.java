@@ -127,7 +127,8 @@ final class Backups {
       return;
     }
     BackupStream stream =
-        new BackupStream(parts.scheduler(), snapshot, request.reader, streams::remove);
+        new BackupStream(
+            parts.scheduler(), new ArchiveWriter(snapshot), request.reader, streams::remove);
     streams.add(stream);
     request.promise.complete(stream);
   }

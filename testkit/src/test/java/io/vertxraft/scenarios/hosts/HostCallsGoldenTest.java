@@ -21,6 +21,7 @@ import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.examples.harness.Baselines;
+import io.vertxraft.runtime.host.HostBackups;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.testkit.impl.host.SimHosts;
@@ -219,6 +220,11 @@ class HostCallsGoldenTest {
     RaftHost outsider = hosts.api("n2");
     hosts.await(outsider.undrain());
     hosts.await(outsider.createGroup("j", on("n1", "n2", "n3")));
+    hosts.await(caller.setReplicaCount("j", 3));
+    hosts.await(new HostBackups(caller).contents(false));
+    hosts.await(
+        HostedBackups.restore(
+            hosts, "n4", "k", on("n1"), HostedBackups.download(hosts, "n4", "j")));
     hosts.await(outsider.destroyGroup("j"));
     hosts.await(outsider.forceDestroyGroup("h"));
   }

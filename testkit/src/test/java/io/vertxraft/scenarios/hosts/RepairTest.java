@@ -101,8 +101,7 @@ class RepairTest {
     start("-----");
     hosts.create("g", "n1", "n2", "n3");
     hosts.await(hosts.api("n3").drain());
-    kill("n3");
-    hosts.run(5_000);
+    hosts.network().isolate("n3");
     kill("n1", "n2", "n4", "n5");
     List.of("n1", "n2", "n4", "n5").forEach(id -> hosts.await(hosts.host(id).start()));
 

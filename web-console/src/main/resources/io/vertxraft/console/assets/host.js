@@ -171,6 +171,6 @@ export class HostPage {
     show(byId('host-banner'), problem !== null ? bannerOf(kind, title, problem)
       : verdictOf(newest.banner, upgradeNote(newest), newest.availability.readOnly > 0 && this.actions.button('read-only:off')));
     const own = (newest?.access ?? capabilities.access)?.warnings ?? [];
-    show(byId('warnings'), warningStrips([...own, ...(newest?.alarms ?? []).map(({ text }) => text)], newest?.warnings ?? []));
+    show(byId('warnings'), warningStrips([...own, ...(newest?.alarms ?? []).filter(({ repeats }) => !repeats).map(({ text }) => text)], newest?.warnings ?? []));
   }
 }

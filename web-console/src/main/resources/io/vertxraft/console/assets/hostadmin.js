@@ -21,6 +21,12 @@ function rows({ actions, capabilities, newest: { availability: { readOnly }, tot
     capabilities.endpoints.includes('backup') && operation('backup', 'Backup',
       ['raftctl streams a backup of all groups to a file, and verifies it:',
         h('code', { class: 'command' }, `raftctl backup backup.zip --url ${location.origin + location.pathname}`)], null),
+    capabilities.endpoints.includes('restore') && operation('restore', 'Restore a group',
+      ['Creates one group from a backup, under a new id or that of a destroyed group:',
+        h('code', { class: 'command' }, `raftctl groups restore ID backup.zip --url ${location.origin + location.pathname}`)], null),
+    capabilities.endpoints.includes('diagnostics.zip') && operation('save', 'Diagnostic bundle',
+      'The status, incidents and recent history of the cluster, without data or secrets.',
+      h('a', { class: 'button', href: 'api/v1/diagnostics.zip', download: true }, 'Download bundle')),
   ];
 }
 

@@ -6,7 +6,7 @@ import { count } from './format.js';
 import { Polled } from './polled.js';
 import { href } from './route.js';
 
-const NAMES = 'writesPerSecond,readsPerSecond,commitP99Ms,unavailableGroups';
+const NAMES = 'writesPerSecond,readsPerSecond,failuresPerSecond,commitP99Ms,unavailableGroups';
 const REFRESH_MS = 2000;
 
 export class HostFigures {
@@ -28,6 +28,7 @@ export class HostFigures {
         [count(unavailable), unknown > 0 && h('small', {}, ` + ${count(unknown)} unknown`)], sparkline(data, 'unavailableGroups', untilMs, 1)),
       tile('writes', metrics, 'Writes/s', count(summary.writesPerSecond), sparkline(data, 'writesPerSecond', untilMs, 10)),
       tile('reads', metrics, 'Reads/s', count(summary.readsPerSecond), sparkline(data, 'readsPerSecond', untilMs, 10)),
+      tile('failures', metrics, 'Failed calls/s', count(summary.failuresPerSecond), sparkline(data, 'failuresPerSecond', untilMs, 10)),
       latencyTile(summary, data, untilMs),
     ];
   }

@@ -118,6 +118,7 @@ export class HostGroups {
       actions.item('move-replica', { group: groupId }, null, { from: members, to: others }),
       group.href && local('stop-replica', 'Stop'),
       (!group.href || group.state === 'FAILED') && local('start-replica', 'Start'),
+      actions.item('set-replica-count', { group: groupId }),
       actions.item('destroy-group', { group: groupId }),
     ];
   }

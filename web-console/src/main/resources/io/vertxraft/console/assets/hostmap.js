@@ -4,6 +4,7 @@ import { sign } from './banner.js';
 import { h, s } from './dom.js';
 import { count } from './format.js';
 import { STATES } from './hostgroups.js';
+import { dutyOf } from './hostnodes.js';
 
 const WIDTH = 1000;
 /** One group among thousands stays visible. */
@@ -43,8 +44,9 @@ export function mapCard(page) {
   const mostEntries = Math.max(10, ...nodes.map((node) => node.groups.entriesPerSecond));
   const row = (node) => {
     const { entriesPerSecond, notable } = node.groups;
+    const remark = node.up ? dutyOf(node) : 'down';
     return h('li', { class: node.up ? 'map-row' : 'map-row down', 'data-key': node.nodeId },
-      h('b', {}, sign(node.up ? 'ok' : 'critical', 14), node.nodeId, !node.up && ' (down)'), stateBar(node, mostGroups),
+      h('b', {}, sign(node.up ? (remark ? 'warning' : 'ok') : 'critical', 14), node.nodeId, remark && ` (${remark})`), stateBar(node, mostGroups),
       h('span', { class: 'map-load' }, bar('Load', s('rect', { class: 'load', width: (WIDTH * entriesPerSecond) / mostEntries, height: 1 })),
         `${count(entriesPerSecond)} entries/s`),
       notable.length > 0 && h('ul', { class: 'map-groups' }, notable.map((group) => chip(page, group))));

@@ -11,6 +11,7 @@ const SECTIONS = {
     { title: 'Writes per second by node', of: { nodeWritesPerSecond: null }, ...COUNT },
   ],
   Availability: [
+    { title: 'Failed calls per second', of: { failuresPerSecond: 'Cluster' }, ...COUNT },
     { title: 'Nodes up', of: { nodesUp: 'Cluster' }, ...COUNT, least: 2, isLowBad: true, isEven: true },
     { title: 'Unavailable groups', of: { unavailableGroups: 'Cluster' }, ...COUNT, least: 2 },
     { title: 'Replicas without a leader', of: { leaderlessReplicas: null }, ...COUNT, least: 2 },

@@ -10,9 +10,14 @@ const COLUMNS = [
   ['CPU', 'number'], ['Heap', 'number'], ['Disk free', 'number'], ['Memory budget', 'number'], ['Last contact', 'number'],
 ];
 
-function status(node) {
-  const duty = node.decommissioning ? (node.replicas === 0 ? 'decommissioned' : 'decommissioning')
+/** What an operator has ordered for a node, or false. */
+export function dutyOf(node) {
+  return node.decommissioning ? (node.replicas === 0 ? 'decommissioned' : 'decommissioning')
     : node.draining && (node.leaders === 0 ? 'drained' : 'draining');
+}
+
+function status(node) {
+  const duty = dutyOf(node);
   const kind = node.up ? (duty ? 'warning' : 'ok') : 'critical';
   return h('span', { class: `status ${kind}` }, sign(kind, 14), `${node.up ? 'Up' : 'Down'}${duty ? `, ${duty}` : ''}`);
 }
@@ -36,6 +41,12 @@ function row(page, node, canAct) {
   };
 }
 
+function registryText({ nodes, registry: { voters, leaderId } }) {
+  const up = nodes.filter((node) => node.up && voters.includes(node.nodeId)).length;
+  return voters.length === 0 ? 'Registry: no node that answers runs a replica.'
+    : `Registry: ${up} of ${voters.length} voters up (${voters.join(', ')}), ${leaderId ? `led by ${leaderId}` : 'without a leader'}.`;
+}
+
 /** The nodes, those that are down first. */
 export function nodesCard(page) {
   const canAct = page.capabilities.actions.length > 0;
@@ -43,6 +54,8 @@ export function nodesCard(page) {
   return [
     h('h2', {}, 'Nodes'),
     table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, nodes.map((node) => row(page, node, canAct))),
+    h('p', { class: 'node-note muted', id: 'host-registry' }, registryText(page.newest)),
+    nodes.filter((node) => node.trouble).map(({ nodeId, trouble }) => h('p', { class: 'node-note muted', 'data-key': nodeId }, `${nodeId}: ${trouble}`)),
   ];
 }
 

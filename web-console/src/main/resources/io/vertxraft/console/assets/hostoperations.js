@@ -1,9 +1,12 @@
-// The drains, decommissions and rebalances of a cluster: a strip for each running one, and the Operations tab.
+// The drains, decommissions, rebalances and repairs of a cluster: a strip for each running one, and the Operations tab.
 
 import { h, table } from './dom.js';
 import { count } from './format.js';
 
-const TITLES = { DRAIN: ['Draining', 'Drained'], DECOMMISSION: ['Decommissioning', 'Decommissioned'], REBALANCE: ['Rebalancing', 'Rebalanced'] };
+const TITLES = {
+  DRAIN: ['Draining', 'Drained'], DECOMMISSION: ['Decommissioning', 'Decommissioned'], REBALANCE: ['Rebalancing', 'Rebalanced'],
+  REPAIR: ['Rebuilding the replicas of', 'Rebuilt the replicas of'],
+};
 
 const keyOf = ({ kind, nodeId, runsOn }) => `${kind} ${nodeId} ${runsOn}`;
 
@@ -16,7 +19,7 @@ function strip(page, operation) {
       stuck && h('small', {}, `${stuck.groupId}: ${stuck.problem}`)),
     h('progress', { class: 'bar', max: Math.max(1, done + remaining), value: finished ? Math.max(1, done + remaining) : done, 'aria-label': title }),
     kind === 'REBALANCE' ? !finished && page.actions.button('cancel-rebalance', 'Cancel')
-      : page.actions.button('undrain', finished ? 'Return to service' : 'Cancel', { node: nodeId }));
+      : kind !== 'REPAIR' && page.actions.button('undrain', finished ? 'Return to service' : 'Cancel', { node: nodeId }));
 }
 
 export function operationStrips(page) {
@@ -33,7 +36,7 @@ export function operationsCard(page) {
   return [
     h('div', { class: 'card-head' }, h('h2', {}, 'Operations'),
       h('div', { class: 'toolbar' }, ['drain', 'decommission', 'rebalance'].map((name) => page.actions.button(name)))),
-    operations.length === 0 && h('p', { class: 'empty muted' }, 'No drain, decommission or rebalance is running.'),
+    operations.length === 0 && h('p', { class: 'empty muted' }, 'No drain, decommission, rebalance or repair is running.'),
     operations.map((operation) => h('div', { 'data-key': keyOf(operation) }, strip(page, operation), stepTable(operation))),
   ];
 }

@@ -23,6 +23,15 @@ const TOPICS = {
       ['If the node is lost, add one with a new id, and move the replicas away:', 'raftctl nodes decommission ID'],
     ],
   },
+  gaps: {
+    title: 'Groups differ from the registry’s record',
+    manual: 'Operating hosts, “Gaps”',
+    steps: [
+      ['Spread the groups that depend on one zone:', 'raftctl nodes rebalance'],
+      ['Give a group the voter that it lacks:', 'raftctl members add --group ID NODE=HOST:PORT'],
+      ['Restore a shard that is missing:', 'raftctl groups restore ID backup.zip'],
+    ],
+  },
   other: {
     title: 'Groups need attention',
     manual: 'Troubleshooting',
@@ -34,10 +43,12 @@ const TOPICS = {
 };
 
 /** The content of the runbook for the verdict, or null if the cluster is healthy. */
-export function hostRunbook({ banner, availability, nodes }) {
+export function hostRunbook({ banner, availability, nodes, registry }) {
   if (banner.state === 'HEALTHY') {
     return null;
   }
-  const topic = availability.unavailable > 0 ? TOPICS.unavailable : TOPICS[nodes.every((node) => node.up) ? 'other' : 'down'];
+  const { MISSING_SHARD, FEW_REPLICAS, ONE_ZONE } = registry.gaps;
+  const withAllUp = MISSING_SHARD ?? FEW_REPLICAS ?? ONE_ZONE ? 'gaps' : 'other';
+  const topic = availability.unavailable > (MISSING_SHARD?.count ?? 0) ? TOPICS.unavailable : TOPICS[nodes.every((node) => node.up) ? withAllUp : 'down'];
   return [h('summary', {}, `Runbook: ${topic.title}`), procedure(topic)];
 }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "Downloads a verified backup from a running member.",
       "It contains every write that was acknowledged before the command started. FILE appears only"
           + " when it is complete, and is never overwritten. Protect it like the storage directory.",
-      "From hosts it takes all groups or fails; name the consoles of all nodes in --url. Each group"
+      "From hosts it takes all groups or fails, through any one console. Each group"
           + " is consistent in itself, but the groups are saved at different moments."
     },
     subcommands = BackupVerifyCommand.class,
@@ -53,6 +53,12 @@ public final class BackupCommand extends ConsoleCommand {
       description =
           "Back up what the member has applied. Needs no quorum, but may miss acknowledged writes.")
   private boolean local;
+
+  @Option(
+      names = "--skip-unavailable",
+      description =
+          "For hosts: leave out the groups that cannot be read. The backup names them and is marked as partial, and the exit code is 1.")
+  private boolean skipUnavailable;
 
   private long received;
 
@@ -94,7 +100,7 @@ public final class BackupCommand extends ConsoleCommand {
               "wrote and verified %s: %s",
               toOutput ? "the backup" : "'" + file + "'", backup.text()));
     }
-    return ExitCodes.OK;
+    return backup.isPartial() ? ExitCodes.UNHEALTHY : ExitCodes.OK;
   }
 
   private BackupReport downloadToFile(ConsoleClient console, Progress progress) throws IOException {
@@ -111,7 +117,8 @@ public final class BackupCommand extends ConsoleCommand {
 
     try {
       return isHost(console)
-          ? BackupReport.of(new ClusterDownload(console, local, progress).writeTo(out))
+          ? BackupReport.of(
+              new ClusterDownload(console, local, skipUnavailable, progress).writeTo(out))
           : BackupReport.of(downloadGroup(console, out, progress));
     } catch (IOException e) {
       throw new IOException(

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "bundle",
     description = {
       "Downloads a diagnostic bundle: status, findings, events and recent history.",
-      "The console can open it offline. It contains no log entries or payloads."
+      "The console can open that of a group offline. It contains no log entries or payloads."
     },
     mixinStandardHelpOptions = true)
 public final class BundleCommand extends ConsoleCommand {

@@ -16,8 +16,11 @@ import io.vertxraft.impl.text.Words;
 import io.vertxraft.leveldb.ClusterArchive;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Downloads all groups of a cluster of hosts into one archive, one at a time. */
@@ -32,19 +35,53 @@ final class ClusterDownload {
 
   private final ConsoleClient named;
   private final boolean local;
+  private final boolean mayBePartial;
   private final Progress progress;
   private final JsonObject contents;
+  private final List<String> missing = new ArrayList<>();
   private ConsoleClient console;
   private int done;
   private long bytes;
 
-  /** Lists the groups; fails if the cluster cannot tell that the list is complete. */
-  ClusterDownload(ConsoleClient named, boolean local, Progress progress) {
+  /**
+   * Lists the groups.
+   *
+   * @param mayBePartial whether to leave out what is unavailable. Otherwise this fails if the
+   *     cluster cannot tell that the list is complete
+   */
+  ClusterDownload(ConsoleClient named, boolean local, boolean mayBePartial, Progress progress) {
     this.named = named;
     this.local = local;
+    this.mayBePartial = mayBePartial;
     this.progress = progress;
     this.console = named.answering();
-    this.contents = console.get(CONTENTS, Map.of()).put("local", local);
+    this.contents = list().put("local", local);
+  }
+
+  /** Waits once for all unavailable groups, instead of for each. */
+  private JsonObject list() {
+    long beganNanos = System.nanoTime();
+    while (true) {
+      JsonObject listed = console.get(CONTENTS, query());
+      if (unavailable(listed).isEmpty() || isOutOfPatience(beganNanos)) {
+        return listed;
+      }
+      progress.update(() -> format("waiting for %d groups", unavailable(listed).size()));
+      ConsoleClient.pause(RETRY_MS);
+    }
+  }
+
+  private Map<String, String> query() {
+    return mayBePartial ? Map.of("partial", "true") : Map.of();
+  }
+
+  private List<String> unavailable(JsonObject listed) {
+    return JsonLists.strings(listed.getJsonArray(local ? "withoutReplica" : "withoutLeader"));
+  }
+
+  private boolean isOutOfPatience(long beganNanos) {
+    return ConsoleClient.secondsSince(beganNanos)
+        >= Math.min(PATIENCE_SECONDS, console.timeoutSeconds());
   }
 
   ClusterArchive.Summary writeTo(OutputStream out) throws IOException {
@@ -52,8 +89,11 @@ final class ClusterDownload {
     ClusterArchive.Writer archive = new ClusterArchive.Writer(out, cluster);
     progress.begin(
         format("backing up %d groups of cluster %s", cluster.groups(), cluster.clusterId()));
+    Set<String> skipped = Set.copyOf(unavailable(contents));
+    missing.addAll(skipped);
+    missing.addAll(JsonLists.strings(contents.getJsonArray("missingShards")));
     for (String groupId : JsonLists.strings(contents.getJsonArray(GROUP_IDS))) {
-      try (HttpExchange response = open(groupId)) {
+      try (HttpExchange response = skipped.contains(groupId) ? null : open(groupId)) {
         if (response != null) {
           archive.add(
               groupId,
@@ -72,7 +112,10 @@ final class ClusterDownload {
       }
       done++;
     }
-    return archive.finish();
+    return archive.finish(
+        new ClusterArchive.Missing(
+            missing.stream().sorted().toList(),
+            JsonLists.strings(contents.getJsonArray("silentNodes"))));
   }
 
   private JsonObject overrides(HttpExchange response) {
@@ -87,7 +130,7 @@ final class ClusterDownload {
     return new JsonObject(Buffer.buffer(Base64.getDecoder().decode(header)));
   }
 
-  /** Starts the download of a group, or returns null if it has been destroyed since the listing. */
+  /** Starts the download of a group, or returns null if it is destroyed or left out. */
   private HttpExchange open(String groupId) {
     JsonObject request =
         JsonObject.of("group", groupId, "local", local, IDENTITY, contents.getString(IDENTITY));
@@ -103,12 +146,17 @@ final class ClusterDownload {
         if (isDestroyed(groupId)) {
           return null;
         }
-        if (ConsoleClient.secondsSince(beganNanos)
-            >= Math.min(PATIENCE_SECONDS, console.timeoutSeconds())) {
+        if (isOutOfPatience(beganNanos)
+            && mayBePartial
+            && console.peek("capabilities").containsKey("host")) {
+          missing.add(groupId);
+          return null;
+        }
+        if (isOutOfPatience(beganNanos)) {
           throw incomplete(
               groupId,
               e,
-              ": name the consoles of all nodes in --url, and start the group's replicas; if its quorum is lost, first recover it with 'raftctl storage force-members'");
+              ": start its replicas, or leave it out with --skip-unavailable. If a node runs an earlier release, name all consoles in --url");
         }
         progress.update(() -> "waiting for group " + groupId);
         ConsoleClient.pause(RETRY_MS);
@@ -119,8 +167,10 @@ final class ClusterDownload {
   /** Only a complete list of the same cluster proves that a group no longer exists. */
   private boolean isDestroyed(String groupId) {
     try {
-      JsonObject now = console.get(CONTENTS, Map.of());
-      return Stream.of("clusterId", IDENTITY)
+      JsonObject now = console.get(CONTENTS, query());
+      return JsonLists.strings(now.getJsonArray("silentNodes")).isEmpty()
+          && !JsonLists.strings(now.getJsonArray("missingShards")).contains(groupId)
+          && Stream.of("clusterId", IDENTITY)
               .allMatch(key -> contents.getString(key).equals(now.getString(key)))
           && !now.getJsonArray(GROUP_IDS).contains(groupId);
     } catch (ConsoleException e) {

@@ -162,6 +162,29 @@ final class GroupChanges {
     }
   }
 
+  /** Records the number of replicas. */
+  @Command(
+      name = "set-replica-count",
+      description =
+          "Records how many voters a group should have, so that fewer are reported. It changes no members.",
+      mixinStandardHelpOptions = true)
+  static final class SetReplicaCount extends OfGroup {
+    @Parameters(index = "1", paramLabel = "N", description = "The number of voters, 1 to 9.")
+    private int count;
+
+    SetReplicaCount() {}
+
+    @Override
+    String action() {
+      return "set-replica-count";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return super.parameters().put("replicaCount", count);
+    }
+  }
+
   /** Destroys a group. */
   @Command(
       name = "destroy",

@@ -33,6 +33,8 @@ import picocli.CommandLine.Option;
       GroupChanges.Stop.class,
       GroupChanges.Start.class,
       GroupChanges.Move.class,
+      GroupChanges.SetReplicaCount.class,
+      GroupRestoreCommand.class,
       GroupChanges.Destroy.class
     },
     mixinStandardHelpOptions = true)

@@ -176,7 +176,7 @@ public final class ConsoleClient {
             "actions/" + action,
             dryRun ? Map.of("dryRun", "true") : Map.of(),
             Map.of("Prefer", "respond-async, wait=" + ACTION_WAIT_SECONDS),
-            parameters,
+            RequestBody.of(parameters),
             dryRun ? null : action);
     JsonObject answer = withFailover(endpoint -> outcome(endpoint, start, timeoutSeconds));
     Endpoint runner = endpoints.get(current);
@@ -239,9 +239,36 @@ public final class ConsoleClient {
    * @param silenceSeconds the limit of each read
    */
   public HttpExchange backup(JsonObject parameters, int silenceSeconds) {
-    Request request = new Request("backup", Map.of(), Map.of(), parameters, null);
-    return withFailover(endpoint -> endpoint.stream(request, timeoutSeconds))
+    return withFailover(endpoint -> endpoint.backup(parameters, timeoutSeconds))
         .unbounded(1_000 * (isTimeoutSet ? timeoutSeconds : silenceSeconds));
+  }
+
+  /**
+   * Sends a body that is not JSON, and returns the response.
+   *
+   * @param action what the request does, or null if it is safe to repeat
+   */
+  public JsonObject upload(
+      String route,
+      Map<String, String> query,
+      Map<String, String> headers,
+      RequestBody body,
+      String action) {
+    Request request = new Request(route, query, headers, body, action);
+    return withFailover(
+        endpoint -> {
+          Reply reply = endpoint.call(request, timeoutSeconds);
+          if (reply.isOk()) {
+            return reply.body();
+          }
+          // The console's own error states the outcome, but that of a proxy does not.
+          if (reply.status() == 500 && reply.has("error")) {
+            throw new ConsoleException(
+                ExitCodes.USAGE, PlainText.text(reply.body().getValue("error")));
+          }
+          ConsoleException failure = endpoint.trouble(route, reply, timeoutSeconds);
+          throw action != null && reply.status() >= 500 ? failure.outcomeUnknown(action) : failure;
+        });
   }
 
   /** Returns the exception for a response that was not complete within the timeout. */

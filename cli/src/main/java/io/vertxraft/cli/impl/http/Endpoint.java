@@ -29,7 +29,7 @@ final class Endpoint {
 
   private static final Pattern HOST_ROUTES =
       Pattern.compile(
-          "nodes|actions/((create|destroy)-group|(stop|start|move)-replica|(un)?drain|decommission|(cancel-)?rebalance)");
+          "nodes|restore|actions/(set-replica-count|(create|destroy)-group|(stop|start|move)-replica|(un)?drain|decommission|(cancel-)?rebalance)");
 
   private final Map<String, String> headers;
   private final ClientTls tls;
@@ -37,8 +37,8 @@ final class Endpoint {
   private ConsoleAddress address;
   private boolean resolved;
 
-  /** Whether the address is that of one group in a multi-group console. */
-  private boolean inGroup;
+  /** The address of the multi-group console, if {@link #address} is that of one of its groups. */
+  private ConsoleAddress root;
 
   /**
    * A request.
@@ -51,10 +51,14 @@ final class Endpoint {
       String route,
       Map<String, String> query,
       Map<String, String> headers,
-      JsonObject body,
+      RequestBody body,
       String action) {
     static Request get(String route, Map<String, String> query) {
       return new Request(route, query, Map.of(), null, null);
+    }
+
+    static Request post(String route, JsonObject body) {
+      return new Request(route, Map.of(), Map.of(), RequestBody.of(body), null);
     }
   }
 
@@ -100,7 +104,23 @@ final class Endpoint {
   /** Sends a request and returns a response with status 200, whose body is not yet read. */
   HttpExchange stream(Request request, int seconds) {
     resolve(seconds);
+    return requireOk(send(address, request, seconds), request, seconds);
+  }
+
+  /** Starts a backup. A host without a replica of the wanted group relays it from another node. */
+  HttpExchange backup(JsonObject parameters, int seconds) {
+    resolve(seconds);
+    Request request = Request.post("backup", parameters);
     HttpExchange exchange = send(address, request, seconds);
+    if (exchange.status() == 421 && root != null) {
+      exchange.close();
+      exchange =
+          send(root, Request.post("backup", parameters.copy().put("group", wantedGroup)), seconds);
+    }
+    return requireOk(exchange, request, seconds);
+  }
+
+  private HttpExchange requireOk(HttpExchange exchange, Request request, int seconds) {
     if (exchange.status() == 200) {
       return exchange;
     }
@@ -124,8 +144,8 @@ final class Endpoint {
       JsonObject console = capabilities(seconds);
       String only = console.getString("groupId");
       if ("groups".equals(console.getString("kind"))) {
+        root = address;
         address = address.group(wantedGroup);
-        inGroup = true;
       } else if (only != null && !only.equals(wantedGroup)) {
         throw new ConsoleException(
             ExitCodes.USAGE,
@@ -154,15 +174,13 @@ final class Endpoint {
     all.put("User-Agent", "raftctl");
     all.putAll(headers);
     all.putAll(request.headers());
-    byte[] body = null;
     if (request.body() != null) {
-      all.put("Content-Type", "application/json");
+      all.put("Content-Type", request.body().type());
       all.put("X-Raft-Console", "1");
-      body = request.body().encode().getBytes(StandardCharsets.UTF_8);
     }
     HttpExchange exchange = new HttpExchange(1_000L * seconds);
     try {
-      exchange.send(at.endpoint(request.route(), request.query()), tls, all, body);
+      exchange.send(at.endpoint(request.route(), request.query()), tls, all, request.body());
       return exchange;
     } catch (IOException e) {
       exchange.close();
@@ -283,7 +301,7 @@ final class Endpoint {
       return new ConsoleException(ExitCodes.USAGE, address + " has no result" + said);
     }
     if (route.equals(CAPABILITIES)) {
-      return inGroup
+      return root != null
           ? new ConsoleException(
               ExitCodes.USAGE,
               format(
@@ -306,7 +324,7 @@ final class Endpoint {
             && !(isHost && route.equals("actions/bootstrap"))
             && !(isHost && (route.startsWith("backup") || ALL_GROUPS_ROUTES.contains(route)));
     if (!needsGroup
-        && (route.startsWith("actions/") || route.startsWith("backup"))
+        && (route.startsWith("actions/") || route.startsWith("backup") || route.equals("restore"))
         && console.getBoolean("readOnly", true)) {
       return ConsoleException.refused(
           format(

@@ -52,7 +52,7 @@ public final class HttpExchange implements Closeable {
    * @param tls null for plain HTTP
    * @param body the body of a POST, or null for a GET
    */
-  void send(URI uri, ClientTls tls, Map<String, String> requestHeaders, byte[] body)
+  void send(URI uri, ClientTls tls, Map<String, String> requestHeaders, RequestBody body)
       throws IOException {
     String host = uri.getHost().replace("[", "").replace("]", "");
     int port = uri.getPort() >= 0 ? uri.getPort() : tls == null ? 80 : 443;
@@ -65,7 +65,7 @@ public final class HttpExchange implements Closeable {
     sent = true;
     out.write(head(uri, requestHeaders, body));
     if (body != null) {
-      out.write(body);
+      body.content().writeTo(out);
     }
     out.flush();
     do {
@@ -100,7 +100,7 @@ public final class HttpExchange implements Closeable {
     socket.connect(address, Math.min(leftMs(), CONNECT_MS_MAX));
   }
 
-  private static byte[] head(URI uri, Map<String, String> requestHeaders, byte[] body) {
+  private static byte[] head(URI uri, Map<String, String> requestHeaders, RequestBody body) {
     URI ascii = URI.create(uri.toASCIIString());
     StringBuilder head = new StringBuilder(body == null ? "GET " : "POST ");
     head.append(ascii.getRawPath());
@@ -113,7 +113,7 @@ public final class HttpExchange implements Closeable {
       head.append(header.getKey()).append(": ").append(header.getValue()).append("\r\n");
     }
     if (body != null) {
-      head.append("Content-Length: ").append(body.length).append("\r\n");
+      head.append("Content-Length: ").append(body.length()).append("\r\n");
     }
     return head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
   }

@@ -4,7 +4,9 @@ import static io.vertxraft.cli.impl.output.StatusText.objects;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -63,7 +65,7 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
     if (banner().getString("nextStep") != null) {
       lines.add("Next step: " + PlainText.text(banner().getString("nextStep")));
     }
-    for (List<String> section : List.of(nodes().lines(), operations(), groups(), findings())) {
+    for (List<String> section : List.of(nodeSection(), operations(), groups(), findings())) {
       if (!section.isEmpty()) {
         lines.add("");
         lines.addAll(section);
@@ -77,19 +79,51 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
   }
 
   private Table nodes() {
-    Table table = new Table("NODE", "STATUS", "ADDRESS", ">REPLICAS", ">LEADERS", ">CONTACT");
-    for (JsonObject node : objects(json.getJsonArray("nodes"))) {
+    List<JsonObject> nodes = objects(json.getJsonArray("nodes"));
+    boolean hasZones = nodes.stream().anyMatch(node -> node.getString("zone") != null);
+    List<String> columns =
+        new ArrayList<>(List.of("NODE", "STATUS", "ADDRESS", ">REPLICAS", ">LEADERS", ">CONTACT"));
+    if (hasZones) {
+      columns.add("ZONE");
+    }
+    Table table = new Table(columns.toArray(String[]::new));
+    for (JsonObject node : nodes) {
       long ageMs = node.getLong("contactAgeMs");
       boolean isUp = node.getBoolean("up");
-      table.row(
-          node.getString("nodeId"),
-          (isUp ? "up" : "down") + duty(node),
-          node.getString("address"),
-          node.getInteger("replicas"),
-          isUp ? node.getInteger("leaders") : null,
-          ageMs < 0 ? "never" : PlainText.duration(ageMs));
+      Object[] cells = {
+        node.getString("nodeId"),
+        (isUp ? "up" : "down") + duty(node),
+        node.getString("address"),
+        node.getInteger("replicas"),
+        isUp ? node.getInteger("leaders") : null,
+        ageMs < 0 ? "never" : PlainText.duration(ageMs),
+        node.getString("zone")
+      };
+      table.row(Arrays.copyOf(cells, columns.size()));
     }
     return table;
+  }
+
+  /** Returns the node table, with the registry and the reasons why nodes do not answer. */
+  private List<String> nodeSection() {
+    List<String> lines = new ArrayList<>(nodes().lines());
+    JsonObject registry = json.getJsonObject("registry", new JsonObject());
+    List<String> voters = JsonLists.strings(registry.getJsonArray("voters"));
+    if (!voters.isEmpty()) {
+      String leaderId = registry.getString("leaderId");
+      lines.add(
+          PlainText.text(
+              format(
+                  "registry on %s, %s",
+                  String.join(", ", voters),
+                  leaderId == null ? "without a leader" : "led by " + leaderId)));
+    }
+    for (JsonObject node : objects(json.getJsonArray("nodes"))) {
+      if (node.getString("trouble") != null) {
+        lines.add(PlainText.text(node.getString("nodeId") + ": " + node.getString("trouble")));
+      }
+    }
+    return lines;
   }
 
   private static String duty(JsonObject node) {
@@ -138,7 +172,9 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
   private List<String> findings() {
     List<String> texts = new ArrayList<>();
     List<JsonObject> advertised = objects(json.getJsonArray("warnings"));
-    objects(json.getJsonArray("alarms")).forEach(alarm -> texts.add(alarm.getString("text")));
+    objects(json.getJsonArray("alarms")).stream()
+        .filter(alarm -> !alarm.getBoolean("repeats", false))
+        .forEach(alarm -> texts.add(alarm.getString("text")));
     advertised.forEach(one -> texts.add(one.getString("text") + " " + Warnings.origin(one)));
     texts.addAll(Warnings.remaining(access, advertised));
     return texts.stream().distinct().map(text -> "WARNING: " + PlainText.text(text)).toList();

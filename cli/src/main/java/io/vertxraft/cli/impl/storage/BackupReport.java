@@ -14,9 +14,17 @@ import io.vertxraft.spi.SnapshotManifest;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Describes a verified backup of a group or a cluster, in one line and as JSON. */
 public record BackupReport(String text, JsonObject json) {
+  private static final int NAMED_MAX = 10;
+
+  public boolean isPartial() {
+    return json.getBoolean("partial", false);
+  }
+
   /** Verifies a backup of either kind, and closes the stream. */
   static BackupReport verify(InputStream backup, String name) throws IOException {
     try (BufferedInputStream in = new BufferedInputStream(backup)) {
@@ -43,20 +51,42 @@ public record BackupReport(String text, JsonObject json) {
     int groups = backup.groupIds().size();
     String text =
         format(
-            "all %d groups of cluster %s (%s%s), %s, started %s; each group is consistent in itself, as of its own moment%s",
+            "%s%d groups of cluster %s (%s%s), %s, started %s; each group is consistent in itself, as of its own moment%s%s",
+            backup.missing().isEmpty() ? "all " : "a PARTIAL backup with ",
             groups,
             PlainText.text(cluster.clusterId()),
             PlainText.text(cluster.program()),
             cluster.shards() == 0 ? "" : ", " + cluster.shards() + " shards",
             Words.bytes(backup.bytes()),
             Timestamps.moment(cluster.startedAtMs()),
-            cluster.isLocal() ? ", and may lack acknowledged writes (--local)" : "");
+            cluster.isLocal() ? ", and may lack acknowledged writes (--local)" : "",
+            lack(backup.missing()));
     return new BackupReport(
         text,
         cluster
             .toJson()
             .put("groups", groups)
             .put("bytes", backup.bytes())
-            .put("groupIds", new JsonArray(backup.groupIds())));
+            .put("groupIds", new JsonArray(backup.groupIds()))
+            .put("partial", !backup.missing().isEmpty())
+            .put("missingGroupIds", new JsonArray(backup.missing().groupIds()))
+            .put("silentNodeIds", new JsonArray(backup.missing().nodeIds())));
+  }
+
+  /** Describes what a backup lacks, as a further sentence; empty if it is whole. */
+  static String lack(ClusterArchive.Missing missing) {
+    List<String> parts = new ArrayList<>();
+    List<String> ids = missing.groupIds();
+    if (!ids.isEmpty()) {
+      String named = String.join(", ", ids.subList(0, Math.min(ids.size(), NAMED_MAX)));
+      parts.add(
+          ids.size() > NAMED_MAX
+              ? format("%s and %d more groups", named, ids.size() - NAMED_MAX)
+              : named);
+    }
+    if (!missing.nodeIds().isEmpty()) {
+      parts.add("any group that only " + String.join(", ", missing.nodeIds()) + " held");
+    }
+    return parts.isEmpty() ? "" : PlainText.text(". It lacks " + String.join(", and ", parts));
   }
 }

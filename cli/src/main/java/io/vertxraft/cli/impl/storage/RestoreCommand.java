@@ -14,6 +14,8 @@ import io.vertxraft.leveldb.ClusterImport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,6 +38,17 @@ public final class RestoreCommand extends SnapshotImportCommand {
           "For a cluster of hosts, the replicas of each group (default: as many as it had voters, at most one per node).")
   private int replicas;
 
+  @Option(
+      names = "--zones",
+      paramLabel = "ID=ZONE",
+      split = ",",
+      description =
+          "For a cluster of hosts, the zones of the members, over which each group is spread.")
+  private Map<String, String> zones = new TreeMap<>();
+
+  @Option(names = "--allow-partial", description = "Restore a backup that lacks groups.")
+  private boolean allowPartial;
+
   RestoreCommand() {}
 
   @Override
@@ -52,9 +65,10 @@ public final class RestoreCommand extends SnapshotImportCommand {
   int initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
     ClusterDescription cluster = ClusterArchive.describe(request.archive());
     if (cluster == null) {
-      if (replicas != 0) {
+      if (replicas != 0 || !zones.isEmpty()) {
         throw new IllegalArgumentException(
-            "--replicas is set, but the backup holds one group, of which every member has a replica: omit it");
+            (replicas != 0 ? "--replicas" : "--zones")
+                + " is set, but the backup holds one group, of which every member has a replica: omit it");
       }
       return super.initialize(request, out, err);
     }
@@ -68,7 +82,14 @@ public final class RestoreCommand extends SnapshotImportCommand {
     }
     RestoreClock clock = new RestoreClock(System.currentTimeMillis(), cluster.startedAtMs());
     try (InputStream content = new ProgressStream(request.archive(), new Progress(err))) {
-      ClusterArchive.verify(content, request.archive().toString(), clock::add);
+      ClusterArchive.Missing missing =
+          ClusterArchive.verify(content, request.archive().toString(), clock::add).missing();
+      if (!missing.isEmpty() && !allowPartial) {
+        throw new IllegalArgumentException(
+            format(
+                "'%s' is a partial backup%s: use a whole one, or add --allow-partial and restore those groups later with 'raftctl groups restore'",
+                request.archive(), BackupReport.lack(missing)));
+      }
     }
     if (!isConfirmed(clock, err)) {
       return ExitCodes.REFUSED;
@@ -78,7 +99,7 @@ public final class RestoreCommand extends SnapshotImportCommand {
         format("restoring %s from a backup of %d groups", request.nodeId(), cluster.groups()));
     ClusterImport.Target target =
         new ClusterImport.Target(
-            request.clusterId(), request.nodeId(), request.members(), replicas);
+            request.clusterId(), request.nodeId(), request.members(), replicas, zones);
     try (InputStream content = new ProgressStream(request.archive(), progress)) {
       print(
           request,

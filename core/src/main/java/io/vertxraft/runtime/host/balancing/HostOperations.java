@@ -81,7 +81,7 @@ public final class HostOperations {
     this.drain = new LeaderDrain(parts, offers);
     Function<DrainReport.Step, Future<Void>> move =
         step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to());
-    this.duties = new NodeDuties(parts, registry.client(), census, drain, move);
+    this.duties = new NodeDuties(parts, registry, census, drain, move);
     this.repairs = new Repairs(parts, registry, census, move);
     this.operations = new OperationCalls(parts);
     this.upgrade = new HostUpgrade(parts, lifecycle);
@@ -204,7 +204,8 @@ public final class HostOperations {
           liveness.leaders(),
           liveness.isDraining(id),
           duties.decommissions(id),
-          parts.nodes().zone(id));
+          parts.nodes().zone(id),
+          null);
     }
     return new NodeInfo(
         id,
@@ -215,7 +216,8 @@ public final class HostOperations {
         peer.leaders(),
         peer.isDraining() || (!peer.isUp() && parts.roster().intent().drained().contains(id)),
         peer.isDecommissioning() || parts.roster().excludes(id) || duties.decommissions(id),
-        parts.nodes().zone(id));
+        parts.nodes().zone(id),
+        peer.isUp() ? null : parts.endpoint().trouble(id));
   }
 
   public Future<DrainReport> drain(DrainOptions options) {

@@ -15,7 +15,7 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.Roster;
-import io.vertxraft.runtime.host.registry.RegistryClient;
+import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
@@ -40,7 +40,7 @@ public final class NodeDuties {
   private static final Logger LOG = Logs.of(NodeDuties.class);
 
   private final HostParts parts;
-  private final RegistryClient registry;
+  private final Registry registry;
   private final GroupCensus census;
   private final LeaderDrain drain;
   private final Function<Step, Future<Void>> move;
@@ -55,7 +55,7 @@ public final class NodeDuties {
 
   NodeDuties(
       HostParts parts,
-      RegistryClient registry,
+      Registry registry,
       GroupCensus census,
       LeaderDrain drain,
       Function<Step, Future<Void>> move) {
@@ -145,6 +145,7 @@ public final class NodeDuties {
       }
       drain.set(true);
       return store()
+          .compose(stored -> registry.recordDrain())
           .map(
               stored -> {
                 drain.tick();
@@ -178,7 +179,7 @@ public final class NodeDuties {
     }
     return kind == Kind.REBALANCE || !parts.roster().exists()
         ? launch(mover, kind, nodeId)
-        : registry.exclude(nodeId, true).compose(decided -> launch(mover, kind, nodeId));
+        : registry.client().exclude(nodeId, true).compose(decided -> launch(mover, kind, nodeId));
   }
 
   private Future<DrainReport> launch(Relocation mover, Kind kind, String nodeId) {
@@ -210,6 +211,7 @@ public final class NodeDuties {
                 kind == Kind.REBALANCE
                     ? Future.succeededFuture()
                     : registry
+                        .client()
                         .retire(nodeId)
                         .compose(
                             left ->
@@ -263,7 +265,7 @@ public final class NodeDuties {
     String nodeId = duty.nodeId();
     requireOpen();
     return kind != Kind.REBALANCE && parts.roster().excludes(nodeId)
-        ? registry.exclude(nodeId, false).compose(decided -> end(kind, nodeId))
+        ? registry.client().exclude(nodeId, false).compose(decided -> end(kind, nodeId))
         : end(kind, nodeId);
   }
 

@@ -12,6 +12,8 @@ import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.replica.SnapshotFill;
+import io.vertxraft.runtime.host.wire.BackupMessages.Fill;
 import io.vertxraft.runtime.host.wire.CreationMessages.Elect;
 import io.vertxraft.runtime.host.wire.CreationMessages.Prepare;
 import io.vertxraft.runtime.host.wire.CreationMessages.Prepared;
@@ -76,6 +78,21 @@ public final class Founders {
             ? replicas.store(groupId, record).onSuccess(registry::prepared)
             : Future.succeededFuture(repeated);
     return stored.map(replica -> new Prepared(replica.incarnation()));
+  }
+
+  public Future<Void> fill(Fill request) {
+    return replicas.inTurn(
+        request.group().groupId(),
+        () -> {
+          Replica replica = replica(request.group());
+          if (replica == null || !replica.isPrepared()) {
+            throw LifecycleErrors.noReplica(parts.nodeId(), request.group().groupId());
+          }
+          if (replica.fill() == null) {
+            replica.fill(new SnapshotFill(replicas, replica));
+          }
+          return replica.fill().take(request.offset(), request.data());
+        });
   }
 
   public Future<Void> abort(GroupRef group) {

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.compat.CreationCoordinator;
 import io.vertxraft.runtime.host.compat.UnregisteredCreation;
@@ -121,6 +122,32 @@ public final class GroupCreation {
   }
 
   Future<Void> create(String groupId, GroupOptions given) {
+    GroupOptions options = checked(groupId, given);
+    if (throttle.waiting() >= WAITING_MAX) {
+      throw LifecycleErrors.rejected(
+          Rejected.Reason.OVERLOADED,
+          format("%d groups wait to be created: retry with backoff", WAITING_MAX));
+    }
+    return throttle.run(() -> run(groupId, options));
+  }
+
+  /** Creates a group from an upload, which takes too long to hold a place in the queue. */
+  Future<Void> restore(String groupId, GroupOptions given, ChunkReader content) {
+    GroupOptions options = checked(groupId, given);
+    GroupRestore restore =
+        new GroupRestore(
+            parts, calls, groupId, new Request(groupId, options, 0, 0)::place, content);
+    return founding
+        .hasRegistry()
+        .compose(
+            has ->
+                has
+                    ? restore.run(
+                        () -> new RegisteredCreation(services, groupId, options, restore).run())
+                    : Future.failedFuture(LifecycleErrors.notFinalized()));
+  }
+
+  private GroupOptions checked(String groupId, GroupOptions given) {
     // The overrides are compared with stored ones, so they must have the form that JSON gives them.
     GroupOptions options =
         given.validate().getOverrides().isEmpty()
@@ -138,12 +165,7 @@ public final class GroupCreation {
             groupId,
             List.of(calls.node(parts.nodeId()).withPriority(Member.DEFAULT_PRIORITY)),
             options);
-    if (throttle.waiting() >= WAITING_MAX) {
-      throw LifecycleErrors.rejected(
-          Rejected.Reason.OVERLOADED,
-          format("%d groups wait to be created: retry with backoff", WAITING_MAX));
-    }
-    return throttle.run(() -> run(groupId, options));
+    return options;
   }
 
   private Future<Void> run(String groupId, GroupOptions options) {

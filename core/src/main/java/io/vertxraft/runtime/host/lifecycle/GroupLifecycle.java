@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeState;
+import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
@@ -133,6 +134,12 @@ public final class GroupLifecycle {
   public Future<Void> createGroup(String groupId, GroupOptions options) {
     return creation
         .create(HostAccess.requireGroupId(groupId), options)
+        .andThen(done -> router.forget(groupId));
+  }
+
+  public Future<Void> restoreGroup(String groupId, GroupOptions options, ChunkReader content) {
+    return creation
+        .restore(HostAccess.requireGroupId(groupId), options, content)
         .andThen(done -> router.forget(groupId));
   }
 

@@ -50,6 +50,14 @@ final class RegisteredCreation {
     /** Returns the founders, ordered by id. */
     List<Member> place();
 
+    /** Fails unless the call is satisfied by a group that exists with the same options. */
+    default void requireRepeatable() {}
+
+    /** Gives the prepared replicas their initial state, if that is not empty. */
+    default Future<Void> fill(GroupCharter charter, List<String> nodes) {
+      return Future.succeededFuture();
+    }
+
     /** Notes that the group may be created from now on. */
     void committing();
   }
@@ -133,6 +141,7 @@ final class RegisteredCreation {
     if (group.phase() == Phase.ENDING) {
       return busy("is being destroyed, which needs its quorum or a forced destruction");
     }
+    call.requireRepeatable();
     group.charter().requireRepeatedBy(groupId, options);
     Set<String> prepared =
         found.replicas(held -> held.isPrepared() && held.identity() == group.identity()).keySet();
@@ -193,6 +202,7 @@ final class RegisteredCreation {
     }
     return launch
         .prepare(groupId, charter, present, decider)
+        .compose(bound -> call.fill(bound, present).map(bound))
         .recover(cause -> abort(present, cause));
   }
 

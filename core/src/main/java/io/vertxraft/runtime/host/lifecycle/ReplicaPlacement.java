@@ -3,9 +3,9 @@ package io.vertxraft.runtime.host.lifecycle;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.host.Placement;
+import io.vertxraft.impl.host.Placement.Condition;
 import io.vertxraft.runtime.host.liveness.PeerHost;
-import io.vertxraft.runtime.host.liveness.Placement;
-import io.vertxraft.runtime.host.liveness.Placement.Condition;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;
 import java.util.Collections;

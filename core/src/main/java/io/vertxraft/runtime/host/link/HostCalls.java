@@ -50,6 +50,7 @@ public final class HostCalls {
   /** Larger messages take the bulk stream, so that they delay no votes. */
   private static final int CONTROL_BYTES_MAX = 16 * 1024;
 
+  private static final int CHUNK_BYTES_MAX = 256 * 1024;
   private static final int DEFAULT_TIMEOUTS = 3;
 
   private final String self;
@@ -163,6 +164,11 @@ public final class HostCalls {
   /** Sends bytes to another node once, on the bulk stream. */
   public void sendBytes(String node, byte[] payload) {
     endpoint.sendBulk(node, HostFrame.of(HostFrame.BYTES, payload));
+  }
+
+  /** Returns how many bytes a request or reply should carry, which JSON encodes in Base64. */
+  public int chunkBytes(String node) {
+    return node.equals(self) ? CHUNK_BYTES_MAX : Math.min(CHUNK_BYTES_MAX, bytesMax(node) / 2);
   }
 
   /** Returns the size limit of {@link #sendBytes}. */

@@ -4,8 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.impl.host.Placement;
+import io.vertxraft.impl.host.Placement.Condition;
 import io.vertxraft.runtime.host.link.NodeDirectory;
-import io.vertxraft.runtime.host.liveness.Placement.Condition;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashMap;
 import java.util.List;

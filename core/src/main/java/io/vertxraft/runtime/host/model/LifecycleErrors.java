@@ -144,4 +144,11 @@ public final class LifecycleErrors {
         Rejected.Reason.VERSION_UNSUPPORTED,
         "the cluster's registry is missing or has an earlier format: upgrade all nodes, and run 'raftctl finalize-upgrade'");
   }
+
+  /** Returns the refusal of a restore under an id that is in use. */
+  public static Rejected existsBeforeRestore(String groupId) {
+    return rejected(
+        Rejected.Reason.GROUP_EXISTS,
+        format("group '%s' exists: restore under another id, or destroy the group first", groupId));
+  }
 }

@@ -8,19 +8,21 @@ import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Describe;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the {@link Intent} current. The registry's leader records what the nodes announce in their
- * pings, and the other hosts take from it what they have not heard themselves. Confined to the
- * host's context.
+ * Keeps the {@link Intent} current. Each node records its zone and whether it is drained, and takes
+ * from the record what it has not heard itself. The registry's leader also records a drain that a
+ * ping announces, in case the node stops first. Confined to the host's context.
  */
 final class IntentKeeper {
+  private static final int DRAIN_TIMEOUTS = 3;
+
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final RegistryClient client;
+  private Future<?> described = Future.succeededFuture();
   private Future<?> pending = Future.succeededFuture();
 
   IntentKeeper(HostParts parts, LifecycleCalls calls, RegistryClient client) {
@@ -39,6 +41,37 @@ final class IntentKeeper {
     }
   }
 
+  /** Records this node's facts if they have changed, and no earlier attempt is in flight. */
+  void tick() {
+    Describe own = own();
+    if (described.isComplete()
+        && parts.roster().intent().isRecorded()
+        && parts.roster().state(parts.nodeId()) == Roster.State.ACTIVE
+        && !own.equals(recorded(parts.roster(), parts.nodeId()))) {
+      described = client.record(own);
+    }
+  }
+
+  /**
+   * Waits briefly until this node's drain is recorded, because the node may be stopped next. A
+   * drain does not depend on the registry, which makes no repairs while it is unavailable.
+   */
+  Future<Void> recordDrain() {
+    return parts.options().getReplaceAfterMs() == 0
+        ? Future.succeededFuture()
+        : calls.atMost(DRAIN_TIMEOUTS * parts.electionTimeoutNanos(), client.record(own()));
+  }
+
+  private Describe own() {
+    return new Describe(
+        parts.nodeId(), parts.options().getZone(), parts.liveness().isDraining(parts.nodeId()));
+  }
+
+  private static Describe recorded(Roster roster, String nodeId) {
+    Intent intent = roster.intent();
+    return new Describe(nodeId, intent.zones().get(nodeId), intent.drained().contains(nodeId));
+  }
+
   /** Records what has changed; runs on the leader. */
   void lead(Replica own, RegistryState state) {
     if (!pending.isComplete()) {
@@ -53,7 +86,7 @@ final class IntentKeeper {
     } else if (!state.roster().intent().isRecorded()) {
       pending = client.refresh();
     } else {
-      pending = Future.join(changes(state.roster()).stream().map(client::record).toList());
+      pending = Future.join(announcedDrains(state.roster()).stream().map(client::record).toList());
     }
   }
 
@@ -64,21 +97,13 @@ final class IntentKeeper {
     return calls.here(own.node().finalizeUpgrade()).compose(raised -> client.refresh());
   }
 
-  private List<Describe> changes(Roster roster) {
-    Intent intent = roster.intent();
-    List<Describe> changes = new ArrayList<>();
-    for (String id : roster.nodes().keySet()) {
-      Describe recorded = new Describe(id, intent.zones().get(id), intent.drained().contains(id));
-      boolean isDrained = parts.liveness().isDraining(id);
-      // The last ping of a node that is down may be older than the record.
-      Describe known =
-          parts.liveness().isUp(id)
-              ? new Describe(id, parts.nodes().zone(id), isDrained)
-              : new Describe(id, recorded.zone(), recorded.isDrained() || isDrained);
-      if (!known.equals(recorded) && !roster.excludes(id)) {
-        changes.add(known);
-      }
-    }
-    return changes;
+  /** A ping may be older than the record, so only the node itself ends its drain. */
+  private List<Describe> announcedDrains(Roster roster) {
+    return parts.liveness().peers().stream()
+        .filter(peer -> peer.isDraining() && roster.state(peer.nodeId()) == Roster.State.ACTIVE)
+        .map(peer -> recorded(roster, peer.nodeId()))
+        .filter(node -> !node.isDrained())
+        .map(node -> new Describe(node.nodeId(), node.zone(), true))
+        .toList();
   }
 }

@@ -135,6 +135,11 @@ public final class Registry {
         : Future.succeededFuture();
   }
 
+  /** Records this node's drain, if repairs could otherwise miss it. Never fails. */
+  public Future<Void> recordDrain() {
+    return intent.recordDrain();
+  }
+
   /** Returns what the local replica knows, or null if none runs. */
   public RegistryStatus status(List<RegistryStatus.Gap> gaps) {
     Replica own = server.replica();
@@ -197,6 +202,7 @@ public final class Registry {
       Future<Void> unused = parts.cluster().adopt(server.state().roster());
       replaceVoters(own);
     }
+    intent.tick();
     if (leads()) {
       intent.lead(own, server.state());
     }

@@ -1,8 +1,8 @@
 package io.vertxraft.runtime.host.registry;
 
 import io.vertxraft.Member;
+import io.vertxraft.impl.host.Placement;
 import io.vertxraft.runtime.host.liveness.PeerHost;
-import io.vertxraft.runtime.host.liveness.Placement;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;

@@ -46,18 +46,22 @@ public final class HostAccess {
   /** Carries the calls that no local replica serves. */
   private final HostClient detour;
 
+  private final Runnable failed;
   private boolean isClosed;
 
   /**
    * Creates the access.
    *
    * @param router implements {@link io.vertxraft.RaftHost#serve}
+   * @param failed counts a call that a local replica has failed
    */
   public HostAccess(
       RaftHostOptions options,
       RaftScheduler scheduler,
       ReplicaTable replicas,
-      BiFunction<String, ClientRequest, Future<ClientReply>> router) {
+      BiFunction<String, ClientRequest, Future<ClientReply>> router,
+      Runnable failed) {
+    this.failed = failed;
     this.nodeId = options.getNodeId();
     this.scheduler = scheduler;
     this.replicas = replicas;
@@ -113,7 +117,8 @@ public final class HostAccess {
     return new RoutedCommands(
         () -> servingNode(replicas.get(groupId), nodeId),
         () -> currentNode(replicas.get(groupId), nodeId),
-        detour.group(groupId));
+        detour.group(groupId),
+        failed);
   }
 
   /** See {@link io.vertxraft.RaftHost#client}. */

@@ -26,6 +26,8 @@ import io.vertxraft.runtime.host.model.ReplicaRecord;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.model.Tombstone;
 import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -78,6 +80,9 @@ public final class LocalReplicas {
 
   /** The state machines of new replicas that have not run yet. */
   private final Map<String, StateMachine> fresh = new HashMap<>();
+
+  /** The storage of the prepared replicas that are receiving a snapshot. */
+  private final Map<String, GroupStorage> filling = new HashMap<>();
 
   public LocalReplicas(HostParts parts, LifecycleCalls calls) {
     this.parts = parts;
@@ -184,10 +189,29 @@ public final class LocalReplicas {
             });
   }
 
+  /** Opens the storage of a prepared replica, until {@link #closeStorage} or its removal. */
+  public Future<GroupStorage> openStorage(Replica replica) {
+    GroupIdentity owner =
+        new GroupIdentity(parts.options().getClusterId(), replica.groupId(), parts.nodeId());
+    return parts
+        .nodeFactory()
+        .storage()
+        .open(owner, parts.scheduler())
+        .onSuccess(opened -> filling.put(replica.groupId(), opened));
+  }
+
+  /** Closes what {@link #openStorage} has opened, if anything. */
+  public Future<Void> closeStorage(Replica replica) {
+    GroupStorage opened = filling.remove(replica.groupId());
+    return opened == null ? Future.succeededFuture() : opened.close();
+  }
+
   /** Removes a prepared replica. It has never voted, so it needs no tombstone. */
   public Future<Void> discard(Replica replica) {
     fresh.remove(replica.groupId());
-    return parts.catalog().discard(replica.groupId()).onSuccess(done -> table.remove(replica));
+    return closeStorage(replica)
+        .transform(closed -> parts.catalog().discard(replica.groupId()))
+        .onSuccess(done -> table.remove(replica));
   }
 
   /**
@@ -348,7 +372,7 @@ public final class LocalReplicas {
   public Future<Void> close(Replica replica) {
     Run run = runs.get(replica.groupId());
     if (run == null) {
-      return Future.succeededFuture();
+      return closeStorage(replica);
     }
     return calls
         .here(run.node().close().transform(closed -> run.node().control().standing()))

@@ -38,6 +38,9 @@ public final class Replica {
   /** A digest of what the registry was last told about the replica. */
   private long reported;
 
+  /** The snapshot that a prepared replica receives, or null. */
+  private SnapshotFill fill;
+
   Replica(
       String groupId,
       long incarnation,
@@ -152,6 +155,14 @@ public final class Replica {
 
   public void audited() {
     isUnaudited = false;
+  }
+
+  public SnapshotFill fill() {
+    return fill;
+  }
+
+  public void fill(SnapshotFill newFill) {
+    fill = newFill;
   }
 
   public int doubts() {

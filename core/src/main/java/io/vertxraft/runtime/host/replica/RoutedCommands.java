@@ -26,6 +26,7 @@ final class RoutedCommands implements BoundedCommands {
   private final Supplier<NodeRuntime> local;
   private final Supplier<NodeRuntime> current;
   private final GroupClient detour;
+  private final Runnable failed;
 
   /**
    * Creates the commands.
@@ -33,7 +34,12 @@ final class RoutedCommands implements BoundedCommands {
    * @param local returns the local replica if it serves, otherwise null
    * @param current likewise, for reads that are not local
    */
-  RoutedCommands(Supplier<NodeRuntime> local, Supplier<NodeRuntime> current, GroupClient detour) {
+  RoutedCommands(
+      Supplier<NodeRuntime> local,
+      Supplier<NodeRuntime> current,
+      GroupClient detour,
+      Runnable failed) {
+    this.failed = failed;
     this.local = local;
     this.current = current;
     this.detour = detour;
@@ -46,7 +52,15 @@ final class RoutedCommands implements BoundedCommands {
     }
     return call.apply(node)
         .recover(
-            cause -> mayContinue(cause, isRead) ? call.apply(detour) : Future.failedFuture(cause));
+            cause -> {
+              if (mayContinue(cause, isRead)) {
+                return call.apply(detour);
+              }
+              if (cause instanceof RaftException) {
+                failed.run();
+              }
+              return Future.failedFuture(cause);
+            });
   }
 
   private static boolean mayContinue(Throwable cause, boolean isRead) {

@@ -4,6 +4,13 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.HostStatus;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.runtime.host.wire.BackupMessages.BackupChunk;
+import io.vertxraft.runtime.host.wire.BackupMessages.BackupOffset;
+import io.vertxraft.runtime.host.wire.BackupMessages.Fill;
+import io.vertxraft.runtime.host.wire.BackupMessages.Ids;
+import io.vertxraft.runtime.host.wire.BackupMessages.IdsAfter;
+import io.vertxraft.runtime.host.wire.BackupMessages.OpenBackup;
+import io.vertxraft.runtime.host.wire.BackupMessages.OpenedBackup;
 import io.vertxraft.runtime.host.wire.CreationMessages.Confirm;
 import io.vertxraft.runtime.host.wire.CreationMessages.Coordinate;
 import io.vertxraft.runtime.host.wire.CreationMessages.Elect;
@@ -190,6 +197,33 @@ public final class HostProtocol {
           "lostGroups",
           Codec.EMPTY,
           new Codec<>(ListingMessages::encodeLost, ListingMessages::decodeLost));
+
+  // --- backups -----------------------------------------------------------------------------------
+
+  /** Only a replica of the registry answers. */
+  public static final HostCall<IdsAfter, Ids> REGISTERED =
+      new HostCall<>(
+          "registry.groups",
+          new Codec<>(IdsAfter::toJson, IdsAfter::fromJson),
+          new Codec<>(Ids::toJson, Ids::fromJson));
+
+  public static final HostCall<OpenBackup, OpenedBackup> OPEN_BACKUP =
+      new HostCall<>(
+          "backup.open",
+          new Codec<>(OpenBackup::toJson, OpenBackup::fromJson),
+          new Codec<>(OpenedBackup::toJson, OpenedBackup::fromJson));
+
+  public static final HostCall<BackupOffset, BackupChunk> READ_BACKUP =
+      new HostCall<>(
+          "backup.read",
+          BackupOffset.CODEC,
+          new Codec<>(BackupChunk::toJson, BackupChunk::fromJson));
+
+  public static final HostCall<BackupOffset, Void> CLOSE_BACKUP =
+      new HostCall<>("backup.close", BackupOffset.CODEC, Codec.DONE);
+
+  public static final HostCall<Fill, Void> FILL =
+      new HostCall<>("group.create.fill", new Codec<>(Fill::toJson, Fill::fromJson), Codec.DONE);
 
   private HostProtocol() {}
 }

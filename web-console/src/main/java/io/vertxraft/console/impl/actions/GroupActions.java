@@ -61,7 +61,7 @@ final class GroupActions {
   }
 
   List<HostAction> all() {
-    return List.of(create(), stop(), start(), move(), destroy());
+    return List.of(create(), stop(), start(), move(), setReplicaCount(), destroy());
   }
 
   private static String id(JsonObject parameters) {
@@ -354,6 +354,37 @@ final class GroupActions {
                       "%s copies group %s and replaces %s, which then deletes its replica",
                       to, id, from));
             });
+  }
+
+  private HostAction setReplicaCount() {
+    String count = "replicaCount";
+    return new HostAction(
+        "set-replica-count",
+        "Set number of replicas",
+        "Records how many voters a group should have. It changes no members.",
+        "group",
+        List.of(
+            GROUP,
+            new ActionParameter(
+                count,
+                "Number of replicas",
+                ActionParameter.Type.NUMBER,
+                true,
+                List.of(),
+                null,
+                "a group with fewer voters is reported")),
+        p ->
+            existing(id(p))
+                .map(
+                    group ->
+                        allow(
+                            format(
+                                "group %s, which has %d voters, is expected to have %d",
+                                id(p), group.voters().size(), p.getLong(count)))),
+        p ->
+            done(
+                host.setReplicaCount(id(p), (int) Math.min(p.getLong(count), Integer.MAX_VALUE)),
+                format("group %s is expected to have %d voters", id(p), p.getLong(count))));
   }
 
   private HostAction destroy() {

@@ -134,7 +134,8 @@ public record BundleContent(
     files.add(file("history.ndjson", bytes, "earlier frames, one per line"));
   }
 
-  private static void add(
+  /** Writes an entry, and lists it in {@code files}. */
+  public static void add(
       ZipOutputStream zip, JsonArray files, String name, String about, String text)
       throws IOException {
     byte[] body = text.getBytes(StandardCharsets.UTF_8);

@@ -3,13 +3,17 @@ package io.vertxraft.console.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainReport;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RegistryStatus.Gap;
+import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.impl.explain.BannerText;
 import io.vertxraft.console.impl.text.Conditions;
+import io.vertxraft.impl.host.GapText;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.Observation;
@@ -31,6 +35,7 @@ final class ClusterBanner {
   /** The nodes that are up and have not listed their groups, such as plain nodes. */
   private final List<NodeInfo> unlisted;
 
+  private final List<Gap> gaps;
   private final boolean lacksRegistry;
   private final State state;
 
@@ -40,6 +45,8 @@ final class ClusterBanner {
     this.down = nodes(node -> !node.up());
     this.unlisted =
         nodes(node -> node.up() && picture.groups().unreachable().contains(node.nodeId()));
+    this.gaps =
+        picture.registry().gaps().stream().filter(gap -> gap.kind() != Kind.FEW_ZONES).toList();
     this.lacksRegistry =
         picture.statuses().stream()
             .flatMap(status -> status.alarms().stream())
@@ -54,7 +61,7 @@ final class ClusterBanner {
 
   private List<String> problems() {
     List<String> problems = new ArrayList<>();
-    name(problems, down.stream().map(NodeInfo::nodeId).toList(), " is down", " are down");
+    name(problems, ids(node -> !node.up()), " is down", " are down");
     name(
         problems,
         unlisted.stream().map(NodeInfo::nodeId).toList(),
@@ -79,6 +86,7 @@ final class ClusterBanner {
     count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
     count(problems, GroupState.DEGRADED, "is degraded", "are degraded");
     count(problems, GroupState.STOPPED, "is stopped", "are stopped");
+    gaps.forEach(gap -> problems.add(GapText.problem(gap)));
     if (lacksRegistry) {
       problems.add("the registry is unavailable");
     }
@@ -131,7 +139,7 @@ final class ClusterBanner {
   }
 
   private String effect() {
-    int total = GroupRows.total(picture.groups()) + totals.lost().count();
+    int total = picture.groupCount();
     List<String> sentences = new ArrayList<>();
     share(sentences, Writes.UNAVAILABLE, total, "cannot be read or written");
     share(sentences, Writes.UNKNOWN, total, "cannot be judged from " + picture.own().nodeId());
@@ -150,7 +158,28 @@ final class ClusterBanner {
                     spare == 0
                         ? "One more node failure can lose a quorum."
                         : Words.count(spare, "more node", "more nodes") + " may fail."));
+    notes().forEach(note -> sentences.add(note + "."));
     return String.join(" ", sentences);
+  }
+
+  /** Returns the conditions that are no faults. */
+  private List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    name(
+        notes,
+        ids(node -> node.draining() && !node.decommissioning()),
+        " is drained",
+        " are drained");
+    for (Gap gap : picture.registry().gaps()) {
+      if (gap.kind() == Kind.FEW_ZONES) {
+        notes.add("With the present nodes, " + GapText.problem(gap));
+      }
+    }
+    return notes;
+  }
+
+  private List<String> ids(Predicate<NodeInfo> test) {
+    return nodes(test).stream().map(NodeInfo::nodeId).toList();
   }
 
   private void share(List<String> sentences, Writes answer, int total, String predicate) {
@@ -165,19 +194,15 @@ final class ClusterBanner {
   private String nextStep() {
     MemberVerdict culprit = totals.culprit();
     if (!down.isEmpty()) {
-      List<String> places =
-          down.stream()
-              .limit(NAMES_MAX)
-              .map(node -> node.nodeId() + " at " + node.address())
-              .toList();
-      return format(
-          "Start %s, or check the network. Decommission a node that is lost.", Words.list(places));
+      return afterNodeFailure();
     } else if (!unlisted.isEmpty()) {
       return format("Check that %s runs as a host, and retry.", unlisted.get(0).nodeId());
     } else if (totals.lost().count() > 0) {
       return format(
           "No node holds %s. Bring back a directory that does, or restore a backup. To discard a group, run 'raftctl groups destroy %s --confirm %2$s --force'.",
           Words.list(totals.lost().first()), totals.worstId());
+    } else if (!gaps.isEmpty() && (culprit == null || gaps.get(0).kind() == Kind.MISSING_SHARD)) {
+      return GapText.remedy(gaps.get(0));
     } else if (culprit != null) {
       String remedy =
           culprit.condition() == MemberCondition.DOWN
@@ -190,6 +215,27 @@ final class ClusterBanner {
           : "See the warnings and the groups.";
     }
     return totals.count(Writes.READ_ONLY) > 0 ? BannerText.END_READ_ONLY : null;
+  }
+
+  private String afterNodeFailure() {
+    List<String> places =
+        down.stream()
+            .limit(NAMES_MAX)
+            .map(node -> node.nodeId() + " at " + node.address())
+            .toList();
+    String start = format("Start %s, or check the network.", Words.list(places));
+    if (state == State.QUORUM_LOST) {
+      return start
+          + " Empty no data directory. If a majority is lost for good, follow \"Quorum loss\" in the manual.";
+    }
+    List<DrainReport> repairs =
+        picture.operations().stream().filter(one -> one.kind() == DrainReport.Kind.REPAIR).toList();
+    if (repairs.size() == down.size() && repairs.stream().allMatch(DrainReport::finished)) {
+      return format(
+          "The replicas of %s were rebuilt. Decommission a node that will not return, or start it and rebalance.",
+          Words.list(ids(node -> !node.up())));
+    }
+    return start + " Decommission a node that is lost.";
   }
 
   JsonObject toJson() {

@@ -17,8 +17,8 @@ final class ClusterTraffic {
   /** An older reading dates from before a break in sampling. */
   private static final long WINDOW_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
 
-  /** The writes and reads of a node per second. */
-  record Rates(double writes, double reads) {}
+  /** The writes, reads and failed attempts of a node per second. */
+  record Rates(double writes, double reads, double failures) {}
 
   /** The counters of a node, and the rates up to them, which are null if unknown. */
   private record Reading(HostStatus.Traffic counters, long nanos, Rates rates) {}
@@ -46,9 +46,14 @@ final class ClusterTraffic {
     }
     long writes = now.writes() - last.counters().writes();
     long reads = now.reads() - last.counters().reads();
-    boolean hasRestarted = writes < 0 || reads < 0;
+    long failures = now.failures() - last.counters().failures();
+    boolean hasRestarted = writes < 0 || reads < 0 || failures < 0;
     return new Reading(
-        now, nanos, hasRestarted ? null : new Rates(writes * 1e9 / span, reads * 1e9 / span));
+        now,
+        nanos,
+        hasRestarted
+            ? null
+            : new Rates(writes * 1e9 / span, reads * 1e9 / span, failures * 1e9 / span));
   }
 
   /** Returns the rates of a node, or null if they are unknown. */
@@ -67,6 +72,7 @@ final class ClusterTraffic {
     return new JsonObject()
         .put("writesPerSecond", sum(Rates::writes))
         .put("readsPerSecond", sum(Rates::reads))
+        .put("failuresPerSecond", sum(Rates::failures))
         .put(
             "commitP50Ms",
             timed.stream()

@@ -72,6 +72,17 @@ public record GroupTotals(
         lost);
   }
 
+  /** Counts the shards that are missing from the store as unavailable. */
+  GroupTotals withMissing(int shards) {
+    if (shards == 0) {
+      return this;
+    }
+    Map<Writes, Integer> all = new EnumMap<>(Writes.class);
+    all.putAll(writes);
+    all.merge(Writes.UNAVAILABLE, shards, Integer::sum);
+    return new GroupTotals(State.QUORUM_LOST, all, OptionalInt.empty(), worstId, culprit, lost);
+  }
+
   private static Verdict judge(GroupInfo group) {
     QuorumSummary summary = QuorumSummary.of(group);
     return new Verdict(

@@ -10,11 +10,15 @@ import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.RegistryStatus;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.impl.text.AdvertisedWarnings;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The nodes of a cluster and the counts of its groups at one moment.
@@ -35,6 +39,42 @@ public record HostPicture(
     JsonObject figures,
     Map<String, String> consoles) {
   private static final int STEPS_MAX = 10;
+
+  /** The alarms whose condition the banner states for the whole cluster. */
+  private static final Set<String> IN_BANNER =
+      Set.of(RaftAlarm.PEER_UNREACHABLE, RaftAlarm.NO_LEADER, RaftAlarm.REPLICATION_GAP);
+
+  /** The alarms that several nodes raise for one cause. */
+  private static final Set<String> OF_CLUSTER =
+      Set.of(RaftAlarm.REGISTRY_UNAVAILABLE, RaftAlarm.DUPLICATE_GROUP);
+
+  /** Returns what the best informed replica of the registry knows; no voters if none answers. */
+  static RegistryStatus registryIn(List<HostStatus> statuses) {
+    return statuses.stream()
+        .filter(status -> status.registry() != null)
+        .max(
+            Comparator.comparing(
+                    (HostStatus status) -> status.nodeId().equals(status.registry().leaderId()))
+                .thenComparing(status -> status.registry().leaderId() != null)
+                .thenComparing(status -> status.registry().voters().size()))
+        .map(HostStatus::registry)
+        .orElseGet(() -> new RegistryStatus(List.of(), null, List.of()));
+  }
+
+  RegistryStatus registry() {
+    return registryIn(statuses);
+  }
+
+  /** Returns the number of groups that should exist. */
+  int groupCount() {
+    return GroupRows.total(groups)
+        + totals.lost().count()
+        + registry().count(RegistryStatus.Kind.MISSING_SHARD);
+  }
+
+  List<DrainReport> operations() {
+    return statuses.stream().flatMap(status -> status.operations().stream()).toList();
+  }
 
   HostStatus own() {
     return statuses.get(0);
@@ -72,6 +112,7 @@ public record HostPicture(
         .put("headline", banner.headline())
         .put("banner", banner.toJson())
         .put("availability", banner.availability())
+        .put("registry", registry().toJson())
         .put("clusterId", clusterId)
         .put("seenFrom", own().nodeId())
         .mergeIn(GroupRows.counts(groups));
@@ -104,6 +145,12 @@ public record HostPicture(
         }
       }
     }
+    Set<String> said = new HashSet<>(IN_BANNER);
+    for (Object each : alarms) {
+      JsonObject alarm = (JsonObject) each;
+      String code = alarm.getString("code");
+      alarm.put("repeats", OF_CLUSTER.contains(code) ? !said.add(code) : said.contains(code));
+    }
     AdvertisedWarnings warnings = new AdvertisedWarnings();
     statuses.forEach(status -> warnings.add(status.nodeId(), status.attributes()));
     return healthJson()
@@ -130,7 +177,7 @@ public record HostPicture(
         .put("draining", node.draining() || self.draining())
         .put("decommissioning", node.decommissioning() || self.decommissioning())
         .put("consoleUrl", consoleOf(node.nodeId()))
-        .put("zone", status.map(HostStatus::zone).orElse(null))
+        .put("zone", status.map(HostStatus::zone).orElse(node.zone()))
         .put("process", status.map(HostStatus::process).map(ProcessStatus::toJson).orElse(null))
         .put("budget", status.map(reported -> reported.budget().toJson()).orElse(null));
   }

@@ -9,6 +9,7 @@ import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
+import io.vertxraft.RegistryStatus;
 import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
@@ -153,7 +154,9 @@ public final class HostSurvey {
       List<HostStatus> statuses, Timed<GroupOverview> listed, GroupOverview.Lost lost) {
     GroupOverview groups = listed.value();
     Map<String, Double> rates = load.advance(groups.busy(), listed.nanos()).orElse(null);
-    GroupTotals totals = GroupTotals.of(groups.cohorts(), lost);
+    GroupTotals totals =
+        GroupTotals.of(groups.cohorts(), lost)
+            .withMissing(HostPicture.registryIn(statuses).count(RegistryStatus.Kind.MISSING_SHARD));
     history.unavailable(totals.count(Writes.UNAVAILABLE), listed.timeMs());
     return new HostPicture(
         clusterId,

@@ -1,113 +1,154 @@
 package io.vertxraft.console.impl.host;
 
-import static io.vertxraft.impl.text.Text.format;
-
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
-import io.vertxraft.impl.text.Words;
+import io.vertxraft.RaftHost;
+import io.vertxraft.console.impl.host.NodeOutage.End;
+import io.vertxraft.impl.host.HostNotes;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Keeps one report for each time that a node was down, however many groups it held. Confined to the
- * console's context.
+ * Keeps one report for each time that a node was down, however many groups it held. The newest are
+ * stored in the host's directory. Confined to the console's context.
  */
 public final class NodeOutages {
   public static final int REPORTS_MAX = 200;
 
+  private static final String NOTE = "outages";
+  private static final int STORED_MAX = 50;
+  private static final long STORE_INTERVAL_MS = 10_000;
+
+  /** After a start, every node seems to be down until its first ping. */
+  private static final long FIRST_CONTACT_MS = 5_000;
+
+  /** Null for a host that the application implements. */
+  private final HostNotes notes;
+
   /** Newest first. */
-  private final Deque<Report> reports = new ArrayDeque<>();
+  private final Deque<NodeOutage> reports = new ArrayDeque<>();
 
-  private final Map<String, Report> ongoing = new HashMap<>();
+  private final Map<String, NodeOutage> ongoing = new HashMap<>();
 
-  private static final class Report {
-    private final NodeInfo node;
-    private final long fromMs;
-    private Long toMs;
-    private boolean hasReturned;
+  /** The stored outages that may or may not have ended before this start. */
+  private final Set<NodeOutage> inherited = new HashSet<>();
 
-    /** The most local replicas that had no leader in one sample. */
-    private int leaderlessMax;
+  private Future<Void> loaded;
+  private long loadedAtMs;
+  private long storedAtMs;
+  private Future<Void> stored = Future.succeededFuture();
+  private boolean hasNews;
 
-    Report(NodeInfo node, long fromMs) {
-      this.node = node;
-      this.fromMs = fromMs;
-    }
+  public NodeOutages(RaftHost host) {
+    this.notes = host instanceof HostNotes own ? own : null;
   }
 
-  /** Takes a sample. A node that has never answered has no outage. */
-  public void see(HostStatus status, long nowMs) {
+  /** Takes a sample. A node that has never answered has no outage. Never fails. */
+  public Future<Void> see(HostStatus status, long nowMs) {
+    if (status.nodes().isEmpty()) {
+      // The host is starting or closed.
+      return Future.succeededFuture();
+    }
+    if (loaded == null || loaded.failed()) {
+      loadedAtMs = nowMs;
+      loaded = notes == null ? Future.succeededFuture() : notes.readNote(NOTE).map(this::load);
+    }
+    return loaded.andThen(done -> compare(status, nowMs)).otherwiseEmpty();
+  }
+
+  private Void load(JsonObject note) {
+    for (NodeOutage outage : JsonLists.objects(note.getJsonArray("reports"), NodeOutage::of)) {
+      reports.addLast(outage);
+      if (outage.isOngoing() && ongoing.putIfAbsent(outage.nodeId(), outage) == null) {
+        inherited.add(outage);
+      }
+    }
+    return null;
+  }
+
+  private void compare(HostStatus status, long nowMs) {
     Map<String, NodeInfo> nodes = new HashMap<>();
     for (NodeInfo node : status.nodes()) {
       nodes.put(node.nodeId(), node);
       if (!node.up() && node.contactAgeMs() >= 0 && !ongoing.containsKey(node.nodeId())) {
-        begin(new Report(node, nowMs - node.contactAgeMs()));
+        begin(
+            new NodeOutage(
+                node.nodeId(), node.replicas(), node.leaders(), nowMs - node.contactAgeMs()));
       }
     }
-    for (Report report : List.copyOf(ongoing.values())) {
-      report.leaderlessMax =
-          Math.max(report.leaderlessMax, status.replicas().get(GroupState.NO_LEADER));
-      NodeInfo node = nodes.get(report.node.nodeId());
+    if (nowMs - loadedAtMs >= FIRST_CONTACT_MS) {
+      inherited.removeIf(
+          outage -> nodes.containsKey(outage.nodeId()) && !nodes.get(outage.nodeId()).up());
+    }
+    for (NodeOutage outage : List.copyOf(ongoing.values())) {
+      NodeInfo node = nodes.get(outage.nodeId());
       if (node == null || node.up()) {
-        report.toMs = nowMs;
-        report.hasReturned = node != null;
-        ongoing.remove(report.node.nodeId());
+        End seen = node == null ? End.LEFT : End.RETURNED;
+        outage.end(inherited.remove(outage) ? End.UNSEEN : seen, nowMs);
+        ongoing.remove(outage.nodeId());
+        hasNews = true;
+      } else if (!inherited.contains(outage)) {
+        outage.lasts(status.replicas().get(GroupState.NO_LEADER), nowMs);
       }
     }
+    store(nowMs);
   }
 
-  private void begin(Report report) {
-    ongoing.put(report.node.nodeId(), report);
-    reports.addFirst(report);
+  private void begin(NodeOutage outage) {
+    hasNews = true;
+    ongoing.put(outage.nodeId(), outage);
+    reports.addFirst(outage);
     if (reports.size() > REPORTS_MAX) {
       reports.removeLast();
     }
   }
 
-  /** Returns the ongoing outages and then the others, each newest first. */
-  public JsonArray toJson(String seenFrom, int limit, long nowMs) {
-    JsonArray all = new JsonArray();
-    reports.stream()
-        .sorted(Comparator.comparing(report -> report.toMs != null))
-        .limit(limit)
-        .forEach(report -> all.add(toJson(report, seenFrom, nowMs)));
-    return all;
+  /** Returns whether a node is down, so that the groups are worth listing. */
+  public boolean isOngoing() {
+    return !ongoing.isEmpty();
   }
 
-  private static JsonObject toJson(Report report, String seenFrom, long nowMs) {
-    NodeInfo node = report.node;
-    long durationMs = (report.toMs == null ? nowMs : report.toMs) - report.fromMs;
-    String headline =
-        format(
-            "%s %s down for %s%s. It had %s and led %s.",
-            node.nodeId(),
-            report.toMs == null ? "has been" : "was",
-            Words.duration(durationMs),
-            report.toMs == null || report.hasReturned ? "" : " and then left the cluster",
-            Words.count(node.replicas(), "replica", "replicas"),
-            Words.count(node.leaders(), "group", "groups"));
-    if (report.leaderlessMax > 0) {
-      headline +=
-          format(
-              " Up to %s on %s had no leader.",
-              Words.count(report.leaderlessMax, "replica", "replicas"), seenFrom);
+  /** Adds the verdict on the groups to the ongoing outages. */
+  public void see(HostPicture picture, long nowMs) {
+    for (NodeOutage outage : ongoing.values()) {
+      if (!inherited.contains(outage)) {
+        hasNews |=
+            outage.affects(picture.totals().count(Writes.UNAVAILABLE), picture.groupCount(), nowMs);
+      }
     }
-    return new JsonObject()
-        .put("id", "node-" + node.nodeId() + "-" + report.fromMs)
-        .put("culprit", node.nodeId())
-        .put("fromMs", report.fromMs)
-        .put("toMs", report.toMs)
-        .put("durationMs", durationMs)
-        .put("replicas", node.replicas())
-        .put("leaders", node.leaders())
-        .put("leaderlessMax", report.leaderlessMax)
-        .put("headline", headline);
+    store(nowMs);
+  }
+
+  /** A failed write, as on a full disk, is repeated with the next one. */
+  private void store(long nowMs) {
+    boolean isDue = hasNews || (isOngoing() && nowMs - storedAtMs >= STORE_INTERVAL_MS);
+    if (notes != null && loaded.succeeded() && isDue && stored.isComplete()) {
+      hasNews = false;
+      storedAtMs = nowMs;
+      List<JsonObject> newest = ordered().limit(STORED_MAX).map(NodeOutage::stored).toList();
+      stored = notes.writeNote(NOTE, JsonObject.of("reports", new JsonArray(newest)));
+    }
+  }
+
+  private Stream<NodeOutage> ordered() {
+    return reports.stream().sorted(Comparator.comparing(outage -> !outage.isOngoing()));
+  }
+
+  /** Returns the ongoing outages and then the others, each newest first. */
+  public JsonArray toJson(int limit, long nowMs) {
+    return new JsonArray(ordered().limit(limit).map(outage -> outage.toJson(nowMs)).toList());
   }
 }

@@ -57,9 +57,7 @@ final class ActionRequests {
 
   /** Checks the headers, and responds if they are not acceptable. */
   static boolean admits(RoutingContext request) {
-    String foreign = whyForeign(request.request());
-    if (foreign != null) {
-      Responses.error(request, 403, foreign);
+    if (!isSameSite(request)) {
       return false;
     }
     String type = request.request().getHeader("Content-Type");
@@ -68,6 +66,15 @@ final class ActionRequests {
       return false;
     }
     return true;
+  }
+
+  /** Responds if a request may be cross-site. */
+  static boolean isSameSite(RoutingContext request) {
+    String foreign = whyForeign(request.request());
+    if (foreign != null) {
+      Responses.error(request, 403, foreign);
+    }
+    return foreign == null;
   }
 
   /** Reads the body, and passes the request on if it is well-formed and authorized. */
@@ -111,6 +118,15 @@ final class ActionRequests {
           request, 400, "the body is not a JSON object of parameters; send {} for none");
       return;
     }
+    authorize(request, action, parameters, next);
+  }
+
+  /** Passes a request on if it is authorized. */
+  void authorize(
+      RoutingContext request,
+      String action,
+      JsonObject parameters,
+      Consumer<ActionRuns.Call> next) {
     String dryRun = request.request().getParam("dryRun", "false");
     if (!dryRun.equals("true") && !dryRun.equals("false")) {
       Responses.badRequest(

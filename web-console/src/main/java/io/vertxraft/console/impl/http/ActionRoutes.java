@@ -48,7 +48,7 @@ final class ActionRoutes {
         call -> {
           AuditedRequest audit =
               new AuditedRequest(console, BackupRoute.ACTION, call.parameters(), call.who());
-          new BackupRoute(console.node(), request, call.parameters(), audit).respond();
+          new BackupRoute(console.node()::backup, request, call.parameters(), audit).respond();
         });
   }
 

@@ -2,20 +2,22 @@ package io.vertxraft.console.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.Backup;
 import io.vertxraft.Consistency;
+import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.ActionRuns;
 import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.text.Words;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Answers one authorized request for a backup, and audits it. Confined to the request's context.
@@ -24,13 +26,17 @@ final class BackupRoute {
   static final String ACTION = AuditLog.BACKUP;
   private static final String LOCAL = "local";
 
-  private final RaftNode node;
+  private final Function<Consistency, Future<Backup>> source;
   private final RoutingContext request;
   private final JsonObject parameters;
   private final AuditedRequest audit;
 
-  BackupRoute(RaftNode node, RoutingContext request, JsonObject parameters, AuditedRequest audit) {
-    this.node = node;
+  BackupRoute(
+      Function<Consistency, Future<Backup>> source,
+      RoutingContext request,
+      JsonObject parameters,
+      AuditedRequest audit) {
+    this.source = source;
     this.request = request;
     this.parameters = parameters;
     this.audit = audit;
@@ -62,7 +68,8 @@ final class BackupRoute {
           new WrongParameter(LOCAL, "the only parameter of a backup is local: true or false"));
       return;
     }
-    node.backup(local ? Consistency.LOCAL : Consistency.LINEARIZABLE)
+    source
+        .apply(local ? Consistency.LOCAL : Consistency.LINEARIZABLE)
         .onSuccess(this::send)
         .onFailure(this::refuse);
   }
@@ -108,10 +115,13 @@ final class BackupRoute {
   /** Responds with 503 if another member, or a later attempt, may succeed. */
   private void refuse(Throwable cause) {
     String why = String.valueOf(cause.getMessage());
-    int status = cause instanceof UnsupportedOperationException ? 409 : 500;
-    if (cause instanceof Rejected rejected) {
+    int status =
+        cause instanceof UnsupportedOperationException || cause instanceof IllegalArgumentException
+            ? 409
+            : 500;
+    if (cause instanceof Rejected || cause instanceof RaftException.Unknown) {
       status = 503;
-      if (rejected.reason() == Rejected.Reason.NOT_LEADER) {
+      if (cause instanceof Rejected rejected && rejected.reason() == Rejected.Reason.NOT_LEADER) {
         why += "; without a quorum, only a local backup is possible (raftctl backup --local)";
       }
     }

@@ -328,8 +328,6 @@ public final class ConsoleImpl implements RaftConsole {
     // Unordered, so that bundles and other blocking work do not wait for each other.
     return vertx.executeBlocking(
         () -> {
-          JsonObject settings = new JsonObject().put("console", setup.options().toJson());
-          setup.settings().forEach((name, supplier) -> settings.put(name, supplier.get()));
           return Buffer.buffer(
               new BundleContent(
                       frame.view().timeMs(),
@@ -340,7 +338,7 @@ public final class ConsoleImpl implements RaftConsole {
                       reported,
                       audited,
                       charts,
-                      settings)
+                      setup.describe())
                   .toBytes());
         },
         false);

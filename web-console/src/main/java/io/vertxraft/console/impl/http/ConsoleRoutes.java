@@ -41,7 +41,7 @@ final class ConsoleRoutes {
     HistoryRoutes history = new HistoryRoutes(console);
     get(API + "history", history::overviewOrMoment);
     get(API + "history/frames", history::frames);
-    get(API + "diagnostics.zip", history::bundle);
+    get(API + "diagnostics.zip", new BundleRoute(console, console.node().nodeId())::handle);
     OutageRoutes outages = new OutageRoutes(console);
     get(API + "outages", outages::json);
     get(API + "outages.txt", outages::text);

@@ -48,4 +48,11 @@ public record ConsoleSetup(
   boolean hasActions() {
     return authorizer != null;
   }
+
+  /** Returns the options for a bundle. The application's suppliers may block. */
+  JsonObject describe() {
+    JsonObject all = new JsonObject().put("console", options.toJson());
+    settings.forEach((name, supplier) -> all.put(name, supplier.get()));
+    return all;
+  }
 }

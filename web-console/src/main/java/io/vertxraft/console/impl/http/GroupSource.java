@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftNode;
+import io.vertxraft.console.impl.host.ClusterBundle;
 import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.function.Supplier;
 
@@ -35,6 +36,12 @@ interface GroupSource {
 
   /** Audits a denied request for one of its actions. Thread-safe. */
   default void denied(RoutingContext request, String action, String why) {}
+
+  /** Gathers a diagnostic bundle of all groups. */
+  default Future<ClusterBundle> bundle(String reason) {
+    return Future.failedFuture(
+        "a bundle covers one group: request groups/{groupId}/api/v1/diagnostics.zip");
+  }
 
   /** Is called once a second. */
   default void tick() {}

@@ -83,13 +83,18 @@ public final class GroupsConsole implements RaftConsole {
 
   @Override
   public Future<Buffer> bundle(String reason) {
-    return Future.failedFuture(
-        "a bundle covers one group: request groups/{groupId}/api/v1/diagnostics.zip");
+    return CallerFutures.bind(
+        onContext(() -> source.bundle(reason))
+            .compose(
+                content ->
+                    vertx.executeBlocking(
+                        () -> Buffer.buffer(content.toBytes(setup.describe())), false)));
   }
 
   @Override
   public Future<Void> writeBundle(Path file, String reason) {
-    return bundle(reason).mapEmpty();
+    return bundle(reason)
+        .compose(content -> vertx.fileSystem().writeFile(file.toString(), content));
   }
 
   @Override

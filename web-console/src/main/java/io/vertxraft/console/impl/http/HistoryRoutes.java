@@ -1,6 +1,5 @@
 package io.vertxraft.console.impl.http;
 
-import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -12,31 +11,18 @@ import io.vertxraft.console.impl.cluster.MemberPoller;
 import io.vertxraft.console.impl.cluster.OutageLog;
 import io.vertxraft.console.impl.cluster.OutageSpans;
 import io.vertxraft.console.impl.text.WrongParameter;
-import io.vertxraft.impl.text.Words;
 import io.vertxraft.outage.Outage;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The history and diagnostic bundle routes. */
+/** The history routes. */
 final class HistoryRoutes {
-  /** The action under which bundle downloads are audited. */
-  static final String BUNDLE = "bundle";
-
   private static final int FRAMES_DEFAULT = 120;
   private static final int FRAMES_MAX = 600;
 
   /** This many missed samples count as a gap in the history. */
   private static final int GAP_SAMPLES = 4;
 
-  private static final DateTimeFormatter FILE_TIME =
-      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
   private final ConsoleImpl console;
-  private final AtomicBoolean packing = new AtomicBoolean();
 
   HistoryRoutes(ConsoleImpl console) {
     this.console = console;
@@ -208,38 +194,5 @@ final class HistoryRoutes {
       text.append(i == 0 ? "" : ",").append(moments.get(i).frame());
     }
     return text.append("]}").toString();
-  }
-
-  /** {@code diagnostics.zip}; one at a time, because each is built in memory. */
-  void bundle(RoutingContext request) {
-    if (!packing.compareAndSet(false, true)) {
-      request.response().putHeader("Retry-After", "2");
-      Responses.error(request, 503, "another bundle is being created; retry in 2 s");
-      return;
-    }
-    AuditedRequest audit = AuditedRequest.begin(console, request, BUNDLE);
-    console
-        .bundle("requested from the console")
-        .onComplete(
-            done -> {
-              packing.set(false);
-              if (done.failed()) {
-                String why = String.valueOf(done.cause().getMessage());
-                audit.end("FAILED", why);
-                Responses.error(request, 503, why);
-                return;
-              }
-              audit.end("DONE", "created a bundle of " + Words.bytes(done.result().length()));
-              String name =
-                  format(
-                      "raft-%s-%s.zip",
-                      console.node().nodeId().replaceAll("[^A-Za-z0-9._-]", "_"),
-                      FILE_TIME.format(Instant.now()));
-              request
-                  .response()
-                  .putHeader("Content-Type", "application/zip")
-                  .putHeader("Content-Disposition", format("attachment; filename=\"%s\"", name))
-                  .end(done.result());
-            });
   }
 }

@@ -2,13 +2,15 @@ package io.vertxraft.console.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.Backup;
+import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
-import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.ActionRuns;
 import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.WrongParameter;
@@ -16,13 +18,16 @@ import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.runtime.host.HostBackups;
+import io.vertxraft.runtime.host.backup.GroupBackup;
+import io.vertxraft.runtime.host.replica.HostAccess;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
-/** Serves the parts of a cluster's backup: the list of its groups, and each local replica. */
+/** Serves the parts of a cluster's backup: the list of its groups, and each group. */
 final class HostBackupRoutes {
   private static final String GROUP = "group";
   private static final String IDENTITY = "clusterIdentity";
@@ -35,34 +40,47 @@ final class HostBackupRoutes {
     this.host = host;
   }
 
-  /** Returns the description and all group ids, or fails if some may be missing. */
-  Future<JsonObject> contents() {
+  /**
+   * Returns the description and all group ids.
+   *
+   * @param mayBePartial whether to name what is missing, instead of failing
+   */
+  Future<JsonObject> contents(boolean mayBePartial) {
     HostBackups backups = new HostBackups(host);
     return backups
-        .groupIds()
-        .compose(
-            ids ->
-                host.status()
-                    .map(
-                        status ->
-                            describe(status.attributes(), ids)
-                                .toJson()
-                                .put(IDENTITY, backups.clusterIdentity())
-                                .put("groupIds", new JsonArray(List.copyOf(ids)))));
+        .contents(mayBePartial)
+        .compose(all -> host.status().map(status -> toJson(all, status.attributes(), mayBePartial)))
+        .map(json -> json.put(IDENTITY, backups.clusterIdentity()));
   }
 
-  private ClusterDescription describe(Map<String, String> attributes, Set<String> ids) {
-    int shards = 0;
-    if (attributes.containsKey(ClusterDescription.SHARDS)) {
-      shards = Integer.parseInt(attributes.get(ClusterDescription.SHARDS));
-      long found = ShardSet.groupIds(shards).stream().filter(ids::contains).count();
-      if (found < shards) {
-        throw new IllegalStateException(
-            format(
-                "only %d of the store's %d shards exist: wait until they are created, or back up single groups with --group",
-                found, shards));
-      }
+  private JsonObject toJson(
+      HostBackups.Contents all, Map<String, String> attributes, boolean mayBePartial) {
+    int shards = Integer.parseInt(attributes.getOrDefault(ClusterDescription.SHARDS, "0"));
+    List<String> absent =
+        ShardSet.groupIds(shards).stream().filter(id -> !all.ids().contains(id)).toList();
+    if (!absent.isEmpty() && !mayBePartial) {
+      throw new IllegalStateException(
+          format(
+              "only %d of the store's %d shards exist: wait until they are created, or take a partial backup with --skip-unavailable",
+              shards - absent.size(), shards));
     }
+    JsonObject json =
+        describe(attributes, shards, all.ids())
+            .toJson()
+            .put("groupIds", new JsonArray(List.copyOf(all.ids())));
+    return mayBePartial
+        ? json.put("missingShards", new JsonArray(absent))
+            .put("withoutReplica", without(all.ids(), all.listed()))
+            .put("withoutLeader", without(all.ids(), all.led()))
+            .put("silentNodes", new JsonArray(List.copyOf(all.silent())))
+        : json;
+  }
+
+  private static JsonArray without(Set<String> ids, Set<String> others) {
+    return new JsonArray(ids.stream().filter(id -> !others.contains(id)).toList());
+  }
+
+  private ClusterDescription describe(Map<String, String> attributes, int shards, Set<String> ids) {
     return new ClusterDescription(
         host.options().getClusterId(),
         attributes.getOrDefault(ClusterDescription.PROGRAM, "RaftHost"),
@@ -86,13 +104,15 @@ final class HostBackupRoutes {
     }
     HostBackups backups;
     try {
+      HostAccess.requireGroupId(groupId);
       backups = new HostBackups(host);
+    } catch (IllegalArgumentException e) {
+      Responses.badRequest(request, new WrongParameter(GROUP, Words.plain(e.getMessage())));
+      return;
     } catch (UnsupportedOperationException | Rejected e) {
       Responses.error(request, e instanceof Rejected ? 503 : 409, e.getMessage());
       return;
     }
-    RaftNode node = host.replica(groupId);
-    JsonObject overrides = backups.overrides(groupId);
     if (identity != null && !identity.equals(backups.clusterIdentity())) {
       Responses.error(
           request,
@@ -100,30 +120,32 @@ final class HostBackupRoutes {
           format(
               "%s has another cluster identity, %s: name only the consoles of one cluster",
               host.nodeId(), backups.clusterIdentity()));
-    } else if (backups.isOpening(groupId)) {
-      Responses.error(
-          request,
-          421,
-          format(
-              "%s is opening its replica of group %s: retry", host.nodeId(), Words.plain(groupId)));
-    } else if (node == null || overrides == null) {
-      Responses.error(
-          request,
-          421,
-          format("%s runs no replica of group %s", host.nodeId(), Words.plain(groupId)));
-    } else {
-      request
-          .response()
-          .putHeader(
-              ClusterDescription.OVERRIDES_HEADER,
-              Base64.getEncoder().encodeToString(overrides.toBuffer().getBytes()));
-      AuditedRequest audit =
-          new AuditedRequest(
-              entry -> auditLog.accept(groupId, entry),
-              BackupRoute.ACTION,
-              call.parameters(),
-              call.who());
-      new BackupRoute(node, request, parameters, audit).respond();
+      return;
     }
+    AuditedRequest audit =
+        new AuditedRequest(
+            entry -> auditLog.accept(groupId, entry),
+            BackupRoute.ACTION,
+            call.parameters(),
+            call.who());
+    Context own = request.vertx().getOrCreateContext();
+    Function<Consistency, Future<Backup>> source =
+        consistency ->
+            backups
+                .open(
+                    groupId,
+                    consistency.equals(Consistency.LOCAL),
+                    task -> own.runOnContext(v -> task.run()))
+                .map(opened -> announce(request, opened));
+    new BackupRoute(source, request, parameters, audit).respond();
+  }
+
+  private static Backup announce(RoutingContext request, GroupBackup opened) {
+    request
+        .response()
+        .putHeader(
+            ClusterDescription.OVERRIDES_HEADER,
+            Base64.getEncoder().encodeToString(opened.overrides().toBuffer().getBytes()));
+    return opened.backup();
   }
 }

@@ -14,18 +14,24 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.ActionRuns;
 import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.actions.HostActions;
+import io.vertxraft.console.impl.host.ClusterBundle;
 import io.vertxraft.console.impl.host.HostPicture;
 import io.vertxraft.console.impl.host.HostSurvey;
 import io.vertxraft.console.impl.host.NodeOutages;
 import io.vertxraft.console.impl.host.StopCheck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The groups of a host's cluster, with the routes for its nodes and actions. */
 final class HostGroups implements GroupSource {
   private static final int OUTAGES_DEFAULT = 20;
+  private static final int BUNDLE_GROUPS_MAX = 1_000;
   private static final int MISDIRECTED = 421;
+
+  private static final Set<String> TRANSFERS =
+      Set.of(BackupRoute.ACTION, RestoreRoute.ACTION, BundleRoute.ACTION);
 
   private final GroupsConsole console;
   private final ConsoleSetup setup;
@@ -33,13 +39,15 @@ final class HostGroups implements GroupSource {
   private final HostSurvey survey;
   private final HostActions actions;
   private final ActionRequests requests;
-  private final NodeOutages outages = new NodeOutages();
+  private final NodeOutages outages;
+  private Future<?> judged = Future.succeededFuture();
   private Future<Void> sampled = Future.succeededFuture();
 
   HostGroups(GroupsConsole console, RaftHost host) {
     this.console = console;
     this.setup = console.setup();
     this.host = host;
+    this.outages = new NodeOutages(host);
     this.survey = new HostSurvey(host, setup.options());
     this.actions =
         new HostActions(
@@ -64,13 +72,20 @@ final class HostGroups implements GroupSource {
     routes.get(API + "series", this::series);
     routes.get(API + "events", this::events);
     routes.get(API + "safe-to-stop", this::safeToStop);
+    routes.get(API + "diagnostics.zip", new BundleRoute(console, host.nodeId())::handle);
     if (setup.hasActions()) {
       routes.get(API + "runs/:id", this::run);
       routes.post(API + "actions/:name", this::act);
+      routes.post(API + "restore", new RestoreRoute(host, requests, console::audit)::handle);
     }
     if (setup.backups()) {
       HostBackupRoutes backups = new HostBackupRoutes(host, console::audit);
-      routes.get(API + "backup/contents", request -> console.ok(request, backups::contents));
+      routes.get(
+          API + "backup/contents",
+          request -> {
+            boolean mayBePartial = "true".equals(request.request().getParam("partial"));
+            console.ok(request, () -> backups.contents(mayBePartial));
+          });
       routes.post(
           API + "backup",
           request -> BackupRoute.admit(requests, request, call -> backups.group(request, call)));
@@ -81,9 +96,9 @@ final class HostGroups implements GroupSource {
   public void describe(JsonObject capabilities) {
     JsonArray endpoints = capabilities.getJsonArray("endpoints");
     endpoints.add("nodes").add("health").add("outages").add("safe-to-stop");
-    endpoints.add("series").add("events");
+    endpoints.add("series").add("events").add("diagnostics.zip");
     if (setup.hasActions()) {
-      endpoints.add("actions").add("runs");
+      endpoints.add("actions").add("runs").add("restore");
       capabilities.put("actions", actions.list());
     }
     if (setup.backups()) {
@@ -106,11 +121,40 @@ final class HostGroups implements GroupSource {
 
   private Future<Void> sample() {
     return host.status()
-        .map(
-            status -> {
-              outages.see(status, System.currentTimeMillis());
-              return null;
+        .compose(status -> outages.see(status, System.currentTimeMillis()))
+        .onSuccess(
+            seen -> {
+              if (outages.isOngoing() && judged.isComplete()) {
+                judged =
+                    survey
+                        .picture()
+                        .onSuccess(taken -> outages.see(taken.value(), System.currentTimeMillis()));
+              }
             });
+  }
+
+  @Override
+  public Future<ClusterBundle> bundle(String reason) {
+    GroupFilter worst = new GroupFilter().setWorstFirst(true).setLimit(BUNDLE_GROUPS_MAX);
+    return sample()
+        .compose(seen -> host.listGroups(worst))
+        .compose(
+            groups ->
+                survey
+                    .picture()
+                    .map(
+                        taken ->
+                            new ClusterBundle(
+                                taken.timeMs(),
+                                reason,
+                                taken.value().toJson(host),
+                                taken.value().statuses(),
+                                groups,
+                                survey.history().events().toJson(host.nodeId(), 0),
+                                outages(NodeOutages.REPORTS_MAX),
+                                console.audit().since(0),
+                                survey.history().series().toJson(taken.timeMs()),
+                                JsonObject.of("host", host.options().toJson()))));
   }
 
   @Override
@@ -133,8 +177,7 @@ final class HostGroups implements GroupSource {
 
   @Override
   public void denied(RoutingContext request, String action, String why) {
-    if (setup.hasActions()
-        && (actions.names().contains(action) || action.equals(BackupRoute.ACTION))) {
+    if (setup.hasActions() && (actions.names().contains(action) || TRANSFERS.contains(action))) {
       String who = setup.security().caller(request).toString();
       console.audit(null, new AuditLog.Entry(who, action, new JsonObject(), "", "DENIED", why, 0));
     }
@@ -145,7 +188,7 @@ final class HostGroups implements GroupSource {
     return new JsonObject()
         .put("seenFrom", host.nodeId())
         .put("timeMs", nowMs)
-        .put("outages", outages.toJson(host.nodeId(), limit, nowMs));
+        .put("outages", outages.toJson(limit, nowMs));
   }
 
   private void nodes(RoutingContext request) {

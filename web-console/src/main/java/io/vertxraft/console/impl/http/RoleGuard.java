@@ -14,6 +14,7 @@ import io.vertxraft.console.Caller;
 import io.vertxraft.console.impl.access.Denial;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Decides which role each console route needs. GET and HEAD need monitor unless they are listed
@@ -31,9 +32,10 @@ final class RoleGuard {
           "runs", AccessRole.ADMIN,
           "audit", AccessRole.ADMIN,
           "diagnostics", AccessRole.ADMIN,
+          "restore", AccessRole.ADMIN,
           "backup", AccessRole.ADMIN);
 
-  private static final Set<String> DOWNLOADS = Set.of(BackupRoute.ACTION, HistoryRoutes.BUNDLE);
+  private static final Set<String> DOWNLOADS = Set.of(BackupRoute.ACTION, BundleRoute.ACTION);
 
   private RoleGuard() {}
 
@@ -46,18 +48,20 @@ final class RoleGuard {
     if (access == null) {
       return;
     }
-    Handler<RoutingContext> auditDenial =
-        request -> {
-          Caller caller = access.identify(request.request());
-          if (caller.role() != null && !caller.has(AccessRole.ADMIN)) {
-            String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
-            denials.record(
-                request, request.pathParams().getOrDefault("name", BackupRoute.ACTION), why);
-          }
-          request.next();
-        };
-    router.post(API + "actions/:name").handler(auditDenial);
-    router.route(API + "backup*").handler(auditDenial);
+    Function<String, Handler<RoutingContext>> auditDenial =
+        action ->
+            request -> {
+              Caller caller = access.identify(request.request());
+              if (caller.role() != null && !caller.has(AccessRole.ADMIN)) {
+                String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
+                denials.record(request, request.pathParams().getOrDefault("name", action), why);
+              }
+              request.next();
+            };
+    router.post(API + "actions/:name").handler(auditDenial.apply(null));
+    router.route(API + "backup*").handler(auditDenial.apply(BackupRoute.ACTION));
+    router.get(API + "diagnostics.zip").handler(auditDenial.apply(BundleRoute.ACTION));
+    router.post(API + "restore").handler(auditDenial.apply(RestoreRoute.ACTION));
     router.route().handler(access.require(AccessRole.MONITOR));
     router
         .route(API + "*")
@@ -79,7 +83,7 @@ final class RoleGuard {
         .handler(request -> auditDenial(request, console, BackupRoute.ACTION));
     router
         .get(API + "diagnostics.zip")
-        .handler(request -> auditDenial(request, console, HistoryRoutes.BUNDLE));
+        .handler(request -> auditDenial(request, console, BundleRoute.ACTION));
     router.route().handler(request -> access.require(roleOfMethod(request)).handle(request));
     ENDPOINTS.forEach((name, role) -> router.route(API + name + "*").handler(access.require(role)));
     if (access.isEnabled()) {

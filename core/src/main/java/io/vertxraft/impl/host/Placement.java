@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.liveness;
+package io.vertxraft.impl.host;
 
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,0 +1,148 @@
+package io.vertxraft.console.impl.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.text.Words;
+
+/** One period in which a node was down, with its effect on the groups. Not thread-safe. */
+final class NodeOutage {
+  /** Samples that are further apart say nothing about the time between them. */
+  private static final long SAMPLE_GAP_MS_MAX = 15_000;
+
+  private final String nodeId;
+  private final int replicas;
+  private final int leaders;
+  private final long fromMs;
+
+  /** When the node was last seen down, or when it was back. */
+  private long untilMs;
+
+  private End end;
+  private int leaderlessMax;
+  private int unavailableMax;
+  private int groups;
+  private long unavailableMs;
+
+  /** The time of the last sample if it had unavailable groups, and otherwise 0. */
+  private long unavailableAtMs;
+
+  /** How an outage has ended. The names are stored. */
+  enum End {
+    RETURNED,
+    LEFT,
+    /** While the reporting node was not running. */
+    UNSEEN
+  }
+
+  NodeOutage(String nodeId, int replicas, int leaders, long fromMs) {
+    this.nodeId = nodeId;
+    this.replicas = replicas;
+    this.leaders = leaders;
+    this.fromMs = fromMs;
+    this.untilMs = fromMs;
+  }
+
+  /** Reads the form of {@link #stored}. */
+  static NodeOutage of(JsonObject json) {
+    NodeOutage outage =
+        new NodeOutage(
+            json.getString("culprit"),
+            json.getInteger("replicas"),
+            json.getInteger("leaders"),
+            json.getLong("fromMs"));
+    outage.untilMs = json.getLong("untilMs");
+    outage.end = json.getString("end") == null ? null : End.valueOf(json.getString("end"));
+    outage.leaderlessMax = json.getInteger("leaderlessMax");
+    outage.unavailableMax = json.getInteger("unavailableMax");
+    outage.groups = json.getInteger("groups");
+    outage.unavailableMs = json.getLong("unavailableMs");
+    return outage;
+  }
+
+  String nodeId() {
+    return nodeId;
+  }
+
+  boolean isOngoing() {
+    return end == null;
+  }
+
+  /** Notes that the node is still down, and how many local replicas have no leader. */
+  void lasts(int leaderless, long nowMs) {
+    leaderlessMax = Math.max(leaderlessMax, leaderless);
+    untilMs = nowMs;
+  }
+
+  /** Notes how many of the cluster's groups are unavailable, and returns whether that is a peak. */
+  boolean affects(int unavailable, int total, long nowMs) {
+    long sinceMs = nowMs - unavailableAtMs;
+    unavailableMs += sinceMs > 0 && sinceMs <= SAMPLE_GAP_MS_MAX ? sinceMs : 0;
+    unavailableAtMs = unavailable > 0 ? nowMs : 0;
+    boolean isPeak = unavailable > unavailableMax;
+    if (isPeak || groups == 0) {
+      unavailableMax = unavailable;
+      groups = total;
+    }
+    return isPeak;
+  }
+
+  void end(End how, long nowMs) {
+    end = how;
+    if (how != End.UNSEEN) {
+      affects(0, groups, nowMs);
+      untilMs = nowMs;
+    }
+  }
+
+  private JsonObject figures() {
+    return new JsonObject()
+        .put("culprit", nodeId)
+        .put("fromMs", fromMs)
+        .put("replicas", replicas)
+        .put("leaders", leaders)
+        .put("leaderlessMax", leaderlessMax)
+        .put("unavailableMax", unavailableMax)
+        .put("unavailableMs", unavailableMs)
+        .put("groups", groups);
+  }
+
+  JsonObject stored() {
+    return figures().put("untilMs", untilMs).put("end", end == null ? null : end.name());
+  }
+
+  /** Returns the form of the {@code outages} endpoint. */
+  JsonObject toJson(long nowMs) {
+    long durationMs = (isOngoing() ? nowMs : untilMs) - fromMs;
+    return figures()
+        .put("id", "node-" + nodeId + "-" + fromMs)
+        .put("toMs", isOngoing() ? null : untilMs)
+        .put("durationMs", durationMs)
+        .put("headline", headline(durationMs));
+  }
+
+  private String headline(long durationMs) {
+    return format(
+        "%s %s down for %s%s%s. It had %s and led %s.%s",
+        nodeId,
+        isOngoing() ? "has been" : "was",
+        end == End.UNSEEN ? "at least " : "",
+        Words.duration(durationMs),
+        end == End.LEFT ? " and then left the cluster" : "",
+        Words.count(replicas, "replica", "replicas"),
+        Words.count(leaders, "group", "groups"),
+        effect());
+  }
+
+  private String effect() {
+    if (unavailableMax == 0) {
+      return groups == 0 ? "" : " No group was seen unavailable.";
+    }
+    return format(
+        " Up to %,d of %s %s unavailable%s.",
+        unavailableMax,
+        Words.count(groups, "group", "groups"),
+        unavailableMax == 1 ? "was" : "were",
+        unavailableMs == 0 ? "" : ", for " + Words.duration(unavailableMs));
+  }
+}
