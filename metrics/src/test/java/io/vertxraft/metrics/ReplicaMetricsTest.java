@@ -24,6 +24,7 @@ class ReplicaMetricsTest {
                     RaftAlarm.TIMING_DIFFERS,
                     RaftAlarm.REGISTRY_UNAVAILABLE,
                     RaftAlarm.DUPLICATE_GROUP,
+                    RaftAlarm.REPLICATION_GAP,
                     RaftAlarm.DISK_FULL)))
         .hasSameElementsAs(Stream.of(RaftAlarm.class.getFields()).map(Field::getName).toList());
   }

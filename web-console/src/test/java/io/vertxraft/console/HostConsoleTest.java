@@ -12,8 +12,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertxraft.DrainReport;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RegistryStatus.Gap;
+import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.console.ConsoleServer.Answer;
 import io.vertxraft.console.impl.http.GroupsConsole;
 import io.vertxraft.examples.harness.Await;
@@ -174,6 +177,46 @@ class HostConsoleTest {
     host.down.add("n4");
     assertThat(banner().encode())
         .contains("QUORUM_LOST", "CRITICAL", "4 of 10 groups cannot be read or written");
+  }
+
+  @Test
+  void theBannerNamesGapsAndDrainsWithTheirRemedies() {
+    serveWithActions();
+    host.gaps = List.of(new Gap(Kind.FEW_ZONES, 10, List.of("g00000")));
+    host.operations =
+        List.of(new DrainReport(DrainReport.Kind.DRAIN, "n1", false, true, 0, 0, List.of()));
+    assertThat(banner().encode())
+        .contains("HEALTHY", "n1 is drained", "10 groups depend on one zone");
+
+    host.gaps = List.of(new Gap(Kind.ONE_ZONE, 5, List.of("g00000")));
+    assertThat(banner().encode())
+        .contains("DEGRADED", "5 groups depend on one zone", "nodes rebalance");
+
+    host.gaps = List.of(new Gap(Kind.MISSING_SHARD, 1, List.of("s")));
+    assertThat(banner().encode())
+        .contains(
+            "CRITICAL",
+            "group s is missing from the store",
+            "1 of 11 groups cannot",
+            "groups restore s");
+  }
+
+  @Test
+  void aQuorumLossIsStatedOnceAndHasItsOwnNextStep() {
+    serveWithActions();
+    host.down.addAll(List.of("n3", "n4"));
+    RaftAlarm leaderless = new RaftAlarm().setCode(RaftAlarm.NO_LEADER).setText("no leader");
+    RaftAlarm registry =
+        new RaftAlarm().setCode(RaftAlarm.REGISTRY_UNAVAILABLE).setText("no quorum");
+    host.alarms.putAll(
+        Map.of("n1", List.of(leaderless, registry), "n2", List.of(leaderless, registry)));
+
+    assertThat(banner().getString("nextStep"))
+        .contains("Quorum loss")
+        .doesNotContain("Decommission");
+    JsonObject nodes = get("api/v1/nodes").json();
+    assertThat(column(nodes, "alarms", "repeats")).containsExactly(true, false, true, true);
+    assertThat(column(nodes, "nodes", "zone")).contains("zone-n3");
   }
 
   @Test
@@ -395,6 +438,7 @@ class HostConsoleTest {
             "stopReplica[g00000]",
             "startReplica[g00000]",
             "moveReplica[g00001, n2, n5]",
+            "setReplicaCount[g00001, 3]",
             "destroyGroup[g00001]",
             "drain[n2]",
             "undrain[n2]",

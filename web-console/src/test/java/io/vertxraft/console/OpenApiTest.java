@@ -282,6 +282,11 @@ class OpenApiTest {
     host.advertise(ClusterDescription.SHARDS, "2");
     assertThat(get("backup/contents").getString("error"))
         .contains("only 1 of the store's 2 shards");
+    assertThat(get("backup/contents?partial=true").getJsonArray("missingShards"))
+        .containsExactly("shard-1-of-2");
+    assertThat(post("restore?group=new&dryRun=true", "").getString("text")).contains("new");
+    assertThat(post("restore?group=new", "no snapshot").getString("error"))
+        .contains("raftctl groups restore");
   }
 
   private void serve(String name, RaftConsoleBuilder builder) {

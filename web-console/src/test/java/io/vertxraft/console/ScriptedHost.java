@@ -19,6 +19,7 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.RegistryStatus;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -66,6 +67,7 @@ public final class ScriptedHost {
   final Map<String, List<RaftAlarm>> alarms = new ConcurrentHashMap<>();
   volatile Future<Void> outcome = Future.succeededFuture();
   volatile List<DrainReport> operations = List.of();
+  volatile List<RegistryStatus.Gap> gaps = List.of();
   private final long createdNanos = System.nanoTime();
   private final Map<String, GroupInfo> groups = new ConcurrentSkipListMap<>();
 
@@ -152,7 +154,9 @@ public final class ScriptedHost {
                         size * 3 / 5,
                         size / 5,
                         operations.stream().anyMatch(o -> o.nodeId().equals(id)),
-                        false))
+                        false,
+                        "zone-" + id,
+                        down.contains(id) ? "connection refused" : null))
             .toList();
     Map<String, String> attributes = new TreeMap<>();
     attributes.put(
@@ -179,7 +183,9 @@ public final class ScriptedHost {
             .setHeapUsedBytes(1 << 27)
             .setHeapMaxBytes(1 << 30)
             .setDiskFreeBytes(1L << 36),
-        new HostStatus.Traffic(elapsedMs(), 3 * elapsedMs(), 1_500, 9_000));
+        new HostStatus.Traffic(
+            elapsedMs(), 3 * elapsedMs(), 1_500, 9_000, down.size() * elapsedMs()),
+        nodeId.equals("n2") ? new RegistryStatus(NODES, "n2", gaps) : null);
   }
 
   private long elapsedMs() {

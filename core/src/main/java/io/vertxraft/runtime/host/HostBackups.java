@@ -20,7 +20,6 @@ import io.vertxraft.runtime.host.routing.GroupRoute;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 
@@ -29,13 +28,13 @@ public final class HostBackups {
   /**
    * The groups of a cluster.
    *
-   * @param ids complete if {@code silent} is empty
+   * @param ids in order; complete if {@code silent} is empty
    * @param listed those of which a replica has answered
    * @param led those that have a leader
    * @param silent the nodes that may hold further groups, if the registry cannot be read
    */
   public record Contents(
-      SortedSet<String> ids, Set<String> listed, Set<String> led, SortedSet<String> silent) {}
+      Set<String> ids, Set<String> listed, Set<String> led, Set<String> silent) {}
 
   private final HostRuntime host;
   private final HostParts parts;

@@ -200,10 +200,11 @@ class DormantReplicasTest {
     hosts.await(restart(List.of("n3")));
     HostBackups backups = new HostBackups(hosts.api("n3"));
 
-    assertThat(backups.isOpening(LAST)).isTrue();
+    assertThat(hosts.api("n3").replica(LAST)).isNull();
+    hosts.failureOf(backups.open(LAST, true, Runnable::run));
     hosts.run(2_000);
 
-    assertThat(backups.isOpening(LAST)).isFalse();
+    assertThat(hosts.api("n3").replica(LAST)).isNotNull();
   }
 
   @Test

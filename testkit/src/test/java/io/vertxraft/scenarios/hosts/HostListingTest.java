@@ -255,4 +255,19 @@ class HostListingTest {
     assertThat(hosts.await(hosts.api("n1").nodeStatus("n2")).attributes())
         .containsEntry("zone", "b");
   }
+
+  @Test
+  void aHostCountsTheCallsThatFail() {
+    SimHosts hosts = LifecycleFixture.started(1, 3);
+    hosts.create("g", "n1", "n2");
+    hosts.write("n3", "g");
+    assertThat(OperatedHosts.status(hosts, "n3").traffic().failures()).isZero();
+    hosts.host("n2").kill();
+
+    for (String node : List.of("n1", "n3")) {
+      assertThat(hosts.failureOf(hosts.api(node).group("g").apply(hosts.nextCommand())))
+          .isNotNull();
+      assertThat(OperatedHosts.status(hosts, node).traffic().failures()).isPositive();
+    }
+  }
 }

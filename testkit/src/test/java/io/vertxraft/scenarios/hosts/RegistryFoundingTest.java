@@ -151,7 +151,7 @@ class RegistryFoundingTest {
     hosts.create("g", "n2");
     hosts.startAll().run(3_000);
     RaftHost api = hosts.api("n3");
-    assertThat(hosts.failureOf(new HostBackups(hosts.api("n1")).groupIds()))
+    assertThat(hosts.failureOf(new HostBackups(hosts.api("n1")).contents(false)))
         .hasMessageContaining("more than one group");
     assertRejected(hosts, api.destroyGroup("g"), Reason.GROUP_EXISTS, "choose");
 

@@ -8,8 +8,10 @@ import static io.vertxraft.scenarios.hosts.OperatedHosts.id;
 import static io.vertxraft.scenarios.hosts.OperatedHosts.replicas;
 import static io.vertxraft.scenarios.hosts.OperatedHosts.status;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.DrainReport;
+import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.SimHost;
@@ -83,6 +85,17 @@ class RepairTest {
     kill("n1");
     hosts.run(3_000);
     assertThat(hosts.write("n2", id(0)).count()).isEqualTo(2);
+  }
+
+  @Test
+  void aDelayThatARestartWouldExceedIsRefused() {
+    RaftHostOptions options =
+        new RaftHostOptions()
+            .setReplaceAfterMs(600)
+            .setNodeId("n1")
+            .addNode(new Member("n1", "sim", 1));
+
+    assertThatThrownBy(options::validate).hasMessageContaining("use at least 3000, or 0");
   }
 
   @Test

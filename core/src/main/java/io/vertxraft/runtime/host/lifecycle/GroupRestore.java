@@ -66,7 +66,7 @@ final class GroupRestore implements RegisteredCreation.Call {
   /** Repeats an attempt only while the content is unread. */
   Future<Void> run(Supplier<Future<Void>> attempt) {
     return calls
-        .repeat(() -> GuardedCalls.guarded(attempt::get).map(true).recover(this::retryOrFail))
+        .repeat(() -> GuardedCalls.guarded(attempt).map(true).recover(this::retryOrFail))
         .mapEmpty();
   }
 

@@ -9,6 +9,7 @@ import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -128,9 +129,10 @@ public final class Gaps {
         placement.nodes(Placement.Condition.DRAINED).stream()
             .filter(id -> !parts.roster().excludes(id))
             .toList();
+    Comparator<String> any = Comparator.comparingInt(id -> 0);
     List<String> best = new ArrayList<>();
     while (best.size() < Math.min(voters.size(), candidates.size())) {
-      best.add(placement.choose(candidates, best, voters.size(), (a, b) -> 0, (a, b) -> 0));
+      best.add(placement.choose(candidates, best, voters.size(), any, any));
     }
     boolean isAvoidable = best.size() == voters.size() && !placement.dependsOnZone(best);
     return Optional.of(isAvoidable ? Kind.ONE_ZONE : Kind.FEW_ZONES);

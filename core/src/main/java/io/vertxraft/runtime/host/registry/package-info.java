@@ -15,6 +15,12 @@
  *   <li>Initial members that are down are absent in the charter, and join like any new replica.
  * </ul>
  *
+ * <h2>Where replicas should be</h2>
+ *
+ * <p>Format version 1 adds the nodes' zones and drains, the store's shards, and numbers of replicas
+ * that differ from the charters. No safety property rests on them: they direct repairs and reports.
+ * A rebuild carries over all but the numbers.
+ *
  * <h2>Building a registry</h2>
  *
  * <p>One node proposes a roster of a higher generation to all nodes that any of them knows. Once
