@@ -50,7 +50,12 @@ public final class ClusterArchive {
    * @param bytes the size of their snapshots
    */
   public record Summary(
-      ClusterDescription cluster, List<String> groupIds, long bytes, Missing missing) {}
+      ClusterDescription cluster, List<String> groupIds, long bytes, Missing missing) {
+    /** Creates the summary of a whole backup. */
+    public Summary(ClusterDescription cluster, List<String> groupIds, long bytes) {
+      this(cluster, groupIds, bytes, Missing.NONE);
+    }
+  }
 
   /**
    * What a partial backup lacks.
@@ -271,7 +276,12 @@ public final class ClusterArchive {
       zip.write(text);
     }
 
-    /** Ends the archive, and flushes it. */
+    /** Ends a whole archive, and flushes it. */
+    public Summary finish() throws IOException {
+      return finish(Missing.NONE);
+    }
+
+    /** Ends an archive that may lack groups, and flushes it. */
     public Summary finish(Missing missing) throws IOException {
       int count = Math.max(missing.groupIds().size(), missing.nodeIds().size());
       for (int from = 0; from < count; from += MISSING_PER_ENTRY) {

@@ -41,11 +41,12 @@ public final class ClusterImport {
    * @param zones by node, for those that have one
    */
   public record Target(
-      String clusterId,
-      String nodeId,
-      Set<String> nodes,
-      int replicas,
-      Map<String, String> zones) {}
+      String clusterId, String nodeId, Set<String> nodes, int replicas, Map<String, String> zones) {
+    /** Creates a target without zones. */
+    public Target(String clusterId, String nodeId, Set<String> nodes, int replicas) {
+      this(clusterId, nodeId, nodes, replicas, Map.of());
+    }
+  }
 
   /**
    * A finished import.
