@@ -192,6 +192,7 @@ class HostConsoleTest {
     assertThat(banner().encode())
         .contains("DEGRADED", "5 groups depend on one zone", "nodes rebalance");
 
+    host.down.add("n3");
     host.gaps = List.of(new Gap(Kind.MISSING_SHARD, 1, List.of("s")));
     assertThat(banner().encode())
         .contains(

@@ -193,7 +193,10 @@ final class ClusterBanner {
 
   private String nextStep() {
     MemberVerdict culprit = totals.culprit();
-    if (!down.isEmpty()) {
+    int missing = picture.registry().count(Kind.MISSING_SHARD);
+    if (missing > 0 && missing == totals.count(Writes.UNAVAILABLE)) {
+      return GapText.remedy(gaps.get(0));
+    } else if (!down.isEmpty()) {
       return afterNodeFailure();
     } else if (!unlisted.isEmpty()) {
       return format("Check that %s runs as a host, and retry.", unlisted.get(0).nodeId());
@@ -201,7 +204,7 @@ final class ClusterBanner {
       return format(
           "No node holds %s. Bring back a directory that does, or restore a backup. To discard a group, run 'raftctl groups destroy %s --confirm %2$s --force'.",
           Words.list(totals.lost().first()), totals.worstId());
-    } else if (!gaps.isEmpty() && (culprit == null || gaps.get(0).kind() == Kind.MISSING_SHARD)) {
+    } else if (!gaps.isEmpty() && culprit == null) {
       return GapText.remedy(gaps.get(0));
     } else if (culprit != null) {
       String remedy =
