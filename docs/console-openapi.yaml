@@ -1381,7 +1381,7 @@ components:
           description: With their first 10 steps.
         alarms:
           type: array
-          description: The serving node's, and those of the other nodes about themselves.
+          description: The serving node's, and those of the other nodes about themselves and about links to nodes that are up.
           items:
             type: object
             properties:

@@ -346,7 +346,9 @@ class ClusterBackupTest {
 
     Files.delete(home.resolve("all.zip"));
     succeeds(backup("n1") + " --group lonely", "group lonely");
-    succeeds("groups restore second ~/all.zip" + url("n1"), "group second was restored");
+    fails("groups restore second ~/all.zip" + url("n1"), "add --from lonely");
+    succeeds(
+        "groups restore second ~/all.zip --from lonely" + url("n1"), "group second was restored");
     assertThat(info("n1", "second").voters()).hasSize(1);
   }
 
@@ -379,8 +381,8 @@ class ClusterBackupTest {
 
     assertThat(raftctl(backup("n1") + " --skip-unavailable --timeout 3")).as("%s", output).isOne();
 
-    assertThat(output).contains("a PARTIAL backup with 2 groups", "It lacks lonely");
-    succeeds("backup verify ~/all.zip", "It lacks lonely");
+    assertThat(output).contains("only 2 groups", "PARTIAL, and lacks lonely");
+    succeeds("backup verify ~/all.zip", "PARTIAL, and lacks lonely");
     fails("groups restore lonely ~/all.zip" + url("n1"), "is a partial backup without group");
     fails(restore("a1", "a1"), "add --allow-partial");
     succeeds(restore("a1", "a1") + " --allow-partial", "with 2 replicas");
@@ -410,6 +412,15 @@ class ClusterBackupTest {
           .asString(StandardCharsets.UTF_8)
           .contains("tuned");
     }
+  }
+
+  @Test
+  void a_node_that_stays_away_after_a_restart_of_all_has_an_outage() {
+    List.of("n1", "n2", "n3").forEach(this::stop);
+    List.of("n1", "n2").forEach(id -> start(id, "n1,n2,n3"));
+
+    Await.untilAsserted(
+        "the report", () -> fails("outages" + url("n1"), "n3 has been down for at least"));
   }
 
   private String url(String node) {

@@ -129,17 +129,21 @@ class HostConsoleTest {
   }
 
   @Test
-  void theAlarmsOfOtherNodesAreShownUnlessTheyConcernAPeer() {
+  void theAlarmsOfOtherNodesAreShownUnlessTheyConcernAPeerThatIsDown() {
     serve(10, builder -> builder);
     RaftAlarm silent =
         new RaftAlarm().setCode(RaftAlarm.PEER_UNREACHABLE).setPeerId("n5").setText("n5 is silent");
     RaftAlarm full = new RaftAlarm().setCode(RaftAlarm.DISK_FULL).setText("no space");
-    host.alarms.putAll(Map.of("n1", List.of(silent), "n3", List.of(silent, full)));
+    RaftAlarm cut = new RaftAlarm(silent).setPeerId("n2").setText("n2 is silent");
+    host.down.add("n5");
+    host.alarms.putAll(Map.of("n1", List.of(silent), "n3", List.of(silent, full, cut)));
 
     JsonObject nodes = get("api/v1/nodes").json();
 
-    assertThat(column(nodes, "alarms", "text")).containsExactly("n5 is silent", "n3: no space");
-    assertThat(column(nodes, "alarms", "nodeId")).containsExactly("n1", "n3");
+    assertThat(column(nodes, "alarms", "text"))
+        .containsExactly("n5 is silent", "n3: no space", "n3: n2 is silent");
+    assertThat(column(nodes, "alarms", "nodeId")).containsExactly("n1", "n3", "n3");
+    assertThat(column(nodes, "alarms", "repeats")).containsExactly(true, false, false);
   }
 
   @Test

@@ -280,6 +280,7 @@ class OpenApiTest {
     serve("real-host", full(RaftConsole.builder(vertx, host)));
     assertThat(get("backup/contents").getJsonArray("groupIds")).containsExactly("shard-0-of-2");
     host.advertise(ClusterDescription.SHARDS, "2");
+    assertThat(get("health").getString("headline")).isEqualTo("1 shard is missing from the store");
     assertThat(get("backup/contents").getString("error"))
         .contains("only 1 of the store's 2 shards");
     assertThat(get("backup/contents?partial=true").getJsonArray("missingShards"))

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.host;
 
+import io.vertx.core.Future;
 import io.vertxraft.runtime.host.backup.BackupServer;
 import io.vertxraft.runtime.host.balancing.HostOperations;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
@@ -39,6 +40,7 @@ final class HostHandlers {
     calls.handle(HostProtocol.APPLY, lifecycle.registry().server()::serve);
     calls.handle(HostProtocol.ROSTER, news -> parts.cluster().adopt(news.roster()));
     calls.handle(HostProtocol.SURVEY, groups.founding()::accept);
+    calls.handle(HostProtocol.SUPPORTS_INTENT, none -> Future.succeededFuture());
     calls.handle(HostProtocol.CHECK, none -> groups.founding().check());
 
     calls.handle(HostProtocol.BEGIN, node.duties()::begin);

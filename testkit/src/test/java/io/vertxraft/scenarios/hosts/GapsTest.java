@@ -14,6 +14,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RegistryStatus.Gap;
 import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.impl.host.ShardSet;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
@@ -121,6 +122,25 @@ class GapsTest {
     hosts.startAll().run(30_000);
     assertThat(hosts.host("n1").api().parts().roster().generation()).isGreaterThan(1);
     assertGap(Kind.MISSING_SHARD, "shard-1-of-2");
+  }
+
+  @Test
+  void theRecordSurvivesWhenNodesAreEmptiedAsSoonAsThePreviousOneIsReady() {
+    hosts = started(1, 5);
+    hosts.create("g", "n1", "n2", "n3");
+    hosts.await(hosts.api("n1").setReplicaCount("g", 4));
+
+    for (String id : List.of("n4", "n5", "n3")) {
+      hosts.host(id).wipe();
+      hosts.await(hosts.host(id).start());
+      for (int i = 0; status(hosts, id).attributes().containsKey(Observation.REFILLING); i++) {
+        assertThat(i).isLessThan(600);
+        hosts.run(100);
+      }
+    }
+
+    hosts.run(30_000);
+    assertGap(Kind.FEW_REPLICAS, "g");
   }
 
   @Test

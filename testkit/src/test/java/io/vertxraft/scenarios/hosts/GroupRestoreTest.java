@@ -13,6 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.runtime.host.HostBackups;
 import io.vertxraft.runtime.host.model.Roster;
@@ -67,6 +68,17 @@ class GroupRestoreTest {
     hosts.await(hosts.api("n1").createGroup("g", THREE));
     hosts.await(hosts.api("n1").moveReplica("g", "n1", "n4"));
     assertThat(hosts.write("n4", "g").count()).isEqualTo(4);
+  }
+
+  @Test
+  void aShardTakesOnlyItsOwnBackup() {
+    start(6);
+    hosts.await(hosts.host("n1").api().recordShards(new ShardSet(2, 3, true)));
+    hosts.run(1_000);
+
+    assertThat(hosts.failureOf(restore("shard-0-of-2", backup)))
+        .hasMessageContaining("the keys of 'g'");
+    assertThat(holders(hosts, "shard-0-of-2")).isEmpty();
   }
 
   @Test

@@ -216,6 +216,7 @@ class HostCallsGoldenTest {
     hosts.await(caller.finalizeUpgrade());
     hosts.await(caller.setReadOnly(false));
     hosts.await(call("n4", "n1", "registry.check", new JsonObject()));
+    hosts.await(call("n4", "n1", "registry.format.1", new JsonObject()));
     hosts.await(call("n4", "n1", "lostGroups", new JsonObject()));
     RaftHost outsider = hosts.api("n2");
     hosts.await(outsider.undrain());

@@ -125,6 +125,20 @@ class RepairTest {
   }
 
   @Test
+  void aNodeThatDiesRightAfterItsDrainHasEndedIsReplaced() {
+    start("-----");
+    hosts.create("g", "n1", "n2", "n3");
+    hosts.await(hosts.api("n3").drain());
+    hosts.run(3_000);
+    hosts.await(hosts.api("n3").undrain());
+    kill("n3");
+
+    hosts.run(3 * DELAY_MS);
+
+    assertThat(voters("g")).doesNotContain("n3");
+  }
+
+  @Test
   void aZoneThatVanishesIsWaitedForAndItsLastNodeGetsTheDelayAgain() {
     start("aabbccdd");
     hosts.create("g", "n1", "n3", "n5");

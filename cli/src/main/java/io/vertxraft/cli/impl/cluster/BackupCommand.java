@@ -154,7 +154,7 @@ public final class BackupCommand extends ConsoleCommand {
       if (console.address().toString().endsWith("/groups/" + manifest.groupId() + "/")) {
         err()
             .println(
-                "raftctl: warning: this is only one group, and cannot restore a sharded store or a cluster of hosts: for that, omit --group");
+                "raftctl: warning: this is only one group, for 'raftctl groups restore': to back up the whole cluster, omit --group");
       }
       return manifest;
     }

@@ -45,7 +45,7 @@ final class GroupRestoreCommand extends ConsoleCommand {
   @Option(
       names = "--from",
       paramLabel = "GROUP",
-      description = "The group in the backup of a cluster (default: the same id).")
+      description = "The id of the group in the backup (default: the same id).")
   private String from;
 
   @Option(
@@ -72,12 +72,13 @@ final class GroupRestoreCommand extends ConsoleCommand {
       throw usageError(
           format("'%s' is not a file: name one that 'raftctl backup' has written", file));
     }
-    ArchivedGroup group = ArchivedGroup.find(file, from == null ? groupId : from);
-    if (from != null && !from.equals(group.manifest().groupId())) {
+    String sourceId = from == null ? groupId : from;
+    ArchivedGroup group = ArchivedGroup.find(file, sourceId);
+    if (!sourceId.equals(group.manifest().groupId())) {
       throw usageError(
           format(
-              "--from is '%s', but the file holds only group '%s'",
-              from, group.manifest().groupId()));
+              "'%s' holds only group '%s', not '%s': use another file, or add --from %2$s",
+              file, group.manifest().groupId(), sourceId));
     }
     int count =
         replicaCount != null

@@ -52,7 +52,7 @@ public record BackupReport(String text, JsonObject json) {
     String text =
         format(
             "%s%d groups of cluster %s (%s%s), %s, started %s; each group is consistent in itself, as of its own moment%s%s",
-            backup.missing().isEmpty() ? "all " : "a PARTIAL backup with ",
+            backup.missing().isEmpty() ? "all " : "only ",
             groups,
             PlainText.text(cluster.clusterId()),
             PlainText.text(cluster.program()),
@@ -87,6 +87,8 @@ public record BackupReport(String text, JsonObject json) {
     if (!missing.nodeIds().isEmpty()) {
       parts.add("any group that only " + String.join(", ", missing.nodeIds()) + " held");
     }
-    return parts.isEmpty() ? "" : PlainText.text(". It lacks " + String.join(", and ", parts));
+    return parts.isEmpty()
+        ? ""
+        : PlainText.text(". It is PARTIAL, and lacks " + String.join(", and ", parts));
   }
 }

@@ -87,7 +87,7 @@ public final class RestoreCommand extends SnapshotImportCommand {
       if (!missing.isEmpty() && !allowPartial) {
         throw new IllegalArgumentException(
             format(
-                "'%s' is a partial backup%s: use a whole one, or add --allow-partial and restore those groups later with 'raftctl groups restore'",
+                "'%s' is not a whole backup%s: use a whole one, or add --allow-partial and restore those groups later with 'raftctl groups restore'",
                 request.archive(), BackupReport.lack(missing)));
       }
     }

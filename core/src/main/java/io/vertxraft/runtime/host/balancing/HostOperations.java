@@ -75,7 +75,7 @@ public final class HostOperations {
     this.registry = lifecycle.registry();
     this.gaps = new Gaps(parts, registry, census);
     this.alarms = new NodeAlarms(parts, registry, gaps);
-    this.refill = new Refill(parts, census, attributes);
+    this.refill = new Refill(parts, registry, census, attributes);
     this.offers = new LeaderOffers(parts);
     this.balancer = new LeaderBalancer(parts, offers);
     this.drain = new LeaderDrain(parts, offers);

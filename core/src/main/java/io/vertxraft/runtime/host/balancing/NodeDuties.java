@@ -280,7 +280,9 @@ public final class NodeDuties {
       retired.remove(nodeId);
       drain.set(drain.isOn() && !nodeId.equals(parts.nodeId()));
     }
-    return store();
+    return kind == Kind.DRAIN && nodeId.equals(parts.nodeId())
+        ? store().compose(stored -> registry.recordDrain())
+        : store();
   }
 
   private boolean hasLeft(String nodeId) {

@@ -76,7 +76,7 @@ final class Repairs {
         Logger.Level.INFO,
         () ->
             format(
-                "host '%s': %s has been down for replaceAfterMs = %d, so its replicas are rebuilt elsewhere",
+                "host '%s': %s has been down for replaceAfterMs = %d, and is due for a repair",
                 parts.nodeId(), nodeId, parts.options().getReplaceAfterMs()));
     Relocation mover = new Relocation(parts, census, move, Kind.REPAIR, nodeId, new Limits(nodeId));
     movers.put(nodeId, mover);

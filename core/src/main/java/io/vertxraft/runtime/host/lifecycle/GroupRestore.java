@@ -10,6 +10,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.impl.backup.Upload;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
@@ -135,6 +136,15 @@ final class GroupRestore implements RegisteredCreation.Call {
 
   /** The identity takes part in the gap, so two restores of one backup use different indexes. */
   private SnapshotManifest successor(SnapshotManifest backup, GroupCharter charter) {
+    ShardSet store = parts.roster().intent().store();
+    if (store != null
+        && !backup.groupId().equals(groupId)
+        && ShardSet.groupIds(store.shards()).contains(groupId)) {
+      throw new IllegalArgumentException(
+          format(
+              "'%s' is a shard of the store, but the backup has the keys of '%s': use a backup of that shard",
+              groupId, backup.groupId()));
+    }
     long nowMs = parts.scheduler().wallMillis();
     String wrongClock = new RestoreClock(nowMs, backup.savedAtMs()).error();
     if (wrongClock != null) {

@@ -6,6 +6,7 @@ import io.vertxraft.RegistryStatus.Gap;
 import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.impl.host.Placement;
 import io.vertxraft.impl.host.ShardSet;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;
@@ -39,6 +40,9 @@ public final class Gaps {
   private List<Gap> found = List.of();
   private Future<?> round = Future.succeededFuture();
 
+  /** The roster of the last comparison; a change may have recorded a store or a zone. */
+  private Roster compared = Roster.NONE;
+
   /** The ticks until the next comparison. */
   private int pause;
 
@@ -58,7 +62,8 @@ public final class Gaps {
     if (!isJudge()) {
       found = List.of();
       pause = 0;
-    } else if (round.isComplete() && --pause <= 0) {
+    } else if (round.isComplete() && (--pause <= 0 || parts.roster().isNewerThan(compared))) {
+      compared = parts.roster();
       round = census.take().compose(this::compare);
     }
   }

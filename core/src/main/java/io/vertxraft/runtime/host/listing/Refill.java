@@ -14,6 +14,8 @@ import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
+import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.spi.RaftScheduler;
@@ -23,8 +25,9 @@ import java.util.List;
 
 /**
  * Keeps a host that has started with an empty directory from being ready until it counts in the
- * groups that list it as a voter. Only the other nodes know those groups, so it asks them. The
- * empty start is stored, and a restart does not end the wait. Confined to the host's context.
+ * groups that list it as a voter, and in the registry. Only the other nodes know those groups, so
+ * it asks them. The empty start is stored, and a restart does not end the wait. Confined to the
+ * host's context.
  *
  * <p>A silent node delays readiness only briefly, because the first node of a new cluster may have
  * to be ready before the next is started. The check continues until all nodes have answered.
@@ -37,6 +40,7 @@ public final class Refill {
   private static final int CHECKS_PER_TIMEOUT = 4;
 
   private final HostParts parts;
+  private final Registry registry;
   private final GroupCensus census;
   private final Attributes attributes;
   private long startedAt;
@@ -46,7 +50,8 @@ public final class Refill {
   /** The silent nodes, once nothing else is awaited. */
   private List<String> silent = List.of();
 
-  public Refill(HostParts parts, GroupCensus census, Attributes attributes) {
+  public Refill(HostParts parts, Registry registry, GroupCensus census, Attributes attributes) {
+    this.registry = registry;
     this.parts = parts;
     this.census = census;
     this.attributes = attributes;
@@ -93,7 +98,9 @@ public final class Refill {
             .filter(peer -> peer.isUp() && peer.isRestarting())
             .map(PeerHost::nodeId)
             .toList();
-    census.take().onSuccess(all -> judge(all, opening));
+    registry
+        .listsThisNode()
+        .onSuccess(listed -> census.take().onSuccess(all -> judge(all, opening, listed)));
   }
 
   private boolean isStillSilent(String nodeId) {
@@ -101,11 +108,14 @@ public final class Refill {
     return peer != null && peer.state() == NodeLiveness.State.DOWN;
   }
 
-  private void judge(GroupCensus.Result all, List<String> opening) {
+  private void judge(GroupCensus.Result all, List<String> opening, boolean isInRegistry) {
     if (isClosed) {
       return;
     }
     String reason = reason(all, opening);
+    if (reason == null && isInRegistry && !counts(Roster.REGISTRY)) {
+      reason = "it has started empty, and does not count yet in the registry";
+    }
     attributes.put(Observation.REFILLING, reason);
     silent = reason == null ? all.unreachable() : List.of();
     if (reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder)) {
@@ -118,7 +128,7 @@ public final class Refill {
   /** Returns why the host is not ready, or null. */
   private String reason(GroupCensus.Result all, List<String> opening) {
     List<GroupInfo> owed =
-        all.groups().stream().filter(group -> expects(group) && !counts(group)).toList();
+        all.groups().stream().filter(group -> expects(group) && !counts(group.groupId())).toList();
     if (!owed.isEmpty()) {
       return format(
           "it has started empty, and does not count yet in %s '%s'",
@@ -152,8 +162,8 @@ public final class Refill {
   }
 
   /** A replica that has failed or is stopped needs an operator, and does not hold up the host. */
-  private boolean counts(GroupInfo group) {
-    Replica replica = parts.replicas().get(group.groupId());
+  private boolean counts(String groupId) {
+    Replica replica = parts.replicas().get(groupId);
     if (replica == null) {
       return false;
     }

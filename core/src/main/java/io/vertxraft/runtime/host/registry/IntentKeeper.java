@@ -7,9 +7,11 @@ import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Describe;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Keeps the {@link Intent} current. Each node records its zone and whether it is drained, and takes
@@ -17,7 +19,7 @@ import java.util.Map;
  * ping announces, in case the node stops first. Confined to the host's context.
  */
 final class IntentKeeper {
-  private static final int DRAIN_TIMEOUTS = 3;
+  private static final int DRAIN_TIMEOUTS = 2;
 
   private final HostParts parts;
   private final LifecycleCalls calls;
@@ -53,8 +55,8 @@ final class IntentKeeper {
   }
 
   /**
-   * Waits briefly until this node's drain is recorded, because the node may be stopped next. A
-   * drain does not depend on the registry, which makes no repairs while it is unavailable.
+   * Waits briefly until this node's drain or its end is recorded, because the node may be stopped
+   * next. A drain does not depend on the registry, which makes no repairs while it is unavailable.
    */
   Future<Void> recordDrain() {
     return parts.options().getReplaceAfterMs() == 0
@@ -81,7 +83,9 @@ final class IntentKeeper {
       // A member was late at the first start, and a cluster without groups has nothing to roll
       // back.
       if (state.roster().isComplete() && state.table().isEmpty()) {
-        pending = finalizeUpgrade(own);
+        pending = finalizeUpgrade(own, parts.liveness()::isUp);
+      } else if (parts.options().getGroupDefaults().isAutoFinalizeUpgrade()) {
+        pending = finalizeUpgrade(own, any -> true);
       }
     } else if (!state.roster().intent().isRecorded()) {
       pending = client.refresh();
@@ -92,9 +96,19 @@ final class IntentKeeper {
 
   /**
    * Switches the registry to its present format, which shows in the roster with the next command.
+   * Any node may become a voter later, so not only the present members must support that format.
+   *
+   * @param mustAnswer selects the nodes that are asked
    */
-  Future<?> finalizeUpgrade(Replica own) {
-    return calls.here(own.node().finalizeUpgrade()).compose(raised -> client.refresh());
+  Future<?> finalizeUpgrade(Replica own, Predicate<String> mustAnswer) {
+    Roster roster = parts.roster();
+    return Future.all(
+            roster.nodes().keySet().stream()
+                .filter(id -> !roster.excludes(id) && mustAnswer.test(id))
+                .map(id -> parts.calls().call(id, HostProtocol.SUPPORTS_INTENT, null))
+                .toList())
+        .compose(supported -> calls.here(own.node().finalizeUpgrade()))
+        .compose(raised -> client.refresh());
   }
 
   /** A ping may be older than the record, so only the node itself ends its drain. */

@@ -43,6 +43,7 @@ public final class Registry {
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final LocalReplicas replicas;
+  private final GroupRouter router;
   private final RegistryClient client;
   private final RegistryServer server;
   private final CatalogReport report;
@@ -62,6 +63,7 @@ public final class Registry {
     this.parts = parts;
     this.calls = calls;
     this.replicas = replicas;
+    this.router = router;
     this.client = new RegistryClient(parts, calls, router);
     this.server = new RegistryServer(parts, calls);
     this.report = new CatalogReport(parts, replicas, client);
@@ -131,13 +133,34 @@ public final class Registry {
   /** Finalizes the registry's upgrade if this host runs its replica. */
   public Future<Void> finalizeUpgrade() {
     return awaitsFinalization()
-        ? intent.finalizeUpgrade(server.replica()).mapEmpty()
+        ? intent.finalizeUpgrade(server.replica(), any -> true).mapEmpty()
         : Future.succeededFuture();
   }
 
   /** Records this node's drain, if repairs could otherwise miss it. Never fails. */
   public Future<Void> recordDrain() {
     return intent.recordDrain();
+  }
+
+  /**
+   * Asks the hosts whether the registry lists this node and can refill it. While all nodes are up,
+   * one without a leader elects one or is rebuilt. Never fails.
+   */
+  public Future<Boolean> listsThisNode() {
+    Replica own = parts.replicas().get(Roster.REGISTRY);
+    if (own != null && own.view().leaderId() != null) {
+      // A replica that is being refilled knows its leader before it knows the members.
+      return Future.succeededFuture(true);
+    }
+    router.forget(Roster.REGISTRY);
+    return router
+        .locate(Roster.REGISTRY)
+        .map(
+            route ->
+                (route.leaderId() != null
+                        || parts.liveness().peers().stream().allMatch(PeerHost::isUp))
+                    && route.nodes().contains(parts.nodeId()))
+        .otherwise(false);
   }
 
   /** Returns what the local replica knows, or null if none runs. */

@@ -329,7 +329,6 @@ public final class LocalReplicas {
             .setElectionTimeoutMs(shared.getElectionTimeoutMs())
             .setHeartbeatIntervalMs(shared.getHeartbeatIntervalMs())
             .setClockDriftMaxPercent(shared.getClockDriftMaxPercent())
-            .setAutoFinalizeUpgrade(shared.isAutoFinalizeUpgrade())
             .setRestartCheck(shared.getRestartCheck())
             .setStorageStallMs(shared.getStorageStallMs())
             .setAddress(shared.getAddress())

@@ -126,6 +126,10 @@ public final class HostProtocol {
           RosterNews.CODEC,
           new Codec<>(SurveyAnswer::toJson, SurveyAnswer::fromJson));
 
+  /** Succeeds on a node that supports the registry's format version 1. */
+  public static final HostCall<Void, Void> SUPPORTS_INTENT =
+      new HostCall<>("registry.format.1", Codec.EMPTY, Codec.DONE);
+
   /** Asks the first node to build the registry if that is due. */
   public static final HostCall<Void, Void> CHECK =
       new HostCall<>("registry.check", Codec.EMPTY, Codec.DONE);

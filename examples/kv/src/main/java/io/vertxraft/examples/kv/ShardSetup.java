@@ -93,8 +93,10 @@ final class ShardSetup {
   /** A store that was upgraded or restored is recorded once the registry can do so. */
   private void keepRecorded() {
     ShardSet recorded = registry.recordedShards();
+    // The call also gives a lone restored node its registry.
+    boolean mayRecord = registry.recordsShards() || RegisteredNodes.of(host).isEmpty();
     Future<?> checked =
-        registry.recordsShards() && (recorded == null || !recorded.isComplete())
+        mayRecord && (recorded == null || !recorded.isComplete())
             ? registry.recordShards(new ShardSet(layout.shards(), layout.replicas(), true))
             : Future.succeededFuture();
     checked.onComplete(any -> vertx.setTimer(RECORD_CHECK_MS, id -> keepRecorded()));

@@ -86,14 +86,26 @@ final class ClusterBanner {
     count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
     count(problems, GroupState.DEGRADED, "is degraded", "are degraded");
     count(problems, GroupState.STOPPED, "is stopped", "are stopped");
+    if (totals.missingShards() > 0 && !namesMissingShards()) {
+      problems.add(
+          Words.count(totals.missingShards(), "shard is", "shards are")
+              + " missing from the store");
+    }
     gaps.forEach(gap -> problems.add(GapText.problem(gap)));
     if (lacksRegistry) {
-      problems.add("the registry is unavailable");
+      problems.add(
+          picture.registry().leaderId() == null
+              ? "the registry is unavailable"
+              : "not every node can use the registry");
     }
     if (problems.isEmpty() && totals.worstId() != null) {
       problems.add(format("group %s is not in sync yet", totals.worstId()));
     }
     return problems;
+  }
+
+  private boolean namesMissingShards() {
+    return picture.registry().count(Kind.MISSING_SHARD) > 0;
   }
 
   private static void name(List<String> problems, List<String> nodes, String one, String many) {
@@ -193,9 +205,11 @@ final class ClusterBanner {
 
   private String nextStep() {
     MemberVerdict culprit = totals.culprit();
-    int missing = picture.registry().count(Kind.MISSING_SHARD);
+    int missing = totals.missingShards();
     if (missing > 0 && missing == totals.count(Writes.UNAVAILABLE)) {
-      return GapText.remedy(gaps.get(0));
+      return namesMissingShards()
+          ? GapText.remedy(gaps.get(0))
+          : "Wait until a new store has its shards. Otherwise restore the missing ones with 'raftctl groups restore'.";
     } else if (!down.isEmpty()) {
       return afterNodeFailure();
     } else if (!unlisted.isEmpty()) {

@@ -25,6 +25,7 @@ import java.util.OptionalInt;
  * @param worstId the id of a group in the worst state, or null if all are healthy
  * @param culprit a member of that group that is not in order, or null
  * @param lost the groups without any replica, which count as unavailable
+ * @param missingShards the shards that do not exist, which count likewise
  */
 public record GroupTotals(
     State state,
@@ -32,7 +33,8 @@ public record GroupTotals(
     OptionalInt faultTolerance,
     String worstId,
     MemberVerdict culprit,
-    GroupOverview.Lost lost) {
+    GroupOverview.Lost lost,
+    int missingShards) {
 
   private record Verdict(QuorumSummary summary, State state, Writes writes, OptionalInt spare) {}
 
@@ -58,7 +60,7 @@ public record GroupTotals(
     if (lost.count() > 0) {
       writes.merge(Writes.UNAVAILABLE, lost.count(), Integer::sum);
       return new GroupTotals(
-          State.QUORUM_LOST, writes, OptionalInt.empty(), lost.first().get(0), null, lost);
+          State.QUORUM_LOST, writes, OptionalInt.empty(), lost.first().get(0), null, lost, 0);
     }
     boolean isKnown = verdicts.stream().allMatch(each -> each.spare().isPresent());
     return new GroupTotals(
@@ -69,7 +71,8 @@ public record GroupTotals(
             : OptionalInt.empty(),
         worstId,
         worst == null ? null : culprit(worst.summary()),
-        lost);
+        lost,
+        0);
   }
 
   /** Counts the shards that are missing from the store as unavailable. */
@@ -80,7 +83,8 @@ public record GroupTotals(
     Map<Writes, Integer> all = new EnumMap<>(Writes.class);
     all.putAll(writes);
     all.merge(Writes.UNAVAILABLE, shards, Integer::sum);
-    return new GroupTotals(State.QUORUM_LOST, all, OptionalInt.empty(), worstId, culprit, lost);
+    return new GroupTotals(
+        State.QUORUM_LOST, all, OptionalInt.empty(), worstId, culprit, lost, shards);
   }
 
   private static Verdict judge(GroupInfo group) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The nodes of a cluster and the counts of its groups at one moment.
@@ -67,9 +68,7 @@ public record HostPicture(
 
   /** Returns the number of groups that should exist. */
   int groupCount() {
-    return GroupRows.total(groups)
-        + totals.lost().count()
-        + registry().count(RegistryStatus.Kind.MISSING_SHARD);
+    return GroupRows.total(groups) + totals.lost().count() + totals.missingShards();
   }
 
   List<DrainReport> operations() {
@@ -136,10 +135,17 @@ public record HostPicture(
     }
     JsonArray alarms = new JsonArray();
     own().alarms().forEach(alarm -> alarms.add(alarm.toJson().put("nodeId", own().nodeId())));
-    // Alarms about peers would be repeated by every node.
+    // Every node would repeat an alarm about a peer that is down.
+    Set<String> up =
+        own().nodes().stream()
+            .filter(NodeInfo::up)
+            .map(NodeInfo::nodeId)
+            .collect(Collectors.toSet());
     for (HostStatus status : statuses.subList(1, statuses.size())) {
       for (RaftAlarm alarm : status.alarms()) {
-        if (alarm.getPeerId() == null) {
+        boolean isOfLink =
+            RaftAlarm.PEER_UNREACHABLE.equals(alarm.getCode()) && up.contains(alarm.getPeerId());
+        if (alarm.getPeerId() == null || isOfLink) {
           String text = status.nodeId() + ": " + alarm.getText();
           alarms.add(alarm.toJson().put("nodeId", status.nodeId()).put("text", text));
         }
@@ -149,7 +155,11 @@ public record HostPicture(
     for (Object each : alarms) {
       JsonObject alarm = (JsonObject) each;
       String code = alarm.getString("code");
-      alarm.put("repeats", OF_CLUSTER.contains(code) ? !said.add(code) : said.contains(code));
+      boolean isOfLink =
+          alarm.getString("peerId") != null && up.contains(alarm.getString("peerId"));
+      alarm.put(
+          "repeats",
+          OF_CLUSTER.contains(code) ? !said.add(code) : said.contains(code) && !isOfLink);
     }
     AdvertisedWarnings warnings = new AdvertisedWarnings();
     statuses.forEach(status -> warnings.add(status.nodeId(), status.attributes()));

@@ -11,6 +11,7 @@ import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RegistryStatus;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import java.util.ArrayList;
@@ -155,8 +156,7 @@ public final class HostSurvey {
     GroupOverview groups = listed.value();
     Map<String, Double> rates = load.advance(groups.busy(), listed.nanos()).orElse(null);
     GroupTotals totals =
-        GroupTotals.of(groups.cohorts(), lost)
-            .withMissing(HostPicture.registryIn(statuses).count(RegistryStatus.Kind.MISSING_SHARD));
+        GroupTotals.of(groups.cohorts(), lost).withMissing(missingShards(statuses, groups, lost));
     history.unavailable(totals.count(Writes.UNAVAILABLE), listed.timeMs());
     return new HostPicture(
         clusterId,
@@ -166,6 +166,20 @@ public final class HostSurvey {
         new ClusterMap(groups, rates),
         history.figures(),
         options.getMemberConsoles());
+  }
+
+  /** A store with fewer groups than shards lacks some, even if no registry says so yet. */
+  private static int missingShards(
+      List<HostStatus> statuses, GroupOverview groups, GroupOverview.Lost lost) {
+    String shards = statuses.get(0).attributes().getOrDefault(ClusterDescription.SHARDS, "");
+    int existing =
+        groups.cohorts().stream().mapToInt(GroupOverview.Cohort::size).sum() + lost.count();
+    int counted =
+        shards.matches("[0-9]{1,9}") && groups.unreachable().isEmpty()
+            ? Integer.parseInt(shards) - existing
+            : 0;
+    return Math.max(
+        counted, HostPicture.registryIn(statuses).count(RegistryStatus.Kind.MISSING_SHARD));
   }
 
   /** Returns a status followed by those of the peers that answer. */

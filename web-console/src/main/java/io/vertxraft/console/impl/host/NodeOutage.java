@@ -18,6 +18,9 @@ final class NodeOutage {
   /** When the node was last seen down, or when it was back. */
   private long untilMs;
 
+  /** Whether the node was down already when the reporting one started. */
+  private boolean wasUnheard;
+
   private End end;
   private int leaderlessMax;
   private int unavailableMax;
@@ -43,6 +46,13 @@ final class NodeOutage {
     this.untilMs = fromMs;
   }
 
+  /** Returns the outage of a node that has not answered since this one started. */
+  static NodeOutage sinceStart(String nodeId, long startMs) {
+    NodeOutage outage = new NodeOutage(nodeId, 0, 0, startMs);
+    outage.wasUnheard = true;
+    return outage;
+  }
+
   /** Reads the form of {@link #stored}. */
   static NodeOutage of(JsonObject json) {
     NodeOutage outage =
@@ -51,6 +61,7 @@ final class NodeOutage {
             json.getInteger("replicas"),
             json.getInteger("leaders"),
             json.getLong("fromMs"));
+    outage.wasUnheard = json.getBoolean("unheard", false);
     outage.untilMs = json.getLong("untilMs");
     outage.end = json.getString("end") == null ? null : End.valueOf(json.getString("end"));
     outage.leaderlessMax = json.getInteger("leaderlessMax");
@@ -108,7 +119,10 @@ final class NodeOutage {
   }
 
   JsonObject stored() {
-    return figures().put("untilMs", untilMs).put("end", end == null ? null : end.name());
+    return figures()
+        .put("untilMs", untilMs)
+        .put("unheard", wasUnheard)
+        .put("end", end == null ? null : end.name());
   }
 
   /** Returns the form of the {@code outages} endpoint. */
@@ -123,14 +137,18 @@ final class NodeOutage {
 
   private String headline(long durationMs) {
     return format(
-        "%s %s down for %s%s%s. It had %s and led %s.%s",
+        "%s %s down for %s%s%s.%s%s",
         nodeId,
         isOngoing() ? "has been" : "was",
-        end == End.UNSEEN ? "at least " : "",
+        end == End.UNSEEN || wasUnheard ? "at least " : "",
         Words.duration(durationMs),
         end == End.LEFT ? " and then left the cluster" : "",
-        Words.count(replicas, "replica", "replicas"),
-        Words.count(leaders, "group", "groups"),
+        wasUnheard
+            ? ""
+            : format(
+                " It had %s and led %s.",
+                Words.count(replicas, "replica", "replicas"),
+                Words.count(leaders, "group", "groups")),
         effect());
   }
 

@@ -11,6 +11,7 @@ import io.vertxraft.console.impl.host.NodeOutage.End;
 import io.vertxraft.impl.host.HostNotes;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
+import io.vertxraft.impl.quorum.RegisteredNodes;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -38,6 +39,8 @@ public final class NodeOutages {
   /** Null for a host that the application implements. */
   private final HostNotes notes;
 
+  private final RaftHost host;
+
   /** Newest first. */
   private final Deque<NodeOutage> reports = new ArrayDeque<>();
 
@@ -53,10 +56,11 @@ public final class NodeOutages {
   private boolean hasNews;
 
   public NodeOutages(RaftHost host) {
+    this.host = host;
     this.notes = host instanceof HostNotes own ? own : null;
   }
 
-  /** Takes a sample. A node that has never answered has no outage. Never fails. */
+  /** Takes a sample. A node that has never joined the cluster has no outage. Never fails. */
   public Future<Void> see(HostStatus status, long nowMs) {
     if (status.nodes().isEmpty()) {
       // The host is starting or closed.
@@ -83,10 +87,14 @@ public final class NodeOutages {
     Map<String, NodeInfo> nodes = new HashMap<>();
     for (NodeInfo node : status.nodes()) {
       nodes.put(node.nodeId(), node);
-      if (!node.up() && node.contactAgeMs() >= 0 && !ongoing.containsKey(node.nodeId())) {
-        begin(
-            new NodeOutage(
-                node.nodeId(), node.replicas(), node.leaders(), nowMs - node.contactAgeMs()));
+      String id = node.nodeId();
+      if (node.up() || ongoing.containsKey(id)) {
+        continue;
+      }
+      if (node.contactAgeMs() >= 0) {
+        begin(new NodeOutage(id, node.replicas(), node.leaders(), nowMs - node.contactAgeMs()));
+      } else if (nowMs - loadedAtMs >= FIRST_CONTACT_MS && RegisteredNodes.of(host).contains(id)) {
+        begin(NodeOutage.sinceStart(id, loadedAtMs));
       }
     }
     if (nowMs - loadedAtMs >= FIRST_CONTACT_MS) {
