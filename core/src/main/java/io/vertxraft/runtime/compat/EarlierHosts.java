@@ -16,4 +16,10 @@ public final class EarlierHosts {
   public static List<String> accepted(Collection<String> groupIds) {
     return List.copyOf(groupIds);
   }
+
+  /** Returns whether a registry of this format records zones, drains and numbers of replicas. */
+  @Since("0.1.0")
+  public static boolean recordsIntent(int formatVersion) {
+    return formatVersion > 0;
+  }
 }

@@ -12,6 +12,7 @@ import io.vertxraft.Member;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.runtime.compat.EarlierHosts;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.Intent;
@@ -76,7 +77,7 @@ public final class RegistryState implements StateMachine {
     for (Command command : batch) {
       List<Optional<IdStatus>> results = new ArrayList<>();
       for (RegistryOperation each : RegistryOperation.decode(new JsonArray(command.payload()))) {
-        execute(each, command.index(), command.formatVersion() > 0);
+        execute(each, command.index(), EarlierHosts.recordsIntent(command.formatVersion()));
         results.add(result(each));
       }
       replies.add(RegistryOperation.encodeResults(results).toBuffer());
