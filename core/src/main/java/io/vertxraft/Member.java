@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.witness.WitnessVoters;
 import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.spi.GroupIdentity;
@@ -11,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The id, peer address and election priority of a group member. Immutable. */
+/** The id, peer address, election priority and role of a group member. Immutable. */
 @DataObject
 public class Member {
   private static final OptionReader READER =
@@ -28,6 +29,7 @@ public class Member {
 
   private final int port;
   private final int priority;
+  private final boolean witness;
 
   /**
    * Creates a member with the default priority.
@@ -51,6 +53,10 @@ public class Member {
    * @throws IllegalArgumentException if an argument is invalid
    */
   public Member(String nodeId, String host, int port, int priority) {
+    this(nodeId, host, port, priority, false);
+  }
+
+  private Member(String nodeId, String host, int port, int priority, boolean witness) {
     this.nodeId = GroupIdentity.requireId("nodeId", nodeId);
     if (host == null || host.isBlank()) {
       throw new IllegalArgumentException(format("host of member '%s' is missing", nodeId));
@@ -66,6 +72,7 @@ public class Member {
     this.host = plainHost(nodeId, host);
     this.port = port;
     this.priority = priority;
+    this.witness = witness;
   }
 
   /** Strips whitespace and IPv6 brackets, and rejects text that is more than a host. */
@@ -84,10 +91,10 @@ public class Member {
 
   /** Copies a member. */
   public Member(Member other) {
-    this(other.nodeId, other.host, other.port, other.priority);
+    this(other.nodeId, other.host, other.port, other.priority, other.witness);
   }
 
-  /** Reads {@code nodeId}, {@code host}, {@code port} and {@code priority}. */
+  /** Reads {@code nodeId}, {@code host}, {@code port}, {@code priority} and {@code witness}. */
   public Member(JsonObject json) {
     this(READER.read(json), DEFAULT_PRIORITY);
   }
@@ -97,15 +104,20 @@ public class Member {
         json.getString("nodeId"),
         json.getString("host"),
         json.getInteger("port", 0),
-        json.getInteger("priority", defaultPriority));
+        json.getInteger("priority", defaultPriority),
+        json.getBoolean("witness", false));
   }
 
   /**
-   * Parses the command-line form {@code id=host:port}, with IPv6 addresses in brackets.
+   * Parses the command-line form {@code id=host:port}, with IPv6 addresses in brackets. A witness
+   * is written {@code id=host:port/witness}.
    *
    * @throws IllegalArgumentException if the text does not have this form
    */
   public static Member parse(String text) {
+    if (text.endsWith(OptionText.WITNESS)) {
+      return parse(text.substring(0, text.length() - OptionText.WITNESS.length())).asWitness();
+    }
     int equals = text.indexOf('=');
     int colon = text.lastIndexOf(':');
     if (equals < 1 || colon < equals + 2 || colon == text.length() - 1) {
@@ -150,16 +162,31 @@ public class Member {
 
   /** Returns a copy with the given priority. */
   public Member withPriority(int newPriority) {
-    return new Member(nodeId, host, port, newPriority);
+    return new Member(nodeId, host, port, newPriority, witness);
+  }
+
+  /**
+   * Returns whether this member is a witness: it stores the log and votes, but has no state and
+   * serves no requests. Its priority has no effect. See {@link StateMachine#witness()}.
+   */
+  public boolean isWitness() {
+    return witness;
+  }
+
+  /** Returns a copy that is a {@linkplain #isWitness() witness}. */
+  public Member asWitness() {
+    return new Member(nodeId, host, port, priority, true);
   }
 
   /** Returns the JSON form that {@link #Member(JsonObject)} reads. */
   public JsonObject toJson() {
-    return new JsonObject()
-        .put("nodeId", nodeId)
-        .put("host", host)
-        .put("port", port)
-        .put("priority", priority);
+    JsonObject json =
+        new JsonObject()
+            .put("nodeId", nodeId)
+            .put("host", host)
+            .put("port", port)
+            .put("priority", priority);
+    return witness ? json.put("witness", true) : json;
   }
 
   @Override
@@ -168,7 +195,8 @@ public class Member {
         && nodeId.equals(that.nodeId)
         && host.equals(that.host)
         && port == that.port
-        && priority == that.priority;
+        && priority == that.priority
+        && witness == that.witness;
   }
 
   @Override
@@ -197,7 +225,12 @@ public class Member {
         throw new IllegalArgumentException(format("members lists the address %s twice", listed));
       }
     }
-
+    String objection =
+        WitnessVoters.objection(
+            members, Member::getNodeId, Member::isWitness, voter -> voter.priority > 0);
+    if (objection != null) {
+      throw new IllegalArgumentException("members is not valid: " + objection);
+    }
     if (address != null) {
       parse(nodeId + "=" + address);
     } else if (!ids.contains(nodeId)) {
@@ -211,6 +244,6 @@ public class Member {
 
   @Override
   public String toString() {
-    return nodeId + "=" + host + ":" + port;
+    return nodeId + "=" + host + ":" + port + (witness ? OptionText.WITNESS : "");
   }
 }

@@ -100,6 +100,12 @@ public class RaftAlarm {
    */
   public static final String REPLICATION_GAP = "REPLICATION_GAP";
 
+  /**
+   * This witness retains more than half of {@link RaftOptions#getWitnessLogBytesMax()} for data
+   * members that are behind. At the limit, writes that need it fail.
+   */
+  public static final String WITNESS_LOG = "WITNESS_LOG";
+
   /** The disk of this {@link RaftHost} is too full for its replicas to accept entries. */
   public static final String DISK_FULL = "DISK_FULL";
 

@@ -169,6 +169,12 @@ public class RaftHostOptions {
           format("nodeId '%s' is not among the nodes %s: add it with its address", nodeId, nodes));
     }
     requireDistinctNodes();
+    if (nodes.stream().anyMatch(Member::isWitness)) {
+      throw new IllegalArgumentException(
+          format(
+              "nodes is %s, but hosts support no witnesses: list every node as a data member",
+              nodes));
+    }
     TABLE.validate(this);
     long replaceAfterMsMin = REPLACE_TIMEOUTS_MIN * groupDefaults.getElectionTimeoutMs();
     if (replaceAfterMs != 0 && replaceAfterMs < replaceAfterMsMin) {

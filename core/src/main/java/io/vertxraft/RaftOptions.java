@@ -57,6 +57,9 @@ public class RaftOptions {
   /** Default {@link #getLogCacheBytesMax()}: {@value}. */
   public static final long DEFAULT_LOG_CACHE_BYTES_MAX = 32L * 1024 * 1024;
 
+  /** Default {@link #getWitnessLogBytesMax()}: {@value}. */
+  public static final long DEFAULT_WITNESS_LOG_BYTES_MAX = 1024L * 1024 * 1024;
+
   /** Default {@link #getApplyEntriesMax()}: {@value}. */
   public static final int DEFAULT_APPLY_ENTRIES_MAX = 1_024;
 
@@ -173,6 +176,9 @@ public class RaftOptions {
   @NumericOption(
       help = "Cache of recent durable entries for lagging followers and the state machine.")
   private long logCacheBytesMax = DEFAULT_LOG_CACHE_BYTES_MAX;
+
+  @NumericOption(min = 1, help = "Log that a witness retains for data members that are behind.")
+  private long witnessLogBytesMax = DEFAULT_WITNESS_LOG_BYTES_MAX;
 
   @NumericOption(min = 1, max = 1_000_000)
   private int applyEntriesMax = DEFAULT_APPLY_ENTRIES_MAX;
@@ -576,10 +582,7 @@ public class RaftOptions {
     return this;
   }
 
-  /**
-   * Returns the size in bytes of the cache of recent durable entries, which serves lagging
-   * followers and a lagging state machine. Older entries are read from storage.
-   */
+  /** Returns the size of the cache of recent entries for lagging followers and state machines. */
   public long getLogCacheBytesMax() {
     return logCacheBytesMax;
   }
@@ -587,6 +590,17 @@ public class RaftOptions {
   /** Sets the {@linkplain #getLogCacheBytesMax() log cache}. */
   public RaftOptions setLogCacheBytesMax(long logCacheBytesMax) {
     this.logCacheBytesMax = logCacheBytesMax;
+    return this;
+  }
+
+  /** Returns how much log a witness retains for lagging data members before it is full. */
+  public long getWitnessLogBytesMax() {
+    return witnessLogBytesMax;
+  }
+
+  /** Sets the {@linkplain #getWitnessLogBytesMax() limit of a witness}. */
+  public RaftOptions setWitnessLogBytesMax(long witnessLogBytesMax) {
+    this.witnessLogBytesMax = witnessLogBytesMax;
     return this;
   }
 

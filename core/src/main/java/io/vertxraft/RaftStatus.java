@@ -80,6 +80,7 @@ public class RaftStatus {
   private boolean isolated;
   private boolean readOnly;
   private boolean quiescent;
+  private WitnessStatus witness;
 
   /** Creates an empty status. */
   public RaftStatus() {}
@@ -94,6 +95,17 @@ public class RaftStatus {
     JsonObject json = new JsonObject();
     RaftStatusConverter.toJson(this, json);
     return json;
+  }
+
+  /** Returns the retained log of a witness; null on a data member. */
+  public WitnessStatus getWitness() {
+    return witness;
+  }
+
+  /** Sets {@link #getWitness()}. */
+  public RaftStatus setWitness(WitnessStatus witness) {
+    this.witness = witness;
+    return this;
   }
 
   /** Returns the cluster id. */
@@ -118,10 +130,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns the random identity assigned to the group at bootstrap, in hexadecimal. It
-   * distinguishes groups of the same name. Null until this member knows it.
-   */
+  /** Returns the random identity of the group in hexadecimal; null until this member knows it. */
   public String getGroupIdentity() {
     return groupIdentity;
   }
@@ -473,10 +482,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns a description of the data that this member has lost, or null. Such a member does not
-   * vote or count toward quorums until a leader has restored the data.
-   */
+  /** Returns what data this member has lost, or null. It does not count until that is restored. */
   public String getDamage() {
     return damage;
   }
@@ -597,10 +603,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns the active alarms, oldest first; the same alarms are logged. Empty on a healthy member,
-   * and also on a failed one: see {@link #getFailure()}.
-   */
+  /** Returns the active alarms, oldest first; none after a {@linkplain #getFailure() failure}. */
   public List<RaftAlarm> getAlarms() {
     return alarms;
   }
@@ -754,10 +757,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns whether this member rejects reads and avoids leading, because it has {@linkplain
-   * DivergenceAction#ISOLATE diverged} or is being repaired.
-   */
+  /** Returns whether a divergence or a repair keeps this member from serving reads and leading. */
   public boolean isIsolated() {
     return isolated;
   }

@@ -313,6 +313,15 @@ public interface StateMachine {
   }
 
   /**
+   * Returns the stand-in with which a node runs as a {@linkplain Member#isWitness() witness}. Pass
+   * it to the node as it is, without a wrapper. The directory records the role, and cannot be used
+   * in the other one.
+   */
+  static StateMachine witness() {
+    return new EmptyState();
+  }
+
+  /**
    * Creates a state machine from a function that handles one command at a time.
    *
    * @param function returns the reply to a command, or throws {@link CommandRefusedException} to

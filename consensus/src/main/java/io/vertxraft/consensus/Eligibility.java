@@ -31,9 +31,9 @@ public final class Eligibility {
   private boolean asked;
   private long askedUntil;
 
-  Eligibility(CoreSettings settings, MembershipLog memberships, long damagedTerm) {
+  Eligibility(CoreSettings settings, Priorities priorities, long damagedTerm) {
     this.settings = settings;
-    this.priorities = new Priorities(settings, memberships);
+    this.priorities = priorities;
     this.damagedTerm = damagedTerm;
   }
 

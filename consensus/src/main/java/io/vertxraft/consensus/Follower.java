@@ -282,6 +282,9 @@ final class Follower extends Role {
       if (entry.index() > reserveIndex || !isNeeded || bytesLeft < 0) {
         return;
       }
+      if (state.witnesses().isLocal() && !isHeld) {
+        state.reached(Mark.WITNESS_RESERVE_USED);
+      }
       take(entry);
       verifiedIndex = Math.max(verifiedIndex, entry.index());
     }
@@ -360,6 +363,7 @@ final class Follower extends Role {
       state.reached(Mark.LOSS_FOUND_BY_HEARTBEAT);
     }
     verifyBy(message);
+    state.witnesses().learn(message.safeIndex());
     if (Math.min(message.commitIndex(), verifiedIndex) > state.commitIndex()) {
       state.reached(Mark.HEARTBEAT_COMMITTED);
     }
@@ -407,14 +411,27 @@ final class Follower extends Role {
   @Override
   void onInstallSnapshot(String from, InstallSnapshot message, long now) {
     heardLeader(from, now);
+    if (message.isForWitness() && holdsLastOf(message)) {
+      // These entries may have been committed with this witness, so it must keep them.
+      verifyTo(message.lastIndex());
+      commitTo(message.lastIndex());
+    }
     long held = state.commitIndex();
     if (held >= message.minIndex()) {
       state.reached(Mark.SNAPSHOT_OFFER_NEEDLESS);
       state.effects().sendWhenDurable(from, InstallSnapshotReply.installed(state.term(), held));
       return;
     }
-    state.effects().install(from, message);
+    if (state.witnesses().accepts(message)) {
+      state.effects().install(from, message);
+    }
     state.effects().sendWhenDurable(from, state.snapshots().progressReply());
+  }
+
+  private boolean holdsLastOf(InstallSnapshot offer) {
+    long index = offer.lastIndex();
+    return state.log().contains(index)
+        && state.log().matches(index, offer.lastTerm(), offer.history().lineage().idAt(index));
   }
 
   /** Campaigns without a pre-vote, as the target of a leadership transfer (thesis 3.10). */

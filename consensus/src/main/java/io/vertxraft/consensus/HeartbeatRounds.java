@@ -42,6 +42,7 @@ final class HeartbeatRounds {
   /** Starts a round of heartbeats. */
   void sendRound(long now) {
     lastSentAt = Math.max(now, lastSentAt + 1);
+    long safeIndex = state.witnesses().safeIndex(followers);
     for (Progress follower : followers.values()) {
       // Cap at the match index: beyond it, the follower may have conflicting entries.
       long held = Math.min(state.commitIndex(), follower.matchIndex());
@@ -61,7 +62,8 @@ final class HeartbeatRounds {
                   follower.isDamaged() ? healIndex() : 0,
                   lease.isInUse(),
                   quiesceIndex,
-                  state.log().lineage().idAt(commit)));
+                  state.log().lineage().idAt(commit),
+                  safeIndex > 0 && state.witnesses().contains(follower.nodeId()) ? safeIndex : 0));
     }
     confirmReads();
   }
@@ -138,7 +140,9 @@ final class HeartbeatRounds {
   // --- reads ------------------------------------------------------------------------------------
 
   void read(long id, boolean byLease, long now) {
-    if (byLease && lease(now).kind() == LeaseState.Kind.VALID) {
+    if (state.witnesses().isLocal()) {
+      state.effects().refuseRead(id);
+    } else if (byLease && lease(now).kind() == LeaseState.Kind.VALID) {
       state.reached(Mark.LEASE_READ);
       state.effects().read(id, state.commitIndex());
     } else if (state.commitIndex() < firstOwnIndex) {

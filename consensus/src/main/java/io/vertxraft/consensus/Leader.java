@@ -255,6 +255,7 @@ final class Leader extends Role {
    */
   private void commitBeforeLeaving() {
     if (transfer.holdsProposals()
+        && !state.witnesses().isLocal()
         && !state.configuration().voters().contains(state.nodeId())
         && state.log().lastIndex()
             > Math.max(state.commitIndex(), forReserve == null ? 0 : forReserve.index())
@@ -363,6 +364,27 @@ final class Leader extends Role {
   boolean canCommit(long now) {
     return state.voters().reachedValue(1, followers, follower -> follower.isLeaving(now) ? 0 : 1)
         > 0;
+  }
+
+  /** See {@link Leadership#fullWitness}. */
+  String fullWitness(long now) {
+    String full = null;
+    for (Progress follower : followers.values()) {
+      if (follower.isDiskFull()
+          && follower.runsAs(true)
+          && rounds.isAlive(follower.nodeId(), now)) {
+        full = follower.nodeId();
+      }
+    }
+    return full == null
+            || state.voters().reachedValue(1, followers, each -> storesCommands(each, now) ? 1 : 0)
+                > 0
+        ? null
+        : full;
+  }
+
+  private boolean storesCommands(Progress follower, long now) {
+    return !follower.isDiskFull() && follower.contacted() && rounds.isAlive(follower.nodeId(), now);
   }
 
   // --- replication ------------------------------------------------------------------------------
@@ -489,7 +511,9 @@ final class Leader extends Role {
       if (state.chooses(Choice.PROBE_ANEW)) {
         probe(follower, follower.matchIndex() + 1, "asked to");
       }
-      if (needsSnapshot(follower) || offersAnyway(follower)) {
+      if (needsSnapshot(follower) && involvesWitness(follower)) {
+        sendStart(follower);
+      } else if (needsSnapshot(follower) || offersAnyway(follower)) {
         sendOffer(follower);
       } else if (follower.state() == Progress.State.PROBE) {
         sendProbe(follower);
@@ -509,7 +533,45 @@ final class Leader extends Role {
     return follower.state() == Progress.State.SNAPSHOT
         || (follower.matchIndex() < state.snapshots().availableIndex()
             && state.snapshots().canOffer()
-            && state.chooses(Choice.OFFER_SNAPSHOT));
+            && state.chooses(Choice.OFFER_SNAPSHOT)
+            && !involvesWitness(follower));
+  }
+
+  private boolean involvesWitness(Progress follower) {
+    return state.witnesses().isLocal() || state.witnesses().contains(follower.nodeId());
+  }
+
+  /**
+   * Tells a witness where its log continues. If that is not safe yet, or this witness has no state
+   * for a data member, it probes the start of the log with each heartbeat: the search for the last
+   * common entry may have gone back too far.
+   */
+  private void sendStart(Progress follower) {
+    LogView log = state.log();
+    String id = follower.nodeId();
+    long start = state.witnesses().contains(id) ? state.witnesses().startOf(id, followers) : 0;
+    if (start == 0) {
+      follower.becomeProbe(log.firstIndex());
+      follower.probeSent();
+      return;
+    }
+    becomeSnapshot(follower);
+    if (!follower.probing() && !follower.isSuperseded()) {
+      follower.probeSent();
+      state.reached(Mark.WITNESS_START_OFFERED);
+      state
+          .effects()
+          .send(
+              id,
+              new InstallSnapshot(
+                  state.term(),
+                  start,
+                  log.termAt(start),
+                  log.firstIndex() - 1,
+                  log.memberships().inForce(),
+                  state.histories().own(),
+                  log.memberships().at(start)));
+    }
   }
 
   /** Switches to a snapshot for each follower whose next entry was compacted. */

@@ -245,6 +245,16 @@ public final class Leadership {
     return state.isReady() && !holdsForTransfer() && !state.eligibility().isShortOfRoom();
   }
 
+  /**
+   * Returns a witness that accepts no more commands although this leader needs it for a quorum;
+   * otherwise null.
+   */
+  public String fullWitness(long now) {
+    return state.role() instanceof Leader leader && state.log().memberships().inForce().hasWitness()
+        ? leader.fullWitness(now)
+        : null;
+  }
+
   /** Returns the target of the leadership transfer in progress, or null. */
   public String transferTarget() {
     return state.role() instanceof Leader leader ? leader.transfer().target() : null;

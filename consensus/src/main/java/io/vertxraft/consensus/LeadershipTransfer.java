@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * Transfers leadership on request, or when the leader's disk is full or stalled or its state is
- * isolated.
+ * isolated. A witness transfers it as soon as a data voter has its log.
  */
 final class LeadershipTransfer {
   private static final long NANOS_PER_MS = 1_000_000;
@@ -42,10 +42,14 @@ final class LeadershipTransfer {
     String obstacle = obstacle(target, now);
     if (obstacle == null) {
       state.reached(Mark.TRANSFER_STARTED);
-      long deadline = now + state.settings().transferTimeoutNanos();
-      transfer = new TransferProgress(target.nodeId(), state.log().lastIndex(), deadline);
+      start(target, now);
     }
     return obstacle;
+  }
+
+  private void start(Progress target, long now) {
+    long deadline = now + state.settings().transferTimeoutNanos();
+    transfer = new TransferProgress(target.nodeId(), state.log().lastIndex(), deadline);
   }
 
   private String obstacle(Progress target, long now) {
@@ -63,7 +67,17 @@ final class LeadershipTransfer {
     if (id.equals(state.nodeId())) {
       return state.eligibility().isFitToLead() ? null : id + " is giving up the leadership";
     }
-    Progress target = followers.get(id);
+    if (!followers.get(id).isServing()) {
+      return "the state machine of " + id + " has failed or diverged";
+    }
+    return obstacleToElection(followers.get(id), now);
+  }
+
+  private String obstacleToElection(Progress target, long now) {
+    String id = target.nodeId();
+    if (state.witnesses().contains(id) || target.runsAs(true)) {
+      return id + " is a witness";
+    }
     if (state.eligibility().priorities().of(id) == 0) {
       return id + " has priority 0 and never leads";
     }
@@ -72,9 +86,6 @@ final class LeadershipTransfer {
     }
     if (target.isDiskFull()) {
       return id + " has a full disk";
-    }
-    if (!target.isServing()) {
-      return "the state machine of " + id + " has failed or diverged";
     }
     if (target.isLeaving(now)) {
       return id + " is being closed";
@@ -168,6 +179,9 @@ final class LeadershipTransfer {
    * are uncommitted when the leader steps down would have an unknown outcome.
    */
   void advance(long now) {
+    if (transfer == null && state.witnesses().isLocal()) {
+      leaveToDataVoter(now);
+    }
     if (transfer == null) {
       return;
     }
@@ -177,8 +191,29 @@ final class LeadershipTransfer {
     long latency = Math.min(timeout, Math.max(0, target.roundTripNanos()));
     long holdUntil = now + Math.max(timeout, HOLD_ROUND_TRIPS * latency);
     long last = state.log().lastIndex();
-    if (transfer.progressed(held, last, holdUntil, state.commitIndex() >= last)) {
+    // A witness has appended no command, and its quorum may need a member that lacks a snapshot.
+    boolean isSettled = state.commitIndex() >= last || state.witnesses().isLocal();
+    if (transfer.progressed(held, last, holdUntil, isSettled)) {
       askToCampaign(transfer.target());
+    }
+  }
+
+  /**
+   * Accepts a voter whose state machine has failed, because only a data member can skip an entry.
+   */
+  private void leaveToDataVoter(long now) {
+    Progress best = null;
+    for (Progress follower : followers.values()) {
+      if (follower.matchIndex() == state.log().lastIndex()
+          && state.configuration().voters().contains(follower.nodeId())
+          && obstacleToElection(follower, now) == null
+          && (best == null || isBetter(follower, best, now))) {
+        best = follower;
+      }
+    }
+    if (best != null) {
+      state.reached(Mark.WITNESS_HANDED_OVER);
+      start(best, now);
     }
   }
 
@@ -190,7 +225,7 @@ final class LeadershipTransfer {
 
   /** Starts a transfer because the local disk is full. */
   void makeWay(long now) {
-    if (transfer == null && begin(null, now) == null) {
+    if (transfer == null && !state.witnesses().isLocal() && begin(null, now) == null) {
       state.reached(Mark.MADE_WAY_FOR_ROOM);
     }
   }

@@ -186,5 +186,11 @@ public enum Mark {
   /** A learner campaigned because a candidate with an older log requested its vote. */
   LEARNER_CAMPAIGNED,
   /** A leader adopted the higher term of a non-voter and campaigned immediately. */
-  TERM_OF_LEARNER_TAKEN_OVER
+  TERM_OF_LEARNER_TAKEN_OVER,
+  /** A witness that leads has found a data voter with its whole log. */
+  WITNESS_HANDED_OVER,
+  /** A witness that lacks compacted entries is told where its log continues. */
+  WITNESS_START_OFFERED,
+  /** A witness that is full has stored an entry that changes the members or opens a term. */
+  WITNESS_RESERVE_USED
 }

@@ -29,6 +29,7 @@ final class MemberState {
   private final BootstrapGuard bootstrap;
   private final Histories histories;
   private final Voters voters = new Voters(this);
+  private final Witnesses witnesses = new Witnesses(this);
   private final HeldEntries heldEntries = new HeldEntries();
   private final ApplyGate applyGate;
   private long term;
@@ -95,7 +96,11 @@ final class MemberState {
     this.commitIndex = recovery.commitIndex();
     this.applyGate = new ApplyGate(commitIndex);
     this.appliedIndex = recovery.appliedIndex();
-    this.eligibility = new Eligibility(settings, log.memberships(), recovery.damaged() ? term : 0);
+    this.eligibility =
+        new Eligibility(
+            settings,
+            new Priorities(settings, log.memberships(), witnesses),
+            recovery.damaged() ? term : 0);
     this.role = new Follower(this, null, now);
     if (facts.fenced()) {
       eligibility.fence();
@@ -164,7 +169,9 @@ final class MemberState {
 
   /** See {@link RaftCore#isReady()}. */
   boolean isReady() {
-    return role instanceof Leader leader && appliedIndex >= leader.firstOwnIndex();
+    return role instanceof Leader leader
+        && appliedIndex >= leader.firstOwnIndex()
+        && !witnesses.isLocal();
   }
 
   /** See {@link RaftCore#becameReady()}. */
@@ -258,6 +265,10 @@ final class MemberState {
 
   Voters voters() {
     return voters;
+  }
+
+  Witnesses witnesses() {
+    return witnesses;
   }
 
   PeerTroubles troubles() {
@@ -375,6 +386,7 @@ final class MemberState {
   boolean mayLead(long now) {
     if (bootstrap.awaitsFirstEntry()) {
       return voters.countsSelf()
+          && !witnesses.isLocal()
           && !introductions.strict().isPending()
           && bootstrap.mayBootstrap(now);
     }
@@ -478,6 +490,7 @@ final class MemberState {
     boolean isApplying = appliedIndex < log.memberships().committedIndex(commitIndex);
     return eligibility.features()
         | quiescence.features()
+        | (witnesses.isLocal() ? HeartbeatReply.WITNESS : 0)
         | (isApplying ? HeartbeatReply.APPLYING : 0)
         | (isRecovered() ? 0 : HeartbeatReply.RECOVERING);
   }

@@ -61,4 +61,9 @@ interface MemberView {
 
   /** Returns the nanoseconds since a member that is behind last made progress in this phase. */
   long stalledNanos();
+
+  /** Returns why a member is not known to support a group with a witness, or null. */
+  default String obstacleToWitnesses(String id) {
+    return null;
+  }
 }

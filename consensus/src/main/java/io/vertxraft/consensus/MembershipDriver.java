@@ -67,11 +67,13 @@ final class MembershipDriver implements MemberView {
   /**
    * Returns whether a configuration may be appended: the previous one and an entry of this term
    * must be committed. Otherwise two leaders could derive configurations with disjoint quorums from
-   * the same entry. After a forced recovery, the group first skips its indexes.
+   * the same entry. After a forced recovery, the group first skips its indexes. A witness leaves
+   * all changes to its successor.
    */
   private boolean mayGoOn() {
     return state.commitIndex() >= Math.max(firstOwnIndex, state.log().memberships().index())
-        && state.snapshots().gapEnd() == 0;
+        && state.snapshots().gapEnd() == 0
+        && !state.witnesses().isLocal();
   }
 
   /**
@@ -172,6 +174,7 @@ final class MembershipDriver implements MemberView {
   private boolean isThere(String id) {
     Progress follower = followers.get(id);
     return follower.incarnation() != 0
+        && !follower.runsAs(!state.witnesses().contains(id))
         && follower.supports(PeerCapability.CONFIGURATIONS)
         && keepsUp(follower);
   }
@@ -464,9 +467,39 @@ final class MembershipDriver implements MemberView {
 
   @Override
   public String obstacle(String id) {
-    return isOlder(id)
-        ? id + " runs a version that cannot change members: update it first"
-        : state.troubles().obstacle(id);
+    if (isOlder(id)) {
+      return id + " runs a version that cannot change members: update it first";
+    }
+    Member member = inForce().member(id);
+    if (member != null && member.arrival() == Arrival.NEW && !isSelf(id)) {
+      Progress follower = followers.get(id);
+      if (follower.runsAs(!member.witness())) {
+        return format(
+            member.witness()
+                ? "%s was added as a witness, but runs a state machine: start a witness there, or add it as a data member"
+                : "%s runs as a witness: add it as one, or start a data member there",
+            id);
+      }
+      if (inForce().hasWitness() && follower.lacks(PeerCapability.WITNESSES)) {
+        return obstacleToWitnesses(id);
+      }
+    }
+    return state.troubles().obstacle(id);
+  }
+
+  @Override
+  public String obstacleToWitnesses(String id) {
+    Progress follower = followers.get(id);
+    if (isSelf(id)) {
+      return null;
+    } else if (follower.lacks(PeerCapability.WITNESSES)) {
+      return id + " runs a release without witnesses: upgrade it first";
+    } else if (follower.isHosted()) {
+      return id + " is a host of many groups, and hosts support no witnesses: add a data member";
+    }
+    return answers(id) && follower.supports(PeerCapability.WITNESSES)
+        ? null
+        : id + " does not answer, so it is not known to support witnesses: start it, or remove it";
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.vertxraft.consensus;
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.stream.Collectors.joining;
 
+import io.vertxraft.impl.witness.WitnessVoters;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -122,7 +123,8 @@ final class MembershipPlan {
         Seat.LEARNER,
         false,
         seat,
-        Arrival.NEW);
+        Arrival.NEW,
+        wanted.witness());
   }
 
   /**
@@ -136,6 +138,12 @@ final class MembershipPlan {
           format(
               "%s is already a member, at %s: to change its address, restart it with the new one",
               known.id(), known.address()));
+    }
+    if (known.witness() != wanted.witness()) {
+      throw new Refused(
+          format(
+              "%s is already a %s: list it as such, or replace it by a member with another id to change the role",
+              known.id(), known.witness() ? "witness" : "data member"));
     }
     return known;
   }
@@ -164,7 +172,51 @@ final class MembershipPlan {
         throw new Refused(obstacle);
       }
     }
+    checkWitnesses(next, voters);
     checkMajority(voters);
+  }
+
+  private void checkWitnesses(List<Member> next, List<Member> voters) throws Refused {
+    String objection =
+        WitnessVoters.objection(voters, Member::id, Member::witness, voter -> priority(voter) > 0);
+    if (objection != null) {
+      throw new Refused(objection);
+    }
+    if (!now.hasWitness() && next.stream().anyMatch(Member::witness)) {
+      for (Member member : next) {
+        // A member that is being removed need not answer.
+        boolean mustKnow =
+            member.arrival() != Arrival.NEW
+                && (member.wish() != Seat.NONE || view.answers(member.id()));
+        String obstacle = mustKnow ? view.obstacleToWitnesses(member.id()) : null;
+        if (obstacle != null) {
+          throw new Refused(obstacle);
+        }
+      }
+    }
+    List<Member> data = voters.stream().filter(voter -> !voter.witness()).toList();
+    List<Member> hindered = hindered(data);
+    boolean votersChange =
+        next.stream().anyMatch(member -> member.votes() != (member.wish() == Seat.VOTER));
+    if (votersChange
+        && data.size() < voters.size()
+        && data.size() - hindered.size() < Quorum.majority(voters.size())) {
+      throw new Refused(
+          format(
+              "new voters with a witness need %d working data members, but %s: repair or replace them first",
+              Quorum.majority(voters.size()), hindrances(hindered)));
+    }
+  }
+
+  private List<Member> hindered(List<Member> members) {
+    return members.stream()
+        .filter(member -> member.arrival() != Arrival.NEW)
+        .filter(member -> view.hindrance(member.id()) != null)
+        .toList();
+  }
+
+  private String hindrances(List<Member> hindered) {
+    return hindered.stream().map(m -> m.id() + " " + view.hindrance(m.id())).collect(joining(", "));
   }
 
   /**
@@ -172,14 +224,9 @@ final class MembershipPlan {
    * them.
    */
   private void checkMajority(List<Member> voters) throws Refused {
-    List<Member> hindered =
-        voters.stream()
-            .filter(member -> member.arrival() != Arrival.NEW)
-            .filter(member -> view.hindrance(member.id()) != null)
-            .toList();
+    List<Member> hindered = hindered(voters);
     List<Member> working = voters.stream().filter(member -> !hindered.contains(member)).toList();
-    String reasons =
-        hindered.stream().map(m -> m.id() + " " + view.hindrance(m.id())).collect(joining(", "));
+    String reasons = hindrances(hindered);
     int majority = Quorum.majority(voters.size());
     if (working.size() < majority) {
       boolean allSilent = hindered.stream().noneMatch(member -> view.answers(member.id()));
@@ -207,6 +254,9 @@ final class MembershipPlan {
   }
 
   private String obstacleToLeading(Member member) {
+    if (member.witness()) {
+      return member.id() + " is a witness";
+    }
     if (member.arrival() != Arrival.NEW) {
       return view.obstacleToLeading(member.id());
     }

@@ -55,8 +55,15 @@ public record MembershipRequest(
    * A requested member.
    *
    * @param votes true for a voter, false for a learner
+   * @param witness whether it keeps only a log
    */
-  public record Member(String id, String host, int port, int priority, boolean votes) {}
+  public record Member(
+      String id, String host, int port, int priority, boolean votes, boolean witness) {
+    /** Requests a data member. */
+    public Member(String id, String host, int port, int priority, boolean votes) {
+      this(id, host, port, priority, votes, false);
+    }
+  }
 
   /** The leader's decision on a request. */
   public enum Verdict {

@@ -236,6 +236,7 @@ final class MembershipSteps {
         incoming.equals(outgoing)
             || (hasQuorum(outgoing)
                 && hasQuorum(incoming)
+                && hasDataQuorum(incoming)
                 && incoming.stream().anyMatch(m -> replicates(m) && mayLead(m)));
     if (ready) {
       return List.of();
@@ -248,6 +249,14 @@ final class MembershipSteps {
 
   private boolean hasQuorum(List<Member> voters) {
     return voters.stream().filter(this::replicates).count() >= Quorum.majority(voters.size());
+  }
+
+  /**
+   * A witness may have discarded any entry before the newest configuration; see {@link Witnesses}.
+   */
+  private boolean hasDataQuorum(List<Member> voters) {
+    return voters.stream().filter(voter -> !voter.witness() && replicates(voter)).count()
+        >= Quorum.majority(voters.size());
   }
 
   private boolean mayLead(Member member) {
@@ -322,6 +331,9 @@ final class MembershipSteps {
         continue;
       }
       if (member.arrival() == Arrival.REPLACED && member.wish() == Seat.VOTER) {
+        if (member.witness() && !hasDataQuorumWith(now, member)) {
+          continue;
+        }
         return promoted(now, member);
       }
       if (member.arrival() == Arrival.REPLACED && !now.isChanging()) {
@@ -332,6 +344,12 @@ final class MembershipSteps {
       }
     }
     return Step.NOTHING;
+  }
+
+  /** Only the vote of a witness can let a quorum do with fewer data members than before. */
+  private boolean hasDataQuorumWith(MembershipEntry now, Member witness) {
+    return hasDataQuorum(
+        now.members().stream().filter(m -> m.votes() || m.equals(witness)).toList());
   }
 
   /** Lets a refilled member vote again, and leaves the rest of a pending change as it is. */

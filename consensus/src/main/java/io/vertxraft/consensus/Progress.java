@@ -181,6 +181,11 @@ public final class Progress {
     return (features & HeartbeatReply.NOT_SERVING) == 0;
   }
 
+  /** Returns whether the follower has reported that it runs as a witness, or as a data member. */
+  boolean runsAs(boolean witness) {
+    return applicationVersion >= 0 && ((features & HeartbeatReply.WITNESS) != 0) == witness;
+  }
+
   /** See {@link HeartbeatReply#APPLYING}. */
   boolean isApplying() {
     return (features & HeartbeatReply.APPLYING) != 0;

@@ -250,11 +250,11 @@ public final class RaftCore {
    *
    * @param commands arrays from {@link EntryCodec#allocate} with type and payload in place; owned
    *     by the core from now on
-   * @return index of the first command, the others following; 0 if this member does not lead, and
-   *     nothing was appended
+   * @return index of the first command, the others following; 0 if this member does not lead or is
+   *     a witness, and nothing was appended
    */
   public long propose(List<byte[]> commands) {
-    if (!(state.role() instanceof Leader leader)) {
+    if (!(state.role() instanceof Leader leader) || state.witnesses().isLocal()) {
       return 0;
     }
     long first = log.lastIndex() + 1;
@@ -440,6 +440,11 @@ public final class RaftCore {
     return state.role() instanceof Leader leader ? leader.followers() : List.of();
   }
 
+  /** Returns the {@link #followers()} that are not witnesses. */
+  public List<Progress> dataFollowers() {
+    return followers().stream().filter(each -> !witnesses().contains(each.nodeId())).toList();
+  }
+
   /**
    * Returns whether this member has applied an entry of a leader's own term, and all that the
    * leader had committed at their first contact, and has no {@linkplain Snapshots#gapEnd gap}
@@ -470,6 +475,11 @@ public final class RaftCore {
   /** Returns the snapshot and compaction operations. */
   public Snapshots snapshots() {
     return state.snapshots();
+  }
+
+  /** Returns the roles of the members, and the safe index of a witness. */
+  public Witnesses witnesses() {
+    return state.witnesses();
   }
 
   /** Returns the guard that decides whether this node takes part in a bootstrap. */

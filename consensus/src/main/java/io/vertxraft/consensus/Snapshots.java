@@ -32,6 +32,7 @@ public final class Snapshots {
   public void available(long lastIndex, long lastTerm) {
     availableIndex = lastIndex;
     availableTerm = lastTerm;
+    state.witnesses().learn(lastIndex);
   }
 
   /**

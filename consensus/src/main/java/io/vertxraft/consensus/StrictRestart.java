@@ -170,13 +170,13 @@ public final class StrictRestart {
    */
   private boolean isEnough(Set<String> peers) {
     for (Set<String> voters : voterSets()) {
-      long witnesses =
+      long answers =
           voters.stream()
               .filter(id -> peers.contains(id) && EarlierHistories.counts(reports.get(id)))
               .count();
       boolean haveAll =
           voters.stream().allMatch(id -> id.equals(state.nodeId()) || peers.contains(id));
-      if (!haveAll && witnesses <= voters.size() - Quorum.majority(voters.size())) {
+      if (!haveAll && answers <= voters.size() - Quorum.majority(voters.size())) {
         return false;
       }
     }

@@ -17,6 +17,8 @@ package io.vertxraft.protocol;
  * @param quiesceIndex if positive, the end of the leader's log: a receiver that has committed
  *     exactly these entries may stop its election timer. 0 if omitted, as by earlier versions
  * @param commitTermId the {@linkplain Lineage id} of {@code commitTerm}; 0 if it is not known
+ * @param safeIndex for a witness, the index up to which it may discard its log, because enough data
+ *     voters have stored the entries; otherwise 0
  */
 public record Heartbeat(
     long term,
@@ -26,8 +28,32 @@ public record Heartbeat(
     long healIndex,
     boolean leaseInUse,
     long quiesceIndex,
-    long commitTermId)
+    long commitTermId,
+    long safeIndex)
     implements Message.Immediate {
+
+  /** Creates a heartbeat for a data member. */
+  public Heartbeat(
+      long term,
+      long commitIndex,
+      long commitTerm,
+      long sentAtNanos,
+      long healIndex,
+      boolean leaseInUse,
+      long quiesceIndex,
+      long commitTermId) {
+    this(
+        term,
+        commitIndex,
+        commitTerm,
+        sentAtNanos,
+        healIndex,
+        leaseInUse,
+        quiesceIndex,
+        commitTermId,
+        0);
+  }
+
   /** Creates a heartbeat without the id of the committed entry's term. */
   public Heartbeat(
       long term,

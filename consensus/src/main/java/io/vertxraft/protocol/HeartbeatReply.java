@@ -66,6 +66,9 @@ public record HeartbeatReply(
    */
   public static final int USES_RESERVE = 1 << 14;
 
+  /** The follower runs as a witness. */
+  public static final int WITNESS = 1 << 15;
+
   /** Position of the four bits of the format version in the features. */
   public static final int FORMAT_VERSION_SHIFT = 3;
 

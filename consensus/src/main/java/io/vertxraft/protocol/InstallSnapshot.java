@@ -3,7 +3,8 @@ package io.vertxraft.protocol;
 /**
  * Offers a snapshot in place of compacted entries that the receiver needs (§7). Repeated until the
  * receiver reports the installation. The receiver fetches the content from the leader or any other
- * member with {@link SnapshotRequest}.
+ * member with {@link SnapshotRequest}. A witness needs no content: the offer tells it where its log
+ * continues.
  *
  * @param term the leader's term
  * @param lastIndex last index of the leader's newest snapshot
@@ -13,6 +14,8 @@ package io.vertxraft.protocol;
  * @param members the leader's configuration with its addresses, because the receiver may know none
  *     of the current members; {@link MembershipEntry#UNKNOWN} if the log has none
  * @param history the leader's log; {@link LogHistory#UNKNOWN} if omitted
+ * @param witnessBase in an offer to a witness, the configuration as of {@code lastIndex}; otherwise
+ *     {@link MembershipEntry#UNKNOWN}
  */
 public record InstallSnapshot(
     long term,
@@ -20,8 +23,21 @@ public record InstallSnapshot(
     long lastTerm,
     long minIndex,
     MembershipEntry members,
-    LogHistory history)
+    LogHistory history,
+    MembershipEntry witnessBase)
     implements Message.Immediate {
+
+  /** Creates an offer to a data member. */
+  public InstallSnapshot(
+      long term,
+      long lastIndex,
+      long lastTerm,
+      long minIndex,
+      MembershipEntry members,
+      LogHistory history) {
+    this(term, lastIndex, lastTerm, minIndex, members, history, MembershipEntry.UNKNOWN);
+  }
+
   /** Creates an offer without a history. */
   public InstallSnapshot(
       long term, long lastIndex, long lastTerm, long minIndex, MembershipEntry members) {
@@ -31,5 +47,10 @@ public record InstallSnapshot(
   /** Creates an offer without a configuration. */
   public InstallSnapshot(long term, long lastIndex, long lastTerm, long minIndex) {
     this(term, lastIndex, lastTerm, minIndex, MembershipEntry.UNKNOWN);
+  }
+
+  /** Returns whether this offer is meant for a witness, and has no content to fetch. */
+  public boolean isForWitness() {
+    return witnessBase.isKnown();
   }
 }

@@ -14,7 +14,8 @@ import java.util.List;
  * <p>Format, version 1. Numbers are big-endian; a text is a u16 length followed by UTF-8:
  *
  * <pre>
- * u8   format version: 1, or 2 in the entry of a forced recovery, see {@link #encodeForced}
+ * u8   format version: 1; 2 in the entry of a forced recovery, see {@link #encodeForced};
+ *      3 if a member is a witness
  * u8   phase: 0 stable, 1 catching up, 2 joint, 3 notifying removed members
  * u16  0
  * u64  index of the entry that began the newest change, u64 id of its request (0: ended),
@@ -23,7 +24,7 @@ import java.util.List;
  * u16  number of members, and for each:
  *        text id, u64 incarnation, text host, u16 port, u8 priority,
  *        u8 flags: 1 voter, 2 voter in the outgoing half, 4 new, 8 to be removed,
- *                  16 voter after the change, 32 directory replaced
+ *                  16 voter after the change, 32 directory replaced, 64 witness
  * u64  identity of the group
  *      only after a forced recovery:
  * text id of the surviving member, u16 number of former identities, u64 each
@@ -36,6 +37,7 @@ import java.util.List;
 public final class MembershipCodec {
   private static final byte VERSION = 1;
   private static final byte VERSION_WITH_FLOOR = 2;
+  private static final byte VERSION_WITH_WITNESS = 3;
   private static final byte STABLE = 0;
   private static final byte CATCHING_UP = 1;
   private static final byte JOINT = 2;
@@ -46,6 +48,7 @@ public final class MembershipCodec {
   private static final int LEAVES = 8;
   private static final int VOTES_IN_THE_END = 16;
   private static final int REPLACED = 32;
+  private static final int WITNESS = 64;
 
   /** Upper bound on the size without members and variable-length fields. */
   private static final int FIXED_BYTES = 64;
@@ -77,7 +80,8 @@ public final class MembershipCodec {
     MembershipEntry.Change change = membership.change();
     MembershipEntry.Ended ended = membership.ended();
     ByteBuffer out = ByteBuffer.allocate(bytesMax(membership));
-    out.put(VERSION).put(phase(membership)).putShort((short) 0);
+    out.put(membership.hasWitness() ? VERSION_WITH_WITNESS : VERSION);
+    out.put(phase(membership)).putShort((short) 0);
     out.putLong(change.version()).putLong(change.requestId()).putInt((int) change.silenceLimitMs());
     out.putLong(ended.version()).putLong(ended.requestId()).put((byte) ended.outcome().ordinal());
     putText(out, ended.cause());
@@ -128,6 +132,7 @@ public final class MembershipCodec {
   private static byte flags(MembershipEntry.Member member) {
     int flags = member.seat() == MembershipEntry.Seat.VOTER ? VOTES : 0;
     flags |= member.outgoing() ? OUTGOING : 0;
+    flags |= member.witness() ? WITNESS : 0;
     flags |= member.arrival() == MembershipEntry.Arrival.NEW ? NEW : 0;
     flags |= member.arrival() == MembershipEntry.Arrival.REPLACED ? REPLACED : 0;
     flags |= member.wish() == MembershipEntry.Seat.NONE ? LEAVES : 0;
@@ -159,7 +164,8 @@ public final class MembershipCodec {
     try {
       byte version = in.get();
       byte phase = in.get();
-      if ((version != VERSION && version != VERSION_WITH_FLOOR)
+      if (version < VERSION
+          || version > VERSION_WITH_WITNESS
           || phase < STABLE
           || phase > LEAVING) {
         throw newer(format("format %d, phase %d", version, phase));
@@ -219,7 +225,8 @@ public final class MembershipCodec {
         (flags & VOTES) != 0 ? MembershipEntry.Seat.VOTER : MembershipEntry.Seat.LEARNER,
         (flags & OUTGOING) != 0,
         wish(flags),
-        arrival(flags));
+        arrival(flags),
+        (flags & WITNESS) != 0);
   }
 
   private static MembershipEntry.Seat wish(int flags) {

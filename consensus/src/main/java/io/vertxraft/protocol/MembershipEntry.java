@@ -158,6 +158,7 @@ public record MembershipEntry(
    * @param outgoing whether it votes in the outgoing half of a joint configuration
    * @param wish its target role
    * @param arrival whether it must still catch up
+   * @param witness whether it keeps only a log, and no state; constant while it is a member
    */
   public record Member(
       String id,
@@ -168,7 +169,8 @@ public record MembershipEntry(
       Seat seat,
       boolean outgoing,
       Seat wish,
-      Arrival arrival) {
+      Arrival arrival,
+      boolean witness) {
     /**
      * The incarnation of an initial member that took no part in the bootstrap. No directory has it,
      * so the member counts for nothing until a later entry binds it to its directory.
@@ -176,6 +178,20 @@ public record MembershipEntry(
     public static final long ABSENT = -1;
 
     private static final long TAG_MASK = 0xffff_ffffL;
+
+    /** Creates a member that has a state machine. */
+    public Member(
+        String id,
+        long incarnation,
+        String host,
+        int port,
+        int priority,
+        Seat seat,
+        boolean outgoing,
+        Seat wish,
+        Arrival arrival) {
+      this(id, incarnation, host, port, priority, seat, outgoing, wish, arrival, false);
+    }
 
     /**
      * Returns the incarnation for a directory that imports a backup. Its lower half names the
@@ -226,18 +242,29 @@ public record MembershipEntry(
 
     /** Returns a copy with the given incarnation. */
     public Member with(long newIncarnation) {
-      return new Member(id, newIncarnation, host, port, priority, seat, outgoing, wish, arrival);
+      return new Member(
+          id, newIncarnation, host, port, priority, seat, outgoing, wish, arrival, witness);
     }
 
     /** Returns a copy with the given address. */
     public Member at(String newHost, int newPort) {
-      return new Member(id, incarnation, newHost, newPort, priority, seat, outgoing, wish, arrival);
+      return new Member(
+          id, incarnation, newHost, newPort, priority, seat, outgoing, wish, arrival, witness);
     }
 
     /** Returns a copy with a replacement directory, demoted to learner. */
     public Member replacedBy(long newIncarnation) {
       return new Member(
-          id, newIncarnation, host, port, priority, Seat.LEARNER, false, wish, Arrival.REPLACED);
+          id,
+          newIncarnation,
+          host,
+          port,
+          priority,
+          Seat.LEARNER,
+          false,
+          wish,
+          Arrival.REPLACED,
+          witness);
     }
 
     /** Returns a copy with the given role, marked as caught up if that is its target role. */
@@ -251,12 +278,20 @@ public record MembershipEntry(
           newSeat,
           isOutgoing,
           wish,
-          newSeat == wish ? Arrival.SETTLED : arrival);
+          newSeat == wish ? Arrival.SETTLED : arrival,
+          witness);
     }
 
     /** Returns a copy with the given target role. */
     public Member wished(Seat newWish) {
-      return new Member(id, incarnation, host, port, priority, seat, outgoing, newWish, arrival);
+      return new Member(
+          id, incarnation, host, port, priority, seat, outgoing, newWish, arrival, witness);
+    }
+
+    /** Returns a copy that is a witness, or a data member. */
+    public Member asWitness(boolean isWitness) {
+      return new Member(
+          id, incarnation, host, port, priority, seat, outgoing, wish, arrival, isWitness);
     }
 
     /**
@@ -339,6 +374,16 @@ public record MembershipEntry(
   /** Returns whether this is a joint configuration (§6). */
   public boolean isJoint() {
     return members.stream().anyMatch(Member::outgoing);
+  }
+
+  /** Returns whether any member is a witness. */
+  public boolean hasWitness() {
+    for (int i = 0; i < members.size(); i++) {
+      if (members.get(i).witness) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the member with the given id, or null. */

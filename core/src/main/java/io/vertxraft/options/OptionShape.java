@@ -66,8 +66,10 @@ final class OptionShape {
       }
     } else if (options.isEmpty()) {
       for (Method method : type.getMethods()) {
-        if (method.getName().startsWith("get") && method.getDeclaringClass() == type) {
-          add(method.getName().substring(3), method.getGenericReturnType());
+        String name = method.getName();
+        int prefix = name.startsWith("get") ? 3 : name.startsWith("is") ? 2 : 0;
+        if (prefix > 0 && method.getDeclaringClass() == type) {
+          add(name.substring(prefix), method.getGenericReturnType());
         }
       }
     }

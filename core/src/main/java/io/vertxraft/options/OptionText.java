@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 
 /** Parses option values from text: numbers with units, booleans, enum constants and lists. */
 public final class OptionText {
+  /** Follows the address of a member that is a witness. */
+  public static final String WITNESS = "/witness";
+
   private static final Pattern NUMBER =
       Pattern.compile("([+-]?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)\\s*([a-zA-Z%]*)");
   private static final Pattern GROUPED = Pattern.compile("(?<=\\d)_(?=\\d)");
@@ -212,13 +215,20 @@ public final class OptionText {
 
   private static String member(String key, JsonObject member) {
     for (String name : member.fieldNames()) {
-      if (!List.of("nodeId", "host", "port").contains(name)) {
+      if (!List.of("nodeId", "host", "port", "witness").contains(name)) {
         throw new IllegalArgumentException(
-            format("a member in '%s' has '%s'; expected only nodeId, host and port", key, name));
+            format(
+                "a member in '%s' has '%s'; expected only nodeId, host, port and witness",
+                key, name));
       }
     }
     String address = address(String.valueOf(member.getValue("host")), member.getValue("port"));
-    return member.getValue("nodeId") + "=" + address;
+    String witness = String.valueOf(member.getValue("witness", false));
+    if (!List.of("true", "false").contains(witness)) {
+      throw new IllegalArgumentException(
+          format("a member in '%s' has the witness '%s'; expected true or false", key, witness));
+    }
+    return member.getValue("nodeId") + "=" + address + (witness.equals("true") ? WITNESS : "");
   }
 
   /** Returns {@code host:port}, with an IPv6 address in brackets. */

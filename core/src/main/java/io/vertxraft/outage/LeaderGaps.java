@@ -97,7 +97,7 @@ final class LeaderGaps {
         losses.remove(event.getNodeId());
       }
     }
-    // Learners matter only as witnesses, when no voter has reported.
+    // Learners matter only as observers, when no voter has reported.
     Map<String, RaftEvent> ofVoters = new LinkedHashMap<>(losses);
     ofVoters.keySet().removeIf(id -> !voters(losses.get(id)).voters().contains(id));
     return ofVoters.isEmpty() ? losses : ofVoters;

@@ -52,6 +52,9 @@ final class CoreFactory {
             opened.metadata().facts(opened.isFenced()));
     RaftCore core =
         new RaftCore(settings(options, probe), recovery, scheduler::random, scheduler.nanoTime());
+    if (opened.metadata().isWitness()) {
+      core.witnesses().runAsWitness();
+    }
     core.stateIncludes(opened.state().stateIndex());
     return core;
   }
@@ -64,7 +67,8 @@ final class CoreFactory {
       priorities.put(id, member.getPriority());
       members.add(
           MembershipEntry.Member.voter(
-              id, 0, member.getHost(), member.getPort(), member.getPriority()));
+                  id, 0, member.getHost(), member.getPort(), member.getPriority())
+              .asWitness(member.isWitness()));
     }
     members.sort(Comparator.comparing(MembershipEntry.Member::id));
 

@@ -56,7 +56,6 @@ import io.vertxraft.runtime.membership.RemovalWatch;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.runtime.snapshot.SnapshotLoader;
 import io.vertxraft.spi.RaftScheduler;
-import io.vertxraft.spi.Room;
 import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -106,6 +105,7 @@ final class GroupMember {
   private final LogReader logReader;
   private final Applier applier;
   private final SnapshotExecutor snapshots;
+  private final LogRoom room;
   private final TransferCalls transfers;
   private final LogTime logTime;
   private final UnvalidatedCommands unvalidated;
@@ -173,6 +173,7 @@ final class GroupMember {
     calls.feeds().attach(parts, applier, this::storageFailed);
     this.snapshots =
         new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);
+    this.room = new LogRoom(parts, applier, snapshots, health::witnessLog);
     this.transfers = new TransferCalls(scheduler, options, host, core);
     this.logTime = new LogTime(parts, new AppliedView(applier));
     this.versions = new VersionGate(parts, new AppliedView(applier), logTime::nowMs);
@@ -207,7 +208,11 @@ final class GroupMember {
 
   /** Adds the links that lead back to earlier stages, which no constructor can be given. */
   private void connectStages(WritePath path) {
-    host.connect(turns::endTurn);
+    host.connect(
+        decided -> {
+          turns.endTurn(decided);
+          room.turnEnded();
+        });
     host.watch(
         () -> {
           isLeaseAskedFor = false;
@@ -324,10 +329,7 @@ final class GroupMember {
     host.start();
     handshake.start(endpoint, peers.calls());
     peers.removal().start();
-    opened.storage().roomHandler(this::roomChanged);
-    if (opened.storage().room().low()) {
-      roomChanged(opened.storage().room());
-    }
+    room.start();
     events.publish(
         RaftEventType.STARTED,
         null,
@@ -389,17 +391,6 @@ final class GroupMember {
 
   private void discovered(long group) {
     opened.metadata().existingGroup(group).onFailure(this::storageFailed);
-  }
-
-  private void roomChanged(Room room) {
-    host.step(raft -> raft.roomChanged(room.low(), scheduler.nanoTime()));
-    if (!room.low()) {
-      snapshots.saveIfDue();
-    }
-    events.publish(
-        RaftEventType.ROOM_CHANGED,
-        null,
-        room.low() ? room.reason() : "disk space is sufficient again");
   }
 
   /**
@@ -465,8 +456,7 @@ final class GroupMember {
   void describe(RaftStatus target) {
     long now = scheduler.nanoTime();
     StatusBuilder.addCore(target, core, notices.roleSince(), now);
-    Room room = opened.storage().room();
-    health.describe(target, room, now);
+    health.describe(target, opened.storage().room(), now);
     replicas.describe(target).setEffectiveApplicationVersion(effectiveVersion());
     boolean damaged = core.eligibility().isDamaged();
     target
@@ -484,7 +474,8 @@ final class GroupMember {
         .setDamage(damaged ? opened.log().health().detail() : null)
         .setGroupIdentity(Origin.text(identity.origin().groupId()))
         .setIncarnation(Origin.text(identity.origin().incarnation()))
-        .setStorageShortage(room.low() ? room.reason() : null)
+        .setStorageShortage(room.shortage())
+        .setWitness(room.describe())
         .setStages(
             List.of(
                 router.describe(),

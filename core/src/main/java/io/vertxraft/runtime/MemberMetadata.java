@@ -68,6 +68,16 @@ final class MemberMetadata {
     return put(REPLACED_INDEX, index);
   }
 
+  /** Returns whether this is the storage of a witness. */
+  boolean isWitness() {
+    return get(GroupStorage.WITNESS) != 0;
+  }
+
+  /** Records that this is the storage of a witness. */
+  Future<Void> witness() {
+    return put(GroupStorage.WITNESS, 1);
+  }
+
   private long get(String key) {
     return values.getOrDefault(key, 0L);
   }

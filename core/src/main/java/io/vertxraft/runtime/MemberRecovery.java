@@ -156,7 +156,9 @@ final class MemberRecovery {
                 return leaveSecondGroup().compose(left -> openStorage(identity));
               }
               requireHelpAgainstDamage();
-              return requireVoters().compose(ignored -> recordPromise());
+              return MemberRole.settle(options, stateMachine, storage, metadata)
+                  .compose(ignored -> requireVoters())
+                  .compose(ignored -> recordPromise());
             });
   }
 

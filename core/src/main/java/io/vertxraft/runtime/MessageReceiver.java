@@ -16,6 +16,8 @@ import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.ForwardRequest;
+import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
@@ -40,6 +42,7 @@ import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.ChangeOutcomes;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
+import io.vertxraft.spi.StorageException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -132,7 +135,11 @@ final class MessageReceiver {
       // Drop the message as if it had been lost; the leader retries.
       return;
     }
-    if (message instanceof RaftMessage raftMessage) {
+    boolean isOfLeader = message instanceof Heartbeat || message instanceof InstallSnapshot;
+    StorageException conflict = isOfLeader ? MemberRole.conflict(parts.core(), message) : null;
+    if (conflict != null && ((RaftMessage) message).term() >= parts.core().term()) {
+      failureSink.accept(conflict);
+    } else if (message instanceof RaftMessage raftMessage) {
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.receive(from, origin, raftMessage, now));
     } else if (message instanceof PeerRpc rpc && parts.core().answers(from)) {

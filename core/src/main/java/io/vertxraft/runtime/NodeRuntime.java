@@ -49,6 +49,7 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.state.WitnessState;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.apply.ChangeFeed;
@@ -150,6 +151,12 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
             this::serve);
     calls.admin(request -> AdminRequests.execute(this, request));
     requireValidVersion(stateMachine);
+    if (shared.isHosted() && WitnessState.marks(stateMachine)) {
+      throw new IllegalArgumentException(
+          format(
+              "the state machine of group '%s' is StateMachine.witness(), but hosts support no witnesses: return one with a state",
+              options.getGroupId()));
+    }
     this.stateMachine = stateMachine;
     calls
         .proposals()

@@ -126,7 +126,7 @@ final class StuckMember {
     List<String> found = new ArrayList<>();
     for (Member member : CurrentMembers.of(options, core)) {
       String id = member.getNodeId();
-      if (!id.equals(options.getNodeId())) {
+      if (!id.equals(options.getNodeId()) && !member.isWitness()) {
         answers.add(
             peerCalls
                 .status(id, options.getElectionTimeoutMs())

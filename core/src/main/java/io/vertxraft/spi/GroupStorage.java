@@ -28,6 +28,9 @@ import java.util.function.Consumer;
  * reports the reason for the delay.
  */
 public interface GroupStorage {
+  /** The key of the {@linkplain #metadata() metadata} that is 1 in the storage of a witness. */
+  String WITNESS = "witness";
+
   /** Returns the state that was recovered when the group was opened. */
   RecoveredLog recovered();
 

@@ -74,6 +74,9 @@ public record SnapshotManifest(
   /** The maximum size in bytes of a manifest that is read: {@value}. */
   public static final int ENCODED_BYTES_MAX = 64 * 1024 * 1024;
 
+  /** Takes the place of the sessions. No release can decode it, so none loads it as a state. */
+  private static final Buffer NO_STATE = Buffer.buffer("witness");
+
   private static final String MAGIC = "vertx-raft-snapshot ";
 
   /** Validates everything except the content of the files. */
@@ -201,6 +204,28 @@ public record SnapshotManifest(
         lineage);
   }
 
+  /** Returns the snapshot of a witness, which records only where its log continues. */
+  public SnapshotManifest withoutState() {
+    return new SnapshotManifest(
+        clusterId,
+        groupId,
+        lastIndex,
+        lastTerm,
+        term,
+        configuration,
+        NO_STATE.copy(),
+        savedAtMs,
+        List.of(),
+        membership,
+        0,
+        lineage);
+  }
+
+  /** Returns false for the snapshot of a witness. */
+  public boolean hasState() {
+    return !sessions.equals(NO_STATE);
+  }
+
   /** Returns whether this snapshot was {@linkplain #restoredAs imported} from a backup. */
   public boolean isImport() {
     return skippedIndexes > 0 && !membership.isKnown();
@@ -238,6 +263,10 @@ public record SnapshotManifest(
    */
   public SnapshotManifest restoredAs(
       String newClusterId, String newGroupId, Set<String> voters, long nowMs) {
+    if (!hasState()) {
+      throw new IllegalArgumentException(
+          "the snapshot is a witness's, and has no state: restore one of a data member");
+    }
     // The backup's group may have yet to skip the gap of a forced recovery.
     long issued = Math.max(lastIndex, membership.ancestry().continuesAfter());
     String successor = newClusterId + "/" + newGroupId + "/" + contentDigest();

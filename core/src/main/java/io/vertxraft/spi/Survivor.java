@@ -52,6 +52,12 @@ public record Survivor(GroupIdentity owner, RecoveredLog log, SnapshotManifest s
     return snapshot == null ? MembershipEntry.UNKNOWN : snapshot.membership();
   }
 
+  /** Returns whether the member is a witness, which has no state to recover a group from. */
+  public boolean isWitness() {
+    Member known = membership().member(owner.nodeId());
+    return (known != null && known.witness()) || (snapshot != null && !snapshot.hasState());
+  }
+
   /**
    * Returns the membership entry that makes this member the only voter of a new group.
    *
@@ -59,8 +65,13 @@ public record Survivor(GroupIdentity owner, RecoveredLog log, SnapshotManifest s
    * @param formerId the identity of the old group; 0 if unknown
    * @param newId a random identity for the new group
    * @param address the member's peer address
+   * @throws IllegalStateException if the member is a witness
    */
   public MembershipEntry alone(long incarnation, long formerId, long newId, PeerAddress address) {
+    if (isWitness()) {
+      throw new IllegalStateException(
+          owner.nodeId() + " is a witness, and has no state: use a data member");
+    }
     Member known = membership().member(owner.nodeId());
     // The only voter must be able to lead, so its priority cannot be 0.
     int priority = known == null ? 1 : Math.max(1, known.priority());

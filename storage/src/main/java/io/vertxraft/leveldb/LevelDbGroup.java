@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
@@ -215,7 +216,11 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
 
   @Override
   public Future<Void> putMetadata(String key, long value) {
-    return inDirectory((directory, record) -> directory.putMetadata(record, key, value));
+    return inDirectory(
+        (directory, record) -> {
+          directory.raiseFormat(RequiredFormat.ofMetadata(key));
+          directory.putMetadata(record, key, value);
+        });
   }
 
   @Override

@@ -58,7 +58,7 @@ class LaterFormatTest {
   }
 
   enum Data {
-    IDENTITY("has formatVersion 9", LaterFormatTest::identity),
+    IDENTITY("has formatVersion 99", LaterFormatTest::identity),
     CATALOG("'catalog' has format version 9", LaterFormatTest::catalog),
     REPLICA_STATE("has state 9", LaterFormatTest::replicaState),
     PROMISE("watermark has format version 9", (home, intact) -> watermark(home, 0, intact)),
@@ -220,7 +220,7 @@ class LaterFormatTest {
   private static void identity(Path home, boolean intact) throws IOException {
     Path file = home.resolve("identity.json");
     Files.writeString(
-        file, new JsonObject(Files.readString(file)).put("formatVersion", LATER).encode());
+        file, new JsonObject(Files.readString(file)).put("formatVersion", 99).encode());
   }
 
   /** A crash can leave one copy in the earlier format. */

@@ -53,7 +53,8 @@ final class ConsensusCodec {
           .setHealIndex(m.healIndex())
           .setLeaseUnused(!m.leaseInUse())
           .setQuiesceIndex(m.quiesceIndex())
-          .setCommitTermId(m.commitTermId());
+          .setCommitTermId(m.commitTermId())
+          .setSafeIndex(m.safeIndex());
     } else if (message instanceof HeartbeatReply m) {
       envelope
           .getHeartbeatReplyBuilder()
@@ -73,7 +74,8 @@ final class ConsensusCodec {
               .setLastIndex(m.lastIndex())
               .setLastTerm(m.lastTerm())
               .setMinIndex(m.minIndex())
-              .setMembers(encodeMembers(m.members()));
+              .setMembers(encodeMembers(m.members()))
+              .setWitnessBase(encodeMembers(m.witnessBase()));
       encodeHistory(m.history(), offer::setHistory);
     } else if (message instanceof InstallSnapshotReply m) {
       envelope
@@ -152,7 +154,8 @@ final class ConsensusCodec {
             number("heal_index", m.getHealIndex()),
             !m.getLeaseUnused(),
             number("quiesce_index", m.getQuiesceIndex()),
-            m.getCommitTermId());
+            m.getCommitTermId(),
+            number("safe_index", m.getSafeIndex()));
       }
       case HEARTBEAT_REPLY -> {
         var m = envelope.getHeartbeatReply();
@@ -174,7 +177,8 @@ final class ConsensusCodec {
             number("last_term", m.getLastTerm()),
             number("min_index", m.getMinIndex()),
             members(m.getMembers()),
-            history(m.hasHistory(), m.getHistory()));
+            history(m.hasHistory(), m.getHistory()),
+            members(m.getWitnessBase()));
       }
       case INSTALL_SNAPSHOT_REPLY -> {
         var m = envelope.getInstallSnapshotReply();

@@ -136,7 +136,8 @@ final class FrameParser {
         number("heal_index", in.readLong()),
         isLeaseInUse(in),
         behindOrigin(in, 1, "quiesce_index"),
-        idBehindOrigin(in, 1 + Long.BYTES));
+        idBehindOrigin(in, 1 + Long.BYTES),
+        behindOrigin(in, 1 + 2 * Long.BYTES, "safe_index"));
   }
 
   /** Reads the lease flag after the origin, which members of earlier versions omit. */

@@ -94,7 +94,8 @@ final class FrameWriter {
         .writeLong(m.commitTerm())
         .writeLong(m.sentAtNanos())
         .writeLong(m.healIndex());
-    boolean hasIndex = m.quiesceIndex() != 0 || m.commitTermId() != 0;
+    boolean hasId = m.commitTermId() != 0 || m.safeIndex() != 0;
+    boolean hasIndex = m.quiesceIndex() != 0 || hasId;
     if (m.leaseInUse() && !hasIndex) {
       origin(out, item.origin());
       return;
@@ -104,8 +105,11 @@ final class FrameWriter {
     if (hasIndex) {
       out.writeLong(m.quiesceIndex());
     }
-    if (m.commitTermId() != 0) {
+    if (hasId) {
       out.writeLong(m.commitTermId());
+    }
+    if (m.safeIndex() != 0) {
+      out.writeLong(m.safeIndex());
     }
   }
 

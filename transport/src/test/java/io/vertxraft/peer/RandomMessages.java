@@ -81,7 +81,8 @@ public final class RandomMessages {
               number(),
               number(),
               random.nextBoolean() ? MembershipEntry.UNKNOWN : members(),
-              history());
+              history(),
+              random.nextBoolean() ? MembershipEntry.UNKNOWN : members());
       case 16 ->
           new InstallSnapshotReply(number(), random.nextBoolean(), number(), number(), number());
       case 17 -> snapshotRequest();
@@ -268,7 +269,8 @@ public final class RandomMessages {
         number(),
         random.nextBoolean(),
         random.nextBoolean() ? 0 : number(),
-        termId());
+        termId(),
+        random.nextBoolean() ? 0 : number());
   }
 
   private HeartbeatReply heartbeatReply() {

@@ -17,7 +17,11 @@ public enum PeerCapability {
 
   /** The entries that switch read-only mode. */
   @Since("0.0.3")
-  READ_ONLY_MODE(2);
+  READ_ONLY_MODE(2),
+
+  /** Configurations with a witness. A member without them stops at such an entry. */
+  @Since("0.1.0")
+  WITNESSES(3);
 
   private static final int NEWEST = values()[values().length - 1].level;
 

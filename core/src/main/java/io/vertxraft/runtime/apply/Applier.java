@@ -555,6 +555,11 @@ public final class Applier {
     if (stopped) {
       return;
     }
+    if (core.witnesses().isLocal()) {
+      // Deferred, because a turn is not reentrant.
+      scheduler.execute(() -> guarded(() -> passOver(available)));
+      return;
+    }
     if (Envelope.destroys(available.get(0))) {
       stopped = true;
       destroyed = true;
@@ -589,6 +594,17 @@ public final class Applier {
                                 stuck(batch, result.cause());
                               }
                             })));
+  }
+
+  /** A witness only measures the entries, so it needs to know no version of their content. */
+  private void passOver(List<LogEntry> entries) {
+    if (!stopped) {
+      appliedIndex = entries.get(entries.size() - 1).index();
+      sizes.add(appliedIndex, entries.stream().mapToLong(LogEntry::encodedBytes).sum());
+      busy = false;
+      listener.applied(appliedIndex);
+      next();
+    }
   }
 
   private Future<List<Buffer>> callStateMachine(List<Command> commands) {

@@ -169,6 +169,8 @@ public final class ChangeFeeds {
       wanted.promise.tryFail(exclusion);
     } else if (parts == null) {
       waiting.add(wanted);
+    } else if (parts.core().witnesses().isLocal()) {
+      wanted.promise.tryFail(Rejections.notLeader(parts.options(), parts.core()));
     } else {
       wanted.fetch();
     }

@@ -131,8 +131,8 @@ public final class ReadRouter implements PendingReads.Sink {
 
   @Override
   public void route(List<Read> batch) {
-    if (CurrentMembers.isRemoved(options, core)) {
-      // Local reads too: this state will never be updated again.
+    if (CurrentMembers.isRemoved(options, core) || core.witnesses().isLocal()) {
+      // Local reads too: there is no state, or it will never be updated again.
       batch.forEach(this::rejectForLeader);
       return;
     }

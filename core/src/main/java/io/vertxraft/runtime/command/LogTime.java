@@ -63,7 +63,10 @@ public final class LogTime {
   /** Returns the log time. It advances only while this member can append keep-alives as leader. */
   public long nowMs() {
     boolean serves =
-        core.isReady() && !core.eligibility().isShortOfRoom() && !core.eligibility().isIsolated();
+        core.isReady()
+            && !core.eligibility().isShortOfRoom()
+            && !core.eligibility().isIsolated()
+            && !lacksWitness();
     // A quiescent leader reads the clock rarely; its host subtracts the pauses instead.
     long gapMsMax =
         parts.shared().isHosted()
@@ -71,6 +74,10 @@ public final class LogTime {
             : Math.max(options.getElectionTimeoutMs() / 2, options.getHeartbeatIntervalMs());
     return clock.nowMs(
         applied.logTimeMs(), runningNanos(), serves ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+  }
+
+  private boolean lacksWitness() {
+    return core.leadership().fullWitness(scheduler.nanoTime()) != null;
   }
 
   private long runningNanos() {
@@ -86,7 +93,10 @@ public final class LogTime {
     }
     long now = nowMs();
     long dueMs = Math.max(nextTickMs(), tickMs + TICK_GAP_MS);
-    if (dueMs == Long.MAX_VALUE || applied.index() < tickIndex || !core.leadership().mayAppend()) {
+    if (dueMs == Long.MAX_VALUE
+        || applied.index() < tickIndex
+        || !core.leadership().mayAppend()
+        || lacksWitness()) {
       return;
     }
     if (dueMs <= now) {

@@ -18,6 +18,7 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.GroupStorage;
+import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class ProposalRouter {
   private static final int FORWARDED_BACKLOG_MAX = 8_192;
 
   private final RaftOptions options;
+  private final RaftScheduler scheduler;
   private final RaftCore core;
   private final ConsensusHost host;
   private final GroupStorage storage;
@@ -71,6 +73,7 @@ public final class ProposalRouter {
     this.time = time;
     this.versions = versions;
     this.options = parts.options();
+    this.scheduler = parts.scheduler();
     this.core = parts.core();
     this.host = parts.host();
     this.storage = parts.storage();
@@ -128,12 +131,16 @@ public final class ProposalRouter {
 
   /** Forwards or rejects commands, except those for this leader's log, which it returns. */
   private List<Proposal> route(List<Proposal> batch) {
-    boolean serves = !stopped && !CurrentMembers.isRemoved(options, core);
+    boolean serves =
+        !stopped && !CurrentMembers.isRemoved(options, core) && !core.witnesses().isLocal();
+    String fullWitness = core.leadership().fullWitness(scheduler.nanoTime());
     List<Proposal> own = new ArrayList<>(batch.size());
     for (Proposal proposal : batch) {
       boolean fits = proposal.fits(core.term());
       if (!serves) {
         proposals.fail(proposal, notLeader());
+      } else if (fullWitness != null && fits) {
+        proposals.fail(proposal, Rejections.fullWitness(fullWitness));
       } else if (core.isLeader() && fits) {
         takeOrReject(proposal, own);
       } else if (proposal.conditions.passedOn()) {

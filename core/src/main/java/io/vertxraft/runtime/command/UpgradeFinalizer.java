@@ -85,7 +85,7 @@ public final class UpgradeFinalizer {
   private boolean isInformed() {
     return appended > 0
         || isOverdue()
-        || core.followers().stream().allMatch(follower -> follower.applicationVersion() >= 0);
+        || core.dataFollowers().stream().allMatch(follower -> follower.applicationVersion() >= 0);
   }
 
   private boolean isOverdue() {

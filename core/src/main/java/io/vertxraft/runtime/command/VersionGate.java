@@ -89,7 +89,7 @@ public final class VersionGate {
     raiseIfSupported();
     return lacksFirstFormat()
         && (isNew() || !isLogApplied())
-        && core.followers().stream()
+        && core.dataFollowers().stream()
             .allMatch(f -> f.applicationVersion() < 0 || f.formatVersion() > 0);
   }
 
@@ -116,7 +116,7 @@ public final class VersionGate {
         parts.options().isAutoFinalizeUpgrade() || (lacksFirstFormat() && isLogApplied());
     int common = supported;
     int commonFormat = raisesFormat ? supportedFormat : 0;
-    for (Progress follower : core.followers()) {
+    for (Progress follower : core.dataFollowers()) {
       boolean answers = answers(follower, now);
       common = Math.min(common, answers && !replays(follower) ? follower.applicationVersion() : 0);
       if (commonFormat > 0 && !isAbsent(follower)) {
@@ -162,7 +162,7 @@ public final class VersionGate {
 
   /** Returns the newest format version that any member is known to support. */
   int newestFormat() {
-    return core.followers().stream()
+    return core.dataFollowers().stream()
         .mapToInt(Progress::formatVersion)
         .reduce(supportedFormat, Math::max);
   }
@@ -178,7 +178,7 @@ public final class VersionGate {
     if (supportedFormat < newest) {
       obstacles.add(format("%s supports only version %d", core.nodeId(), supportedFormat));
     }
-    for (Progress follower : core.followers()) {
+    for (Progress follower : core.dataFollowers()) {
       if (isAbsent(follower)) {
         continue;
       }
@@ -221,7 +221,8 @@ public final class VersionGate {
     }
     return !core.isReady()
         || (isNew()
-            && core.followers().stream().anyMatch(f -> f.applicationVersion() < 0 || replays(f)));
+            && core.dataFollowers().stream()
+                .anyMatch(f -> f.applicationVersion() < 0 || replays(f)));
   }
 
   /** Returns the rejection of a command that is not admitted. */
@@ -231,7 +232,7 @@ public final class VersionGate {
     if (supported < required) {
       lagging.add(format("%s supports only version %d", core.nodeId(), supported));
     }
-    for (Progress follower : core.followers()) {
+    for (Progress follower : core.dataFollowers()) {
       if (!answers(follower, now)) {
         lagging.add(follower.nodeId() + " does not answer");
       } else if (follower.applicationVersion() < required) {
@@ -276,7 +277,7 @@ public final class VersionGate {
     if (member == null || member.arrival() != MembershipEntry.Arrival.NEW) {
       return null;
     }
-    for (Progress follower : core.followers()) {
+    for (Progress follower : core.dataFollowers()) {
       int version = follower.applicationVersion();
       if (follower.nodeId().equals(nodeId) && version >= 0 && version < effective()) {
         return format(

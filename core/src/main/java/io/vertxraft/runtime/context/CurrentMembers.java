@@ -40,10 +40,15 @@ public final class CurrentMembers {
     Member listed = listed(options, member.id());
     boolean isThere =
         listed != null
+            && listed.isWitness() == member.witness()
             && listed.getHost().equals(member.host())
             && listed.getPort() == member.port();
     int priority = listed == null ? member.priority() : listed.getPriority();
-    return isThere ? listed : new Member(member.id(), member.host(), member.port(), priority);
+    if (isThere) {
+      return listed;
+    }
+    Member logged = new Member(member.id(), member.host(), member.port(), priority);
+    return member.witness() ? logged.asWitness() : logged;
   }
 
   /** Returns this member with its advertised address. */

@@ -114,7 +114,26 @@ public final class Rejections {
               self),
           null);
     }
+    if (core.witnesses().isLocal()) {
+      String leaderId = core.isLeader() ? null : core.leaderId();
+      return new Rejected(
+          Rejected.Reason.NOT_LEADER,
+          format(
+              "%s is a witness, and has no state: use %s",
+              self, leaderId == null ? "a data member" : leaderId),
+          leaderId);
+    }
     return notLeader(self, core.leaderId());
+  }
+
+  /** Returns the rejection of a command that needs a witness whose log is full. */
+  public static Rejected fullWitness(String witness) {
+    return new Rejected(
+        Rejected.Reason.STORAGE_FULL,
+        format(
+            "the quorum needs the witness %s, which has reached witnessLogBytesMax or has a full disk: start or replace the data member that is missing",
+            witness),
+        null);
   }
 
   /** Returns the rejection of a member that serves nothing from its state. */

@@ -71,21 +71,21 @@ record Comparison(
       return ReplicaVerdict.UNVERIFIED;
     }
     Value own = aspect.apply(checksums.get(id));
-    Map<String, Value> witnesses = new TreeMap<>();
+    Map<String, Value> reported = new TreeMap<>();
     checksums.forEach(
         (other, taken) -> {
           Value value = aspect.apply(taken);
           boolean counts = other.equals(id) || !diverged.contains(other);
           if (counts && configuration.isVoter(other) && own.isComparableTo(value)) {
-            witnesses.put(other, value);
+            reported.put(other, value);
           }
         });
-    for (Value value : witnesses.values()) {
-      if (Quorum.reached(configuration, voter -> value.equals(witnesses.get(voter)))) {
+    for (Value value : reported.values()) {
+      if (Quorum.reached(configuration, voter -> value.equals(reported.get(voter)))) {
         return value.equals(own) ? ReplicaVerdict.AGREES : ReplicaVerdict.DIVERGED;
       }
     }
-    return witnesses.values().stream().allMatch(own::equals)
+    return reported.values().stream().allMatch(own::equals)
         ? ReplicaVerdict.UNVERIFIED
         : ReplicaVerdict.DISPUTED;
   }

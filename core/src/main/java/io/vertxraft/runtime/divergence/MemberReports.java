@@ -9,6 +9,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.impl.compat.EarlierMessages;
+import io.vertxraft.protocol.Configuration;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Collects the members' statuses, which hold their checksums. Confined to the node's context. */
 final class MemberReports {
@@ -80,7 +82,20 @@ final class MemberReports {
             diverged.add(id);
           }
         });
-    return new Comparison(checksums, diverged, parts.core().configuration());
+    return new Comparison(checksums, diverged, dataMembers());
+  }
+
+  /** Returns the configuration without its witnesses, which have nothing to compare. */
+  Configuration dataMembers() {
+    Configuration all = parts.core().configuration();
+    return Configuration.joint(
+        withData(all.voters()), withData(all.outgoing()), withData(all.learners()));
+  }
+
+  private Set<String> withData(Set<String> ids) {
+    return ids.stream()
+        .filter(id -> !parts.core().witnesses().contains(id))
+        .collect(Collectors.toSet());
   }
 
   /** The rounds of requests for one check. */
@@ -110,7 +125,7 @@ final class MemberReports {
 
     private void ask() {
       List<Future<RaftStatus>> answers = new ArrayList<>();
-      for (String id : parts.core().configuration().members()) {
+      for (String id : dataMembers().members()) {
         boolean isDue = !statuses.containsKey(id) || lags(statuses.get(id));
         if (isDue && !stopped && !id.equals(parts.core().nodeId())) {
           answers.add(of(id).onSuccess(status -> statuses.put(id, status)));

@@ -20,6 +20,7 @@ import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
@@ -153,7 +154,7 @@ public final class ReplicaChecks {
     }
     scheduleNext();
     boolean isMember = CurrentMembers.state(parts.options(), core) == NodeState.RUNNING;
-    if (!isMember || core.configuration().members().size() < 2) {
+    if (!isMember || core.witnesses().isLocal() || reports.dataMembers().members().size() < 2) {
       return;
     }
     compare();
@@ -162,7 +163,8 @@ public final class ReplicaChecks {
       if (isDue
           && isAffordable()
           && !core.leadership().holdsProposals()
-          && !core.eligibility().isShortOfRoom()) {
+          && !core.eligibility().isShortOfRoom()
+          && core.leadership().fullWitness(parts.scheduler().nanoTime()) == null) {
         // Past the limits on proposals, so that an overloaded group is checked too.
         parts.host().step(raft -> raft.propose(List.of(ReplicaCheckEntry.PLAIN.toEntry())));
       }
@@ -292,7 +294,7 @@ public final class ReplicaChecks {
 
   private List<ReplicaResult> results(Map<String, RaftStatus> statuses, long index) {
     Comparison comparison = reports.compare(statuses, index);
-    return core.configuration().members().stream()
+    return reports.dataMembers().members().stream()
         .sorted()
         .map(id -> result(id, statuses.get(id), comparison, index))
         .toList();
@@ -335,6 +337,9 @@ public final class ReplicaChecks {
    * @param source the member to copy; null for one that agrees with the majority
    */
   public Future<String> repair(String source) {
+    if (core.witnesses().isLocal()) {
+      return Future.failedFuture(Rejections.notLeader(parts.options(), core));
+    }
     return repair.run(
         () -> source == null ? check().map(this::healthy) : Future.succeededFuture(source));
   }

@@ -180,6 +180,13 @@ public final class MemberHealth {
     monitor.snapshotFailing(text);
   }
 
+  /**
+   * Raises the alarm of a witness that retains much of the log, or clears it if the text is null.
+   */
+  public void witnessLog(String text) {
+    monitor.witnessLog(text);
+  }
+
   /** Adds the peer contacts, alarms and process figures to a status. */
   public void describe(RaftStatus target, Room room, long now) {
     monitor.describe(target, now);

@@ -532,6 +532,13 @@ final class MemberMonitor {
     }
   }
 
+  /**
+   * Raises the alarm of a witness that retains much of the log, or clears it if the text is null.
+   */
+  void witnessLog(String text) {
+    report(RaftAlarm.WITNESS_LOG, text, "the data members have caught up", scheduler.nanoTime());
+  }
+
   private void lookAtCertificates(long now) {
     report(
         RaftAlarm.CERTIFICATE_EXPIRES,

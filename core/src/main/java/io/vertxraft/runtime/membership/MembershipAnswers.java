@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Serves membership requests on the leader. Confined to the node's context. */
 final class MembershipAnswers {
@@ -54,14 +55,16 @@ final class MembershipAnswers {
     if (core.isLeader()
         && core.log().memberships().inForce().isKnown()
         && !reachesOthers.getAsBoolean()) {
-      return new JsonObject()
-          .put("verdict", MembershipRequest.Verdict.REFUSED.name())
-          .put(
-              "why",
-              format(
-                      "the transport of %s can reach only the members that it was started with: use one",
-                      core.nodeId())
-                  + " that supports membership changes");
+      return refusal(
+          format(
+              "the transport of %s can reach only the members that it was started with: use one that supports membership changes",
+              core.nodeId()));
+    }
+    if (parts.shared().isHosted() && hasWitness(change)) {
+      return refusal(
+          format(
+              "%s is a host of many groups, and hosts support no witnesses: add a data member",
+              core.nodeId()));
     }
     if (!change.isDryRun()) {
       change.getVoters().forEach(parts.shared().supervision()::named);
@@ -82,6 +85,15 @@ final class MembershipAnswers {
         MembershipReports.of(
             before, given.next(), given.version(), answering().and(this::hasDiskSpace));
     return json(given).put("report", report.toJson());
+  }
+
+  static boolean hasWitness(MembershipChange change) {
+    return Stream.concat(change.getVoters().stream(), change.getLearners().stream())
+        .anyMatch(Member::isWitness);
+  }
+
+  static JsonObject refusal(String why) {
+    return JsonObject.of("verdict", MembershipRequest.Verdict.REFUSED.name(), "why", why);
   }
 
   /**
@@ -117,7 +129,12 @@ final class MembershipAnswers {
 
   private static MembershipRequest.Member member(Member member, boolean votes) {
     return new MembershipRequest.Member(
-        member.getNodeId(), member.getHost(), member.getPort(), member.getPriority(), votes);
+        member.getNodeId(),
+        member.getHost(),
+        member.getPort(),
+        member.getPriority(),
+        votes,
+        member.isWitness());
   }
 
   /** A member with a full disk responds, but does not count towards a quorum. */
@@ -181,7 +198,7 @@ final class MembershipAnswers {
   Buffer answer(JsonObject question) {
     JsonObject answer =
         switch (question.getString(MembershipRequests.ASK)) {
-          case MembershipRequests.CHANGE ->
+          case MembershipRequests.CHANGE, MembershipRequests.CHANGE_WITH_WITNESS ->
               begin(new MembershipChange(question.getJsonObject(MembershipRequests.CHANGE)));
           case MembershipRequests.CANCEL -> cancel();
           default -> core.isLeader() ? describe().toJson() : null;

@@ -41,6 +41,10 @@ import java.util.function.Supplier;
 public final class MembershipRequests {
   static final String ASK = "ask";
   static final String CHANGE = "change";
+
+  /** A leader without witnesses would ignore the role. It answers this request with no verdict. */
+  static final String CHANGE_WITH_WITNESS = "changeWithWitness";
+
   static final String CANCEL = "cancel";
   static final String DESCRIBE = "describe";
 
@@ -178,13 +182,19 @@ public final class MembershipRequests {
       return;
     }
     call.asking = true;
-    JsonObject question = new JsonObject().put(ASK, CHANGE).put(CHANGE, call.change.toJson());
+    String kind = MembershipAnswers.hasWitness(call.change) ? CHANGE_WITH_WITNESS : CHANGE;
+    JsonObject question = new JsonObject().put(ASK, kind).put(CHANGE, call.change.toJson());
     ask(question)
         .onComplete(
             done -> {
               call.asking = false;
               if (done.failed()) {
                 later(call, done.cause().getMessage());
+              } else if (done.result() != null && !done.result().containsKey("verdict")) {
+                answered(
+                    call,
+                    MembershipAnswers.refusal(
+                        leader + " runs a release without witnesses: upgrade it first"));
               } else if (done.result() != null) {
                 answered(call, done.result());
               } else {

@@ -101,6 +101,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
     this.term = offer.term();
     this.ofLeader = offer.history();
     this.minIndex = offer.minIndex();
+    this.manifest = offer.isForWitness() ? startOfWitness(offer) : null;
     this.sources = new ArrayDeque<>(sources);
     this.source = sources.get(0);
     this.startedAt = parts.scheduler().nanoTime();
@@ -119,7 +120,29 @@ final class SnapshotDownload implements DownloadWriter.Listener {
 
   void start() {
     startedAt = parts.scheduler().nanoTime();
-    nextSource("no member to download from");
+    if (manifest == null) {
+      nextSource("no member to download from");
+    } else {
+      receive();
+    }
+  }
+
+  /** A witness fetches nothing: the offer has all that its snapshot records. */
+  private SnapshotManifest startOfWitness(InstallSnapshot offer) {
+    return new SnapshotManifest(
+            parts.options().getClusterId(),
+            parts.options().getGroupId(),
+            offer.lastIndex(),
+            offer.lastTerm(),
+            offer.term(),
+            offer.witnessBase().configuration(),
+            Buffer.buffer(),
+            parts.scheduler().wallMillis(),
+            List.of(),
+            offer.witnessBase(),
+            0,
+            offer.history().lineage().upTo(offer.lastIndex()))
+        .withoutState();
   }
 
   /** Returns whether this download also satisfies an offer, and if so adopts its minimum index. */

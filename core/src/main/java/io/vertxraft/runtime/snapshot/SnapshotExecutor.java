@@ -22,6 +22,7 @@ import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.context.CacheLimit;
 import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;
@@ -197,7 +198,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
    * @param reader the context on which the stream's handlers run
    */
   public Future<Backup> backup(Executor reader) {
-    return backups.open(applier.appliedIndex(), reader);
+    return parts.core().witnesses().isLocal()
+        ? Future.failedFuture(Rejections.notLeader(parts.options(), parts.core()))
+        : backups.open(applier.appliedIndex(), reader);
   }
 
   /** Like {@link #save}, but ignores {@code entriesMin}. */
@@ -230,7 +233,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (stopped || save != null || unsupported != null) {
       return;
     }
-    String why = triggers.reason(applier.appliedIndex(), owed());
+    String why = triggers.reason(savableIndex(), owed());
     if (why == null) {
       return;
     }
@@ -283,13 +286,18 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     boolean none = catalog.newestIndex() + 1 < parts.core().log().firstIndex();
     long needed = (wanted && none) || owed() != null ? 1 : options.getEntriesMin();
     boolean enough = entriesSinceNewest() >= needed;
-    return enough && parts.core().log().contains(applier.appliedIndex())
+    return enough && parts.core().log().contains(savableIndex())
         ? null
         : SnapshotOutcome.SKIPPED_NOTHING_NEW;
   }
 
   private long entriesSinceNewest() {
-    return applier.appliedIndex() - catalog.newestIndex();
+    return savableIndex() - catalog.newestIndex();
+  }
+
+  /** Returns the last index of a snapshot that is taken now. */
+  private long savableIndex() {
+    return Math.min(applier.appliedIndex(), parts.core().witnesses().safeIndex());
   }
 
   private SnapshotResult skipped(SnapshotOutcome outcome) {
@@ -435,6 +443,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   public void turnEnded() {
     cacheLimit.turnEnded();
     installer.followTerm();
+    if (parts.core().witnesses().isLocal()) {
+      // The safe index may have advanced without an entry being applied.
+      saveIfDue();
+    }
     if (!borrowers.isEmpty() && !parts.core().eligibility().isIsolated()) {
       borrowers.clear();
     }
@@ -495,7 +507,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (!started || stopped) {
       return;
     }
-    if (parts.core().eligibility().isIsolated() && !borrowers.contains(from)) {
+    if (parts.core().witnesses().isLocal()) {
+      server.refuse(from, request, "it is a witness");
+    } else if (parts.core().eligibility().isIsolated() && !borrowers.contains(from)) {
       server.refuse(from, request, "its state has diverged");
     } else {
       server.serve(from, request);

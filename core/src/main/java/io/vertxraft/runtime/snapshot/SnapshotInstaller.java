@@ -243,6 +243,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
               : parts.core().configuration().members());
       sources.remove(parts.core().nodeId());
       sources.remove(leader);
+      sources.removeIf(id -> members.member(id) != null && members.member(id).witness());
       if (!sources.isEmpty()) {
         Collections.rotate(sources, (int) parts.scheduler().random(sources.size()));
       }

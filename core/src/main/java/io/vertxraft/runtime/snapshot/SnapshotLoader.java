@@ -33,6 +33,7 @@ public final class SnapshotLoader implements Applier.Loader {
   private final StateMachine stateMachine;
   private final CallContext stateMachineContext;
   private final long timeoutMs;
+  private final boolean isWitness;
 
   /** The snapshot that recovery has opened and verified, or null. */
   private StoredSnapshot opened;
@@ -51,6 +52,7 @@ public final class SnapshotLoader implements Applier.Loader {
     this.stateMachineContext = parts.stateMachineContext();
     this.timeoutMs = parts.options().getSnapshots().getLoadTimeoutMs();
     this.opened = opened;
+    this.isWitness = parts.core().witnesses().isLocal();
   }
 
   @Override
@@ -125,7 +127,8 @@ public final class SnapshotLoader implements Applier.Loader {
         return;
       }
       try {
-        sessions = SessionTable.decode(snapshot.manifest().sessions());
+        sessions =
+            isWitness ? new SessionTable() : SessionTable.decode(snapshot.manifest().sessions());
         sessions.versions().requireSupported(stateMachine);
       } catch (IllegalArgumentException | IllegalStateException e) {
         end(e);

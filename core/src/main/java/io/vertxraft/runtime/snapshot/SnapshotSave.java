@@ -194,7 +194,8 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   // --- the state machine ------------------------------------------------------------------------
 
   @Override
-  public void begin(long index) {
+  public void begin(long appliedIndex) {
+    long index = Math.min(appliedIndex, parts.core().witnesses().safeIndex());
     sum = applier.sizes().total();
     RaftOptions options = parts.options();
     MembershipEntry membership = parts.core().log().memberships().at(index);
@@ -219,6 +220,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
             membership,
             gapEnd == 0 ? 0 : gapEnd - forcedAt,
             parts.core().log().lineage().upTo(index));
+    head = parts.core().witnesses().isLocal() ? head.withoutState() : head;
     guard =
         new CallbackGuard(
             parts.stateMachineContext(), cause -> parts.scheduler().execute(() -> giveUp(cause)));

@@ -38,6 +38,7 @@ public final class BugBank {
     all.addAll(ChangeOutcomeBugs.all());
     all.addAll(RecoveryBugs.all());
     all.addAll(OperationBugs.all());
+    all.addAll(WitnessBugs.all());
     all.addAll(PendingBugs.all());
     return List.copyOf(all);
   }

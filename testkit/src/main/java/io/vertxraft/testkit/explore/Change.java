@@ -23,7 +23,9 @@ record Change(String text) {
       if (text.charAt(at) == '-') {
         removed.add(node);
       } else {
-        members.add(new MembershipRequest.Member(node, node, 1, 1, text.charAt(at) == '+'));
+        members.add(
+            new MembershipRequest.Member(
+                node, node, 1, 1, text.charAt(at) == '+', Scope.isWitness(node)));
       }
     }
     return new MembershipRequest(id, -1, 0, false, members, removed);

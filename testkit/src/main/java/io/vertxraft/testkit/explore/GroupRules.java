@@ -2,12 +2,14 @@ package io.vertxraft.testkit.explore;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.protocol.Configuration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The safety properties of an {@link ExchangeSearch}, and the history that they need. Nodes forget
@@ -88,6 +90,7 @@ final class GroupRules {
       NodeStates.State peer = nodes.state(state[other]);
       violation = leaderCompleteness(next, peer);
       violation = violation != null ? violation : logMatching(node, peer);
+      violation = violation != null ? violation : continuedState(next, state, peer);
     }
     if (violation != null) {
       return -1;
@@ -177,6 +180,36 @@ final class GroupRules {
         : format(
             "leader completeness: %s leads term %d with %s, but committed was %s",
             name(node), node.term(), logs.text(node.log()), logs.text(committed));
+  }
+
+  /**
+   * No minority of the committed voters includes all data members that hold what a witness may
+   * discard. A member that has lost its disk is part of that minority.
+   */
+  private String continuedState(History history, int[] state, NodeStates.State witness) {
+    if (witness.discardable() == 0) {
+      return null;
+    }
+    List<NodeStates.State> all =
+        IntStream.range(0, scope.nodes().size()).mapToObj(at -> nodes.state(state[at])).toList();
+    Configuration configuration =
+        logs.inForce(history.committedUpTo(Long.MAX_VALUE)).configuration();
+    for (Set<String> voters : List.of(configuration.voters(), configuration.outgoing())) {
+      long holders =
+          all.stream()
+              .filter(node -> voters.contains(name(node)) && !Scope.isWitness(name(node)))
+              .filter(
+                  node ->
+                      logs.isPrefix(witness.discardable(), node.log())
+                          || Node.hasLostDisk(node.disk()))
+              .count();
+      if (voters.contains(name(witness)) && holders <= (voters.size() - 1) / 2) {
+        return format(
+            "continued state: %s may discard %s, which only %d data members of %s hold",
+            name(witness), logs.text(witness.discardable()), holders, voters);
+      }
+    }
+    return null;
   }
 
   private String logMatching(NodeStates.State one, NodeStates.State other) {

@@ -73,6 +73,15 @@ final class LogTree {
     return nodes.get(log).configuration;
   }
 
+  /** Returns the last configuration in a log that has one. */
+  MembershipEntry inForce(int log) {
+    int at = log;
+    while (configuration(at) == null) {
+      at = nodes.get(at).parent;
+    }
+    return configuration(at);
+  }
+
   /** Returns the number of entries. */
   int length(int log) {
     return nodes.get(log).index;

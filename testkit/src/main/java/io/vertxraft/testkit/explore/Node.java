@@ -105,6 +105,11 @@ final class Node implements Probe {
         : NodeDisk.empty(INCARNATIONS * (position + 1));
   }
 
+  /** Returns whether a disk has replaced its node's first one. */
+  static boolean hasLostDisk(NodeDisk disk) {
+    return disk.incarnation() % INCARNATIONS != 0;
+  }
+
   private void boot(NodeDisk from, long appliedIndex) {
     long commitIndex = Math.max(from.start(), appliedIndex);
     disk = from;
@@ -123,6 +128,9 @@ final class Node implements Probe {
             0,
             new DurableFacts(disk.existingGroup(), 0, false));
     core = new RaftCore(settings(), recovery, this::random, now);
+    if (Scope.isWitness(id)) {
+      core.witnesses().runAsWitness();
+    }
     offerSnapshot();
     if (scope.hosting() == Hosting.QUIESCENCE) {
       host = new IdleHost();
@@ -141,7 +149,7 @@ final class Node implements Probe {
   }
 
   private CoreSettings settings() {
-    boolean isNewDeployment = disk.incarnation() % INCARNATIONS == 0 && disk.start() == 0;
+    boolean isNewDeployment = !hasLostDisk(disk) && disk.start() == 0;
     boolean isJoiner = disk.tenancy().isJoiner();
     List<String> initial =
         scope.initial().stream().filter(member -> !isJoiner || !member.equals(id)).toList();
@@ -149,7 +157,9 @@ final class Node implements Probe {
         "explored",
         id,
         Configuration.of(new TreeSet<>(initial)),
-        initial.stream().map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1)).toList(),
+        initial.stream()
+            .map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1).asWitness(Scope.isWitness(m)))
+            .toList(),
         !isJoiner && (!scope.never() || isNewDeployment),
         Map.of(),
         new ElectionTimeout(ELECTION_TIMEOUT),

@@ -20,6 +20,7 @@ final class NodeFingerprints {
           "Histories.log",
           "LogView.memberships",
           "Priorities.memberships",
+          "Priorities.witnesses",
           // Only reports, or the event that sets them, read these.
           "MemberState.sender",
           "MemberState.announcedTerm",
@@ -103,14 +104,19 @@ final class NodeFingerprints {
           "HeartbeatRounds.startedAt",
           "HeartbeatRounds.reads");
 
+  /** Fields that the safe index of a witness depends on. */
+  static final Set<String> OF_WITNESSES = Set.of("Progress.features");
+
   /** Exceeds the time that all rounds of a term take. */
   private static final long ROUNDS_HORIZON = 1L << 30;
 
   private final Fingerprint[] fingerprints = new Fingerprint[32];
   private final boolean mayQuiesce;
   private final boolean hasHandshakes;
+  private final boolean hasWitness;
 
   NodeFingerprints(Scope scope) {
+    this.hasWitness = scope.nodes().stream().anyMatch(Scope::isWitness);
     this.mayQuiesce = scope.hosting() == Hosting.QUIESCENCE;
     this.hasHandshakes = Limit.HANDSHAKES.left(scope.budgets()) > 0;
   }
@@ -135,6 +141,7 @@ final class NodeFingerprints {
       omitted.addAll(isInRound ? Set.of() : OF_ROUNDS);
       omitted.removeAll(hasHandshakes ? OF_HANDSHAKES : Set.of());
       omitted.removeAll(mayQuiesce ? OF_QUIESCENCE : Set.of());
+      omitted.removeAll(hasWitness ? OF_WITNESSES : Set.of());
       fingerprints[kind] =
           mayQuiesce
               ? Fingerprint.withHorizon(omitted, ROUNDS_HORIZON)

@@ -29,6 +29,7 @@ final class NodeStates {
    * @param group the number of the log that holds only the first entry
    * @param committed the number of the log prefix that the node knows to be committed
    * @param seesAllUp whether its host takes all other nodes for up
+   * @param discardable on a witness, the number of the log prefix that it may discard; otherwise 0
    */
   record State(
       int node,
@@ -41,7 +42,8 @@ final class NodeStates {
       int group,
       int committed,
       boolean isQuiescent,
-      boolean seesAllUp) {
+      boolean seesAllUp,
+      int discardable) {
     boolean isLeader() {
       return role == RoleKind.LEADER;
     }
@@ -120,6 +122,7 @@ final class NodeStates {
     State after = states.get(next);
     boolean isNews =
         after.log() != before.log()
+            || after.discardable() != before.discardable()
             || after.committed() != before.committed()
             || after.isLeader() != before.isLeader();
     int[] sent = node.sent().stream().mapToInt(this::number).toArray();
@@ -175,7 +178,8 @@ final class NodeStates {
             logs.prefix(log, 1),
             logs.prefix(log, core.commitIndex() - node.disk().start()),
             core.quiescence().isQuiescent(),
-            node.seesAllUp()));
+            node.seesAllUp(),
+            core.witnesses().isLocal() ? logs.prefix(log, core.witnesses().safeIndex()) : 0));
     return states.size() - 1;
   }
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * The deployment, start state and bounds of an {@link ExchangeSearch}.
  *
- * @param nodes the ids of all nodes
+ * @param nodes the ids of all nodes; {@code w} is a witness
  * @param initial the initial members, which every node has in its options
  * @param hosting the part of a host that is modelled
  * @param start the state in which the search starts
@@ -45,6 +45,11 @@ record Scope(
         false,
         0,
         STATES_DEFAULT);
+  }
+
+  /** Returns whether a node runs as a witness. */
+  static boolean isWitness(String node) {
+    return node.equals("w");
   }
 
   private static List<String> ids(String letters) {

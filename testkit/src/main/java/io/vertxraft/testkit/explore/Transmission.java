@@ -39,7 +39,8 @@ record Transmission(
           beat.healIndex(),
           beat.leaseInUse(),
           beat.quiesceIndex(),
-          beat.commitTermId());
+          beat.commitTermId(),
+          beat.safeIndex());
     }
     return message instanceof HeartbeatReply reply
         ? new HeartbeatReply(

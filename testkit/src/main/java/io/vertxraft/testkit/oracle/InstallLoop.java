@@ -46,7 +46,7 @@ public final class InstallLoop implements Oracle {
   /** A member reports to its leader which snapshot it fetches. */
   @Override
   public void sent(NodeProbe from, String to, Message message) {
-    if (!(message instanceof InstallSnapshotReply reply)) {
+    if (!(message instanceof InstallSnapshotReply reply) || from.isWitness()) {
       return;
     }
     Count count = of(from);

@@ -44,6 +44,7 @@ final class InvariantNames {
       case "I31" -> "Commit Mark";
       case "I32" -> "Strict Restart";
       case "I33" -> "Safe Repair";
+      case "I34" -> "Continued State";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -114,6 +114,11 @@ public interface NodeProbe {
     return 0;
   }
 
+  /** Returns whether the node runs as a witness, and so has no state. */
+  default boolean isWitness() {
+    return false;
+  }
+
   /** Returns whether the node's state machine is durable. */
   default boolean keepsState() {
     return false;

@@ -39,8 +39,12 @@ public interface OracleContext {
    * Returns whether a quorum of the given configuration durably holds the log up to {@code index}.
    */
   default boolean isDurableOnQuorum(Configuration configuration, long index, long chainHash) {
-    return isQuorum(
-        configuration, node -> isDurable(node, index, chainHash) || hasLost(node, index));
+    return isQuorum(configuration, node -> isDurableOrLost(node, index, chainHash));
+  }
+
+  /** Returns whether a node's disk holds the log up to {@code index}, or a fault has taken it. */
+  default boolean isDurableOrLost(NodeProbe node, long index, long chainHash) {
+    return isDurable(node, index, chainHash) || hasLost(node, index);
   }
 
   /** Records that this configuration has committed an entry and is now in force. */

@@ -105,6 +105,7 @@ public final class OracleSuite implements OracleContext {
         .add(new KeptState(this))
         .add(new RebuildableDisk(this))
         .add(new InstallLoop(this))
+        .add(new ContinuedState(this))
         .add(new ReplicaEquality(this));
   }
 

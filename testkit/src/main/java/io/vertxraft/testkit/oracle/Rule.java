@@ -85,7 +85,11 @@ public enum Rule {
   /** Format versions. */
   I28("a group with commands changes its format only when the upgrade is finalized", null),
   /** Liveness under load. */
-  L6("under load, every healthy member becomes ready, and no request times out", null);
+  L6("under load, every healthy member becomes ready, and no request times out", null),
+  /** Witnesses. */
+  I34(
+      "after the loss of any minority, a data member and the logs have every committed entry",
+      null);
 
   private final String statement;
   private final String pendingFor;

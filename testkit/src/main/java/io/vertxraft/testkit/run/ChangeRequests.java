@@ -56,6 +56,14 @@ final class ChangeRequests {
         .orElse(null);
   }
 
+  /** Returns the message of the last request that failed. */
+  String lastFailure() {
+    return requests.stream()
+        .filter(request -> request.outcome().failed())
+        .map(request -> request.outcome().cause().getMessage())
+        .reduce("none", (earlier, later) -> later);
+  }
+
   /**
    * Checks all outcomes so far.
    *

@@ -73,7 +73,7 @@ final class ChangeTrials {
   private List<String> threeVoters(SimRandom random) {
     List<String> ids = new ArrayList<>();
     cluster.nodes().forEach(node -> ids.add((int) random.below(ids.size() + 1), node.nodeId()));
-    succeed(MembershipTraffic.onlyVoters(ids.subList(0, 3)), "all nodes were healthy");
+    succeed(MembershipTraffic.onlyVoters(cluster, ids.subList(0, 3)), "all nodes were healthy");
     List<SimNode> voters = ids.subList(0, 3).stream().map(cluster::node).toList();
     require(
         () -> voters.stream().allMatch(this::isCountingVoter),
@@ -103,7 +103,7 @@ final class ChangeTrials {
       cluster.boot(distant);
       require(() -> isCountingVoter(distant), "a lost disk was not recovered when " + handicap);
     } else if (!recovers) {
-      Member member = MembershipTraffic.member(distant.nodeId());
+      Member member = cluster.member(distant.nodeId());
       succeed(random.chance(0.7) ? change().add(member) : change().addLearner(member), handicap);
     }
     setDelay(distant, LivenessPhase.CLEAN_DELAY_NANOS);
@@ -142,7 +142,7 @@ final class ChangeTrials {
     full.machine().disk().freeBytes(FULL_DISK_FREE_BYTES);
     cluster.run(2 * clock.unitMs());
     requireWrites(handicap);
-    Member spare = MembershipTraffic.member(ids.get(3));
+    Member spare = cluster.member(ids.get(3));
     switch ((int) random.below(5)) {
       case 0 -> succeed(change().replace(full.nodeId(), spare), handicap);
       case 1 -> succeed(change().remove(full.nodeId()), handicap);
@@ -157,8 +157,8 @@ final class ChangeTrials {
 
   private void withWrongNode(SimRandom random) {
     List<String> ids = threeVoters(random);
-    Member spare = MembershipTraffic.member(ids.get(3));
-    Member absent = MembershipTraffic.member(NEVER_STARTED);
+    Member spare = cluster.member(ids.get(3));
+    Member absent = cluster.member(NEVER_STARTED);
     String handicap = "it named a wrong node";
     switch ((int) random.below(3)) {
       case 0 -> end(change().replace(UNKNOWN_ID, spare), handicap);

@@ -87,7 +87,8 @@ public final class Coverage {
               switch (profile) {
                 case OPERATIONS -> isAboutOperations(mark);
                 case ROLLBACKS -> mark.equals(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED.name());
-                default -> reachable && !isAboutOperations(mark);
+                case WITNESSES -> isAboutWitnesses(mark);
+                default -> reachable && !isAboutOperations(mark) && !isAboutWitnesses(mark);
               };
           if (count == 0 && isRequired && !isTooRare(mark)) {
             missed.add(mark);
@@ -132,6 +133,10 @@ public final class Coverage {
 
   private boolean isReached(WorldMark mark) {
     return counts.getOrDefault(mark.name(), 0L) > 0;
+  }
+
+  private static boolean isAboutWitnesses(String mark) {
+    return mark.startsWith("WITNESS_");
   }
 
   private static boolean isAboutMembers(String mark) {

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.DivergenceAction;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.protocol.MembershipEntry;
@@ -107,7 +108,12 @@ final class LivenessPhase {
     if (hangs) {
       node.saving(0, 0);
     }
-    if (hangs || deployment.version() < version || deployment.mayDiverge()) {
+    // A data member may stay down, for which a witness needs more than a tiny limit.
+    boolean isTight =
+        node.isWitness()
+            && node.options().getWitnessLogBytesMax() < RaftOptions.DEFAULT_WITNESS_LOG_BYTES_MAX;
+    node.nextOptions().setWitnessLogBytesMax(RaftOptions.DEFAULT_WITNESS_LOG_BYTES_MAX);
+    if (hangs || isTight || deployment.version() < version || deployment.mayDiverge()) {
       deployment.version(version);
       node.nextOptions().setDivergenceAction(DivergenceAction.ALARM);
       if (node.machine().isUp()) {
@@ -159,7 +165,10 @@ final class LivenessPhase {
       if (!hasCountingQuorum()) {
         return false;
       }
-      throw clock.violation("L2", "the initial membership could not be restored");
+      throw clock.violation(
+          "L2",
+          "the initial membership could not be restored; last failure: "
+              + run.changes().lastFailure());
     }
     SimNode deceived = members.whoTakesItselfForAMember();
     if (deceived != null) {

@@ -18,8 +18,6 @@ import java.util.TreeSet;
  * the end.
  */
 final class MembershipTraffic {
-  private static final String HOST = "sim";
-
   private static final int PATIENCE_TIMEOUTS = 5;
 
   private final SimCluster cluster;
@@ -51,6 +49,10 @@ final class MembershipTraffic {
     MembershipChange change =
         new MembershipChange().setSilenceLimitMs(Swarm.magnitude(random, 300, 30_000));
     List<String> ids = new ArrayList<>(cluster.nodes().stream().map(SimNode::nodeId).toList());
+    if (cluster.nodes().stream().anyMatch(SimNode::isWitness) && random.chance(0.6)) {
+      replaceLikeWithLike(node, change, random);
+      return;
+    }
     // Only a request that lists all members can limit how many of them are fragile.
     if (random.chance(0.4) || !fragile.isEmpty()) {
       int voters = (int) random.between(1, ids.size());
@@ -64,15 +66,15 @@ final class MembershipTraffic {
       if (chosen.isEmpty()) {
         return;
       }
-      change.setMembers(chosen.stream().map(MembershipTraffic::member).toList());
+      change.setMembers(chosen.stream().map(cluster::member).toList());
       if (!ids.isEmpty() && random.chance(0.3)) {
-        change.addLearner(member(ids.get((int) random.below(ids.size()))));
+        change.addLearner(cluster.member(ids.get((int) random.below(ids.size()))));
       }
     } else {
       if (random.chance(0.6)) {
         change.remove(ids.remove((int) random.below(ids.size())));
       }
-      Member comes = member(ids.get((int) random.below(ids.size())));
+      Member comes = cluster.member(ids.get((int) random.below(ids.size())));
       if (random.chance(0.8)) {
         change.add(comes);
       } else {
@@ -82,16 +84,43 @@ final class MembershipTraffic {
     changes.submit(node, change);
   }
 
+  /**
+   * Few random sets of voters are valid with a witness. Prefers to replace a voter that is down.
+   */
+  private void replaceLikeWithLike(SimNode asked, MembershipChange change, SimRandom random) {
+    List<String> voters =
+        new ArrayList<>(asked.isRunning() ? asked.configuration().voters() : founderIds());
+    SimNode anyVoter = cluster.node(voters.get((int) random.below(voters.size())));
+    SimNode leaves =
+        voters.stream()
+            .map(cluster::node)
+            .filter(voter -> !voter.isRunning())
+            .findFirst()
+            .orElse(anyVoter);
+    List<SimNode> spares =
+        cluster.nodes().stream()
+            .filter(
+                node -> !voters.contains(node.nodeId()) && node.isWitness() == leaves.isWitness())
+            .toList();
+    if (!spares.isEmpty()) {
+      voters.set(
+          voters.indexOf(leaves.nodeId()), spares.get((int) random.below(spares.size())).nodeId());
+      if (isSolid(voters)) {
+        changes.submit(asked, change.setMembers(voters.stream().map(cluster::member).toList()));
+      }
+    }
+  }
+
   /** Asks a node to make the first {@code size} nodes the only members. */
   void resize(SimNode node, int size) {
     List<String> ids = cluster.nodes().stream().limit(size).map(SimNode::nodeId).toList();
     if (isSolid(ids)) {
-      changes.submit(node, onlyVoters(ids));
+      changes.submit(node, onlyVoters(cluster, ids));
     }
   }
 
-  static MembershipChange onlyVoters(List<String> ids) {
-    return new MembershipChange().setMembers(ids.stream().map(MembershipTraffic::member).toList());
+  static MembershipChange onlyVoters(SimCluster cluster, List<String> ids) {
+    return new MembershipChange().setMembers(ids.stream().map(cluster::member).toList());
   }
 
   /**
@@ -141,10 +170,6 @@ final class MembershipTraffic {
     return voters.isEmpty() || solid > voters.size() / 2;
   }
 
-  static Member member(String id) {
-    return new Member(id, HOST, Integer.parseInt(id.substring(1)));
-  }
-
   /** Returns whether the initial membership is restored and no change is in progress. */
   boolean foundersAreBack() {
     SimNode leader = cluster.leader();
@@ -192,7 +217,7 @@ final class MembershipTraffic {
           following.put(node, node.life());
         }
       }
-      changes.submit(leader, onlyVoters(founderIds()));
+      changes.submit(leader, onlyVoters(cluster, founderIds()));
     }
   }
 }

@@ -50,6 +50,7 @@ final class OperationFaults {
         boolean hasData =
             node.disk().lastIndex() > 0
                 && !node.isStranger()
+                && !node.isWitness()
                 && !run.plan().fragile().contains(node.nodeId());
         return hasData ? new Succession(run, fault, null, node) : null;
       }

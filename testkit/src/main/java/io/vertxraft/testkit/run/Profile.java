@@ -58,7 +58,12 @@ public enum Profile {
    * Any disks are rolled back to any of their copies, so that histories diverge and writes may be
    * lost; or one disk is, under the strict restart check.
    */
-  ROLLBACKS(EnumSet.of(FaultFamily.LOSS, FaultFamily.DUPLICATION));
+  ROLLBACKS(EnumSet.of(FaultFamily.LOSS, FaultFamily.DUPLICATION)),
+  /**
+   * The runs of other profiles with witnesses among the members, whose data members are away for
+   * long enough to fill them.
+   */
+  WITNESSES(EnumSet.allOf(FaultFamily.class));
 
   private final Set<FaultFamily> families;
 
@@ -73,7 +78,7 @@ public enum Profile {
 
   /** Returns whether clients use sessions in some runs. */
   public boolean usesSessions() {
-    return this == SNAPSHOTS || this == REPLICAS || this == OPERATIONS;
+    return this == SNAPSHOTS || this == REPLICAS || this == OPERATIONS || this == WITNESSES;
   }
 
   /**

@@ -234,6 +234,20 @@ public final class SimCluster {
     return clients;
   }
 
+  /** Makes these nodes witnesses, also among the initial members. Call before any node starts. */
+  public SimCluster witnesses(Set<String> nodeIds) {
+    nodes.forEach(node -> node.witnesses(nodeIds));
+    return this;
+  }
+
+  /** Returns a node as a membership change names it, whether it exists or not. */
+  public Member member(String nodeId) {
+    Member member = new Member(nodeId, "sim", Integer.parseInt(nodeId.substring(1)));
+    return nodes.stream().anyMatch(node -> node.nodeId().equals(nodeId) && node.isWitness())
+        ? member.asWitness()
+        : member;
+  }
+
   /** Sets the probe factory, which is called at each later start of a node. */
   public SimCluster probes(Function<SimNode, Probe> newProbes) {
     this.probes = newProbes;

@@ -38,6 +38,7 @@ import io.vertxraft.testkit.sim.SimRandom;
 import io.vertxraft.testkit.sim.SimStateMachine;
 import io.vertxraft.testkit.snapshot.SnapshotShelf;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -61,6 +62,7 @@ public final class SimNode implements NodeProbe {
   private long databaseNanos;
   private boolean keepsState;
   private boolean newer;
+  private boolean isWitness;
   private final Deployment deployment = new Deployment();
   private NodeRuntime runtime;
   private Throwable failure;
@@ -155,6 +157,22 @@ public final class SimNode implements NodeProbe {
     return this;
   }
 
+  /** Tells the node which nodes are witnesses, before its first start. */
+  void witnesses(Set<String> nodeIds) {
+    isWitness = nodeIds.contains(nodeId());
+    List<Member> members =
+        options.getMembers().stream()
+            .map(each -> nodeIds.contains(each.getNodeId()) ? each.asWitness() : each)
+            .toList();
+    options.setMembers(members);
+    nextOptions.setMembers(members);
+  }
+
+  @Override
+  public boolean isWitness() {
+    return isWitness;
+  }
+
   /** Makes the state machine fail at its next saves. */
   void failSaves(int count) {
     failingSaves = count;
@@ -213,9 +231,9 @@ public final class SimNode implements NodeProbe {
             savePauseNanos,
             savingHangs);
     RecordingStateMachine recording = new RecordingStateMachine(paced, new Reporter(oracles));
-    StateMachine stateMachine = recording;
+    StateMachine stateMachine = isWitness ? StateMachine.witness() : recording;
     keepsState = false;
-    if (databaseNanos > 0 && application instanceof SimStateMachine own) {
+    if (databaseNanos > 0 && !isWitness && application instanceof SimStateMachine own) {
       keepsState = true;
       stateMachine =
           new DurableStateMachine(

@@ -43,10 +43,11 @@ public final class Simulation {
     this.recording = recording;
     this.cluster =
         new SimCluster(
-            plan.seed(),
-            plan.machines().stream().map(SimulationPlan.Machine::priority).toList(),
-            plan.members(),
-            plan.options());
+                plan.seed(),
+                plan.machines().stream().map(SimulationPlan.Machine::priority).toList(),
+                plan.members(),
+                plan.options())
+            .witnesses(plan.witnesses());
     this.history = new MembershipHistory(cluster);
     this.foreign = new ForeignTraffic(cluster, history, plan.options());
     SimLoop loop = cluster.world().loop();

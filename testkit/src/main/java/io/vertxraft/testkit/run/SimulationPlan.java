@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Everything about a run that is decided before it starts: the group, its environment and the fault
@@ -72,12 +74,40 @@ public record SimulationPlan(
    * @param saving the speed of its snapshots
    * @param databaseNanos mean time that a durable state machine takes to persist a change; 0 if the
    *     state machine is not durable
+   * @param witness whether the node runs as a witness
    */
   public record Machine(
-      double clockRate, long diskNanos, int priority, Saving saving, long databaseNanos) {
+      double clockRate,
+      long diskNanos,
+      int priority,
+      Saving saving,
+      long databaseNanos,
+      boolean witness) {
+    /** Creates the machine of a data member. */
+    public Machine(
+        double clockRate, long diskNanos, int priority, Saving saving, long databaseNanos) {
+      this(clockRate, diskNanos, priority, saving, databaseNanos, false);
+    }
+
     /** Creates a machine whose state machine is not durable. */
     public Machine(double clockRate, long diskNanos, int priority, Saving saving) {
       this(clockRate, diskNanos, priority, saving, 0);
+    }
+
+    /** Returns a copy that runs a witness. */
+    public Machine asWitness() {
+      return new Machine(clockRate, diskNanos, priority, saving, 0, true);
+    }
+
+    private JsonObject toJson() {
+      JsonObject json =
+          new JsonObject()
+              .put("rate", clockRate)
+              .put("disk", diskNanos)
+              .put("priority", priority)
+              .put("database", databaseNanos)
+              .put("saving", saving.toJson());
+      return witness ? json.put("witness", true) : json;
     }
   }
 
@@ -175,6 +205,14 @@ public record SimulationPlan(
       ids.add("n" + i);
     }
     return ids;
+  }
+
+  /** Returns the ids of the nodes that run as witnesses. */
+  Set<String> witnesses() {
+    return IntStream.range(0, machines.size())
+        .filter(i -> machines.get(i).witness())
+        .mapToObj(i -> "n" + (i + 1))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the members that may lose their data. The others together never lose any. */
@@ -281,15 +319,7 @@ public record SimulationPlan(
   /** Converts the plan to JSON; see {@link #fromJson}. */
   public JsonObject toJson() {
     JsonArray machineList = new JsonArray();
-    machines.forEach(
-        m ->
-            machineList.add(
-                new JsonObject()
-                    .put("rate", m.clockRate)
-                    .put("disk", m.diskNanos)
-                    .put("priority", m.priority)
-                    .put("database", m.databaseNanos)
-                    .put("saving", m.saving.toJson())));
+    machines.forEach(machine -> machineList.add(machine.toJson()));
     JsonArray choiceList = new JsonArray();
     choices.forEach(choice -> choiceList.add(choice.name()));
     JsonArray faultList = new JsonArray();
@@ -366,7 +396,8 @@ public record SimulationPlan(
                         m.getLong("disk"),
                         m.getInteger("priority", 1),
                         Saving.fromJson(m.getJsonObject("saving")),
-                        m.getLong("database", 0L)))
+                        m.getLong("database", 0L),
+                        m.getBoolean("witness", false)))
             .toList(),
         new Load(
             load.getDouble("commandsPerSecond"),

@@ -159,7 +159,7 @@ final class Succession implements Oracle {
     ledger.inherit(former.ledger(), archive.manifest().lastIndex());
     ledger.skipTo(start.lastIndex(), start.lastTerm());
     ledger.startAfter(start.lastIndex());
-    for (SimNode node : members) {
+    for (SimNode node : members.stream().filter(member -> !member.isWitness()).toList()) {
       SnapshotManifest manifest = imported(node, voters);
       node.machine().disk().imported(manifest.lastIndex());
       GroupStorage group = open(node);
@@ -208,7 +208,7 @@ final class Succession implements Oracle {
             group.recovered(),
             group.snapshots().list().stream().findFirst().orElse(null));
     long newId = 1 + loop().random("identity " + generation).below(Long.MAX_VALUE - 1);
-    Member member = MembershipTraffic.member(node.nodeId());
+    Member member = cluster.member(node.nodeId());
     MembershipEntry alone =
         data.alone(
             group.incarnation(),

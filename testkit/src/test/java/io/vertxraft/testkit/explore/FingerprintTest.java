@@ -104,6 +104,7 @@ class FingerprintTest {
     named.addAll(NodeFingerprints.OF_ROUNDS);
     named.addAll(NodeFingerprints.OF_HANDSHAKES);
     named.addAll(NodeFingerprints.OF_QUIESCENCE);
+    named.addAll(NodeFingerprints.OF_WITNESSES);
     for (String name : named) {
       String[] parts = name.split("\\.", -1);
       String owner = parts[0].equals("Report") ? "Histories$Report" : parts[0];

@@ -21,7 +21,12 @@ class CoverageTest {
   @Test
   void theProfilesOfCiRequireEveryMarkThatIsNotLeftToScriptedScenarios() {
     Set<String> optional = new TreeSet<>(nothingReached.counts().keySet());
-    Stream.of(Profile.DEFAULT, Profile.SNAPSHOTS, Profile.OPERATIONS, Profile.ROLLBACKS)
+    Stream.of(
+            Profile.DEFAULT,
+            Profile.SNAPSHOTS,
+            Profile.OPERATIONS,
+            Profile.ROLLBACKS,
+            Profile.WITNESSES)
         .flatMap(profile -> nothingReached.missed(profile).stream())
         .forEach(optional::remove);
 

@@ -20,5 +20,9 @@ public final class DirectoryFormat {
   @Since("0.0.5")
   public static final int WITH_GAPS = 8;
 
+  /** In a witness, and from the first configuration with one on. */
+  @Since("0.1.0")
+  public static final int WITH_WITNESS = 9;
+
   private DirectoryFormat() {}
 }

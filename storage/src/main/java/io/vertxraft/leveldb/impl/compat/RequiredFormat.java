@@ -8,6 +8,7 @@ import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Ancestry;
 import io.vertxraft.protocol.MembershipEntry.Member;
+import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.SnapshotManifest;
 import java.util.List;
 
@@ -22,7 +23,15 @@ import java.util.List;
 public final class RequiredFormat {
   private RequiredFormat() {}
 
+  /** Returns the format for a key of a group's metadata. */
+  public static int ofMetadata(String key) {
+    return key.equals(GroupStorage.WITNESS) ? DirectoryFormat.WITH_WITNESS : DirectoryFormat.FIRST;
+  }
+
   public static int of(SnapshotManifest manifest) {
+    if (manifest.membership().hasWitness() || !manifest.hasState()) {
+      return DirectoryFormat.WITH_WITNESS;
+    }
     SnapshotManifest understood =
         new SnapshotManifest(
             manifest.clusterId(),
@@ -65,6 +74,9 @@ public final class RequiredFormat {
   }
 
   private static int of(MembershipEntry membership) {
+    if (membership.hasWitness()) {
+      return DirectoryFormat.WITH_WITNESS;
+    }
     MembershipEntry understood =
         new MembershipEntry(
             membership.groupId(),

@@ -96,13 +96,13 @@ public record Identity(
     Object version = identity.getValue("formatVersion");
     if (!(version instanceof Integer number)
         || number < DirectoryFormat.FIRST
-        || number > DirectoryFormat.WITH_GAPS) {
+        || number > DirectoryFormat.WITH_WITNESS) {
       throw new StorageException(
           // Not CORRUPT: the directory is intact and must not be discarded.
           Kind.IO_ERROR,
           format(
               "'%s' has formatVersion %s, this version reads %d to %d: use the version that wrote it",
-              file, version, DirectoryFormat.FIRST, DirectoryFormat.WITH_GAPS));
+              file, version, DirectoryFormat.FIRST, DirectoryFormat.WITH_WITNESS));
     }
     Object state = identity.getValue("state");
     if (!CREATING.equals(state) && !READY.equals(state)) {

@@ -1,0 +1,134 @@
+package io.vertxraft.runtime;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.RaftEventType;
+import io.vertxraft.WitnessStatus;
+import io.vertxraft.consensus.DiskReserve;
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.runtime.apply.Applier;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.snapshot.SnapshotExecutor;
+import io.vertxraft.spi.Room;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Tells the consensus core whether this member has space for entries. A witness has none either
+ * once the log that it retains for the data members has reached its limit. Its disk is then the
+ * reserve for the entries that replace such a member. Confined to the node's context.
+ */
+final class LogRoom {
+  /** The retained size is measured in steps of this fraction of the limit. */
+  private static final int STEPS = 256;
+
+  /** The size of all entries that were applied since the start, up to an index. */
+  private record Sample(long index, long total) {}
+
+  private final MemberContext parts;
+  private final RaftCore core;
+  private final Applier applier;
+  private final SnapshotExecutor snapshots;
+  private final Consumer<String> alarm;
+  private final long bytesMax;
+
+  /** Begins with the last sample at or before the safe index. */
+  private final List<Sample> samples = new ArrayList<>();
+
+  private boolean isFull;
+  private boolean isAlarming;
+
+  /**
+   * Creates the watch of one member; {@code alarm} takes the text of a witness's alarm, or null.
+   */
+  LogRoom(
+      MemberContext parts, Applier applier, SnapshotExecutor snapshots, Consumer<String> alarm) {
+    this.parts = parts;
+    this.core = parts.core();
+    this.applier = applier;
+    this.snapshots = snapshots;
+    this.alarm = alarm;
+    this.bytesMax = parts.options().getWitnessLogBytesMax();
+  }
+
+  void start() {
+    if (core.witnesses().isLocal()) {
+      samples.add(new Sample(0, 0));
+      core.eligibility()
+          .reserve(new DiskReserve(() -> disk().low() ? 0 : disk().usableBytes(), false));
+    }
+    parts.storage().roomHandler(room -> changed());
+    if (disk().low()) {
+      changed();
+    }
+  }
+
+  private Room disk() {
+    return parts.storage().room();
+  }
+
+  /** Returns why the member accepts no commands, or null. */
+  String shortage() {
+    return disk().low() ? disk().reason() : isFull ? advice("has reached") : null;
+  }
+
+  private void changed() {
+    String shortage = shortage();
+    parts.host().step(raft -> raft.roomChanged(shortage != null, parts.scheduler().nanoTime()));
+    if (shortage == null) {
+      snapshots.saveIfDue();
+    }
+    parts
+        .events()
+        .publish(
+            RaftEventType.ROOM_CHANGED,
+            null,
+            shortage == null ? "disk space is sufficient again" : shortage);
+  }
+
+  /** Compares the retained log of a witness with its limit. */
+  void turnEnded() {
+    if (!core.witnesses().isLocal()) {
+      return;
+    }
+    long total = applier.sizes().total();
+    if (total - samples.get(samples.size() - 1).total() > bytesMax / STEPS) {
+      samples.add(new Sample(applier.appliedIndex(), total));
+    }
+    while (samples.size() > 1 && samples.get(1).index() <= core.witnesses().safeIndex()) {
+      samples.remove(0);
+    }
+    long retained = retainedBytes();
+    boolean wasFull = isFull;
+    isFull = retained >= bytesMax;
+    if (isFull != wasFull || isAlarming != (retained > bytesMax / 2)) {
+      isAlarming = retained > bytesMax / 2;
+      alarm.accept(isAlarming ? advice(isFull ? "has reached" : "exceeds half of") : null);
+    }
+    if (isFull != wasFull) {
+      changed();
+    }
+  }
+
+  private long retainedBytes() {
+    boolean isAllSafe = samples.isEmpty() || applier.appliedIndex() <= core.witnesses().safeIndex();
+    return isAllSafe ? 0 : applier.sizes().total() - samples.get(0).total();
+  }
+
+  private String advice(String relation) {
+    return format(
+        "the log that the witness %s retains for a data member that is behind %s witnessLogBytesMax = %d, at which writes that need the witness fail: start or replace that member",
+        core.nodeId(), relation, bytesMax);
+  }
+
+  /** Returns the status of a witness; null on a data member. */
+  WitnessStatus describe() {
+    return core.witnesses().isLocal()
+        ? new WitnessStatus()
+            .setSafeIndex(core.witnesses().safeIndex())
+            .setRetainedBytes(retainedBytes())
+            .setRetainedBytesMax(bytesMax)
+        : null;
+  }
+}

@@ -1,0 +1,285 @@
+package io.vertxraft.scenarios.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Consistency;
+import io.vertxraft.Member;
+import io.vertxraft.MembershipChange;
+import io.vertxraft.MembershipReport;
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Rejected.Reason;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.SnapshotOptions;
+import io.vertxraft.WitnessStatus;
+import io.vertxraft.testkit.run.SimCluster;
+import io.vertxraft.testkit.run.SimNode;
+import io.vertxraft.testkit.sim.SimCommand;
+import io.vertxraft.testkit.sim.SimCommand.Operation;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two data members and the witness n3, with the spare data member n4 and the spare witness n5. */
+class WitnessTest {
+  private static final long T = 300;
+  private static final long PATIENCE_MS = 200 * T;
+  private static final int LIMIT = 40_000;
+  private static final int PADDING = 1_000;
+
+  private final SimCluster cluster =
+      new SimCluster(
+          3,
+          5,
+          3,
+          new RaftOptions()
+              .setGroupId("sim")
+              .setElectionTimeoutMs(T)
+              .setHeartbeatIntervalMs(50)
+              .setWitnessLogBytesMax(LIMIT)
+              .setSnapshots(
+                  new SnapshotOptions().setEntries(10).setRetainEntries(0).setRetainBytes(0)));
+  private final SimNode witness = cluster.node("n3");
+  private SimNode leader;
+  private SimNode follower;
+  private int writes;
+
+  private void start(String... witnesses) {
+    cluster.witnesses(Set.of(witnesses));
+    cluster.nodes().stream().limit(3).forEach(cluster::boot);
+    awaitLeader();
+    follower = cluster.node(leader.nodeId().equals("n1") ? "n2" : "n1");
+    cluster.run(3 * T);
+  }
+
+  private void start() {
+    start("n3", "n5");
+    write(25);
+  }
+
+  private void until(BooleanSupplier condition, String what) {
+    assertThat(cluster.runUntil(condition, PATIENCE_MS)).as(what).isTrue();
+  }
+
+  private void awaitLeader() {
+    until(
+        () -> cluster.leader() != null && cluster.leader().runtime().core().isReady(),
+        "a data member leads");
+    leader = cluster.leader();
+  }
+
+  private <V> Future<V> answer(Future<V> call) {
+    until(call::isComplete, "there is an answer");
+    return call;
+  }
+
+  private Future<Buffer> add(SimNode node, int amount) {
+    return answer(
+        node.runtime()
+            .apply(
+                new SimCommand(Operation.PUT, 9, writes + 1, 0, writes + amount, 0, PADDING)
+                    .encode()));
+  }
+
+  private void write(int count) {
+    for (int i = 0; i < count; i++) {
+      assertThat(add(leader, 1).cause()).isNull();
+      writes++;
+    }
+  }
+
+  /** A write replies with the value that the previous one has stored. */
+  private void assertNothingIsLost() {
+    awaitLeader();
+    Future<Buffer> before = add(leader, 1);
+    assertThat(before.cause()).isNull();
+    assertThat(before.result().getLong(before.result().length() - 8)).isEqualTo(writes++);
+    cluster.finish();
+  }
+
+  private RaftStatus status(SimNode node) {
+    return answer(node.runtime().status()).result();
+  }
+
+  private void assertRejected(Future<?> call, Reason reason, String text) {
+    assertThat(answer(call).cause()).isInstanceOf(Rejected.class).hasMessageContaining(text);
+    assertThat(((Rejected) call.cause()).reason()).isEqualTo(reason);
+  }
+
+  private Future<MembershipReport> change(MembershipChange change) {
+    return answer(leader.runtime().changeMembership(change));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2", "n3"})
+  void theGroupSurvivesTheLossOfAnyMember(String lost) {
+    start();
+    cluster.node(lost).machine().crash();
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aWitnessCompactsOnlyWhatBothDataMembersHave() {
+    start();
+    cluster.run(T);
+    write(15);
+    cluster.run(T);
+    assertThat(witness.disk().log().firstIndex()).isGreaterThan(10);
+    follower.machine().crash();
+    long held = follower.disk().lastIndex();
+    write(25);
+    cluster.run(T);
+
+    WitnessStatus retained = status(witness).getWitness();
+    assertThat(witness.disk().log().firstIndex()).isLessThanOrEqualTo(held + 1);
+    assertThat(retained.getSafeIndex()).isEqualTo(held);
+    assertThat(retained.getRetainedBytes()).isBetween(25L * PADDING, 28L * PADDING);
+    assertThat(status(witness).getAlarms())
+        .extracting(RaftAlarm::getCode)
+        .contains(RaftAlarm.WITNESS_LOG);
+
+    cluster.restart(follower);
+    until(() -> witness.disk().log().firstIndex() > held, "the witness compacts again");
+    assertThat(status(witness).getAlarms()).isEmpty();
+  }
+
+  @Test
+  void aWitnessBringsTheLaggingMemberUpToDateAndHandsOver() {
+    start();
+    follower.machine().crash();
+    write(25);
+    leader.machine().crash();
+    cluster.restart(follower);
+    assertNothingIsLost();
+    assertThat(leader).isSameAs(follower);
+  }
+
+  @Test
+  void aFullWitnessStopsWritesUntilTheAbsentMemberIsReplaced() {
+    start();
+    follower.machine().crash();
+    write(LIMIT / PADDING - 2);
+    cluster.run(T);
+    assertRejected(add(leader, 1), Reason.STORAGE_FULL, "the quorum needs the witness n3");
+
+    cluster.boot(cluster.node("n4"));
+    assertThat(
+            change(new MembershipChange().replace(follower.nodeId(), cluster.member("n4"))).cause())
+        .isNull();
+    cluster.run(3 * T);
+    assertThat(status(witness).getWitness().getRetainedBytes()).isZero();
+    leader.machine().crash();
+    assertNothingIsLost();
+  }
+
+  @Test
+  void anEmptiedWitnessVotesAgainWithoutFetchingTheState() {
+    start();
+    witness.machine().crash();
+    witness.machine().disk().empty();
+    write(25);
+    cluster.restart(witness);
+    cluster.run(30 * T);
+    assertThat(status(witness).getSnapshots().getReceivedBytes()).isZero();
+    leader.machine().crash();
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aWitnessReplacesADataMemberOfARunningGroupThroughAFollower() {
+    start("n5");
+    write(25);
+    cluster.boot(cluster.node("n5"));
+    SimNode leaves = cluster.node(leader == witness ? "n2" : "n3");
+    assertThat(
+            answer(
+                    follower
+                        .runtime()
+                        .changeMembership(
+                            new MembershipChange().replace(leaves.nodeId(), cluster.member("n5"))))
+                .cause())
+        .isNull();
+    assertThat(status(leader).getMembers())
+        .filteredOn(Member::isWitness)
+        .containsExactly(cluster.member("n5"));
+    leader.machine().crash();
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aWitnessServesNoRequestsAndNamesTheLeader() {
+    start();
+    String text = "n3 is a witness, and has no state: use " + leader.nodeId();
+    assertRejected(add(witness, 1), Reason.NOT_LEADER, text);
+    assertRejected(
+        witness.runtime().read(Consistency.LOCAL, Buffer.buffer()), Reason.NOT_LEADER, text);
+    assertRejected(witness.runtime().backup(), Reason.NOT_LEADER, text);
+    assertThat(answer(leader.runtime().transferLeadership("n3")).cause())
+        .hasMessageContaining("n3 is a witness");
+  }
+
+  @Test
+  void dataVotersMustRemainAQuorum() {
+    start();
+    cluster.boot(cluster.node("n5"));
+    assertThat(change(new MembershipChange().remove(follower.nodeId())).cause())
+        .hasMessageContaining("1 with data, but 2 are needed beside a witness");
+    assertThat(change(new MembershipChange().add(cluster.member("n5"))).cause())
+        .hasMessageContaining("2 with data, but 3 are needed");
+    assertThat(change(new MembershipChange().add(new Member("n3", "sim", 3))).cause())
+        .hasMessageContaining("n3 is already a witness");
+  }
+
+  @Test
+  void aNodeIsNotAddedInTheOtherRole() {
+    start();
+    cluster.boot(cluster.node("n4"));
+    cluster.boot(cluster.node("n5"));
+    assertThat(change(new MembershipChange().add(new Member("n5", "sim", 5))).cause())
+        .hasMessageContaining("n5 runs as a witness");
+    cluster.run(3 * T);
+    assertThat(
+            change(new MembershipChange().replace("n3", cluster.member("n4").asWitness())).cause())
+        .hasMessageContaining("n4 was added as a witness, but runs a state machine");
+    assertNothingIsLost();
+  }
+
+  @Test
+  void theRoleSurvivesEveryFormOfAMember() {
+    Member member = Member.parse("w=[::1]:7101/witness");
+    assertThat(member)
+        .isEqualTo(new Member("w", "::1", 7101).asWitness())
+        .isNotEqualTo(new Member("w", "::1", 7101));
+    assertThat(new Member(member.toJson())).isEqualTo(member);
+    assertThat(new Member(member.toJson().put("witness", "true"))).isEqualTo(member);
+    assertThat(Member.parse(member.toString())).isEqualTo(member);
+    assertThat(member.withPriority(5).isWitness()).isTrue();
+    assertThat(new RaftOptions(JsonObject.of("members", "a=h:1,b=h:2,w=h:3/witness")).getMembers())
+        .extracting(Member::isWitness)
+        .containsExactly(false, false, true);
+  }
+
+  @Test
+  void invalidInitialMembersAndHostsRefuseAWitness() {
+    Member data = Member.parse("a=h:1");
+    Member third = Member.parse("w=h:3/witness");
+    RaftOptions options = new RaftOptions().setNodeId("a");
+    assertThatThrownBy(options.setMembers(List.of(data, third))::validate)
+        .hasMessageContaining("2 are needed beside a witness");
+    assertThatThrownBy(
+            options.setMembers(List.of(data, Member.parse("b=h:2").withPriority(0), third))
+                ::validate)
+        .hasMessageContaining("two data members that can lead");
+    assertThatThrownBy(new RaftHostOptions().setNodeId("a").addNode(data).addNode(third)::validate)
+        .hasMessageContaining("hosts support no witnesses");
+  }
+}
