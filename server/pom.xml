@@ -11,10 +11,12 @@
 
   <artifactId>vertx-raft-server</artifactId>
   <name>vertx-raft server support</name>
-  <description>The assembly and HTTP port of a member, and the command line of the standalone servers; not API</description>
+  <description>The assembly and HTTP port of a member, the command line of the standalone servers, and raft-witness; not API</description>
 
   <properties>
     <java.module.name>io.vertxraft.server</java.module.name>
+    <runnable.name>raft-witness</runnable.name>
+    <runnable.mainClass>io.vertxraft.server.impl.witness.WitnessProgram</runnable.mainClass>
     <!-- All packages are internal. -->
     <japicmp.skip>true</japicmp.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -75,6 +77,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <!-- Maven Central requires a Javadoc jar, also of a module without API. -->

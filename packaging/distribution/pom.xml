@@ -13,7 +13,7 @@
   <artifactId>vertx-raft-distribution</artifactId>
   <packaging>pom</packaging>
   <name>vertx-raft distribution</name>
-  <description>An archive with raft-kv, raft-coordinator, raftctl, their launch scripts and the manual</description>
+  <description>An archive with raft-kv, raft-coordinator, raft-witness, raftctl, their launch scripts and the manual</description>
 
   <properties>
     <!-- The archives are release downloads, not Maven dependencies. -->

@@ -48,6 +48,25 @@
     <file>
       <source>src/bin/launch.sh</source>
       <outputDirectory>bin</outputDirectory>
+      <destName>raft-witness</destName>
+      <fileMode>0755</fileMode>
+      <lineEnding>unix</lineEnding>
+    </file>
+    <file>
+      <source>src/bin/launch.cmd</source>
+      <outputDirectory>bin</outputDirectory>
+      <destName>raft-witness.cmd</destName>
+      <fileMode>0644</fileMode>
+      <lineEnding>windows</lineEnding>
+    </file>
+    <file>
+      <source>${project.basedir}/../../server/target/raft-witness.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/bin/launch.sh</source>
+      <outputDirectory>bin</outputDirectory>
       <destName>raftctl</destName>
       <fileMode>0755</fileMode>
       <lineEnding>unix</lineEnding>

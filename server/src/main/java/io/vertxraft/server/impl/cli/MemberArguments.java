@@ -41,7 +41,7 @@ final class MemberArguments {
     List<Member> all = new ArrayList<>();
     for (String text : OptionText.list(members)) {
       boolean isId = pattern != null && text.indexOf('=') < 0;
-      Member member = member(isId ? text + "=" + located(text, pattern) : text, members);
+      Member member = member(isId ? located(text, pattern) : text, members);
       all.add(member);
       byId.put(member.getNodeId(), member);
     }
@@ -168,8 +168,11 @@ final class MemberArguments {
         String.format(Locale.ROOT, "%s is '%s'; expected %s", option, typed, allowed));
   }
 
-  private static String located(String id, String pattern) {
-    return pattern.replace(PeerResolver.ID, id);
+  /** Inserts the address into {@code id} or {@code id/witness}. */
+  private static String located(String text, String pattern) {
+    String role = text.endsWith(OptionText.WITNESS) ? OptionText.WITNESS : "";
+    String id = text.substring(0, text.length() - role.length());
+    return id + "=" + pattern.replace(PeerResolver.ID, id) + role;
   }
 
   private static Member member(String text, String members) {

@@ -18,6 +18,11 @@ public interface Program<A> {
   /** Returns the first sentence of the help. */
   String description();
 
+  /** Returns the value of {@code --members} in the help's example, which starts the member n1. */
+  default String exampleMembers() {
+    return "n1=127.0.0.1:7101,n2=127.0.0.1:7102,n3=127.0.0.1:7103";
+  }
+
   /** Returns the default of {@code --serve-clients}. */
   default boolean servesClientsByDefault() {
     return false;

@@ -56,7 +56,7 @@ public final class ServerArguments {
             "  java -jar "
                 + program.name()
                 + ".jar --id n1 --http 127.0.0.1:8101 --data data-n1 \\",
-            "    --members n1=127.0.0.1:7101,n2=127.0.0.1:7102,n3=127.0.0.1:7103");
+            "    --members " + program.exampleMembers());
     addMember(spec);
     addStorage(spec);
     addGroup(spec);
@@ -125,7 +125,7 @@ public final class ServerArguments {
         "<id=host:port,...>",
         true,
         "The initial members and their peer addresses; the same list on every node. Add later"
-            + " members with 'raftctl members'. No default. Allowed ports: 1 to 65535.");
+            + " members with 'raftctl members'. A witness is id=host:port/witness. No default. Allowed ports: 1 to 65535.");
     addPolicies(spec);
     add(
         spec,

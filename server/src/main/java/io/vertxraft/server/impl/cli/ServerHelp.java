@@ -23,7 +23,7 @@ public final class ServerHelp {
     MEMBER(
         "Member, group and data directory",
         "--id|--members|--bootstrap|--address|--http|--data|--storage-engine|--cluster-id"
-            + "|--restart-check|--shards|--replicas|--start-timeout-s|--config|--help|--version"),
+            + "|--group-id|--restart-check|--shards|--replicas|--start-timeout-s|--config|--help|--version"),
     PEERS("Peer addresses and TLS", "--bind|--tls-.*"),
     SECURITY(
         "HTTPS, credentials and proxies",
@@ -38,7 +38,9 @@ public final class ServerHelp {
         "--priorities|--election-.*|--heartbeat-.*|--clock-.*|--transfer-.*|--storage-stall-ms"),
     SNAPSHOTS("Snapshots", "--snapshot.*"),
     REPLICAS("Divergence detection", "--replica-.*|--divergence-.*"),
-    LIMITS("Replication and in-flight limits", "--(reads|proposals?|append|replication|log)-.*");
+    LIMITS(
+        "Replication and in-flight limits",
+        "--(reads|proposals?|append|replication|log|witness)-.*");
 
     private final String title;
     private final String options;

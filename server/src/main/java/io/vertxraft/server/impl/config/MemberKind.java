@@ -2,7 +2,7 @@ package io.vertxraft.server.impl.config;
 
 /** The programs that run a member. */
 public enum MemberKind {
-  /** {@code raft-kv} or {@code raft-coordinator}. */
+  /** {@code raft-kv}, {@code raft-coordinator} or {@code raft-witness}. */
   SERVER,
   /** A {@code RaftApp}, or a node of {@code AppGroups}. */
   APPLICATION,

@@ -1,0 +1,2 @@
+/** The program {@code raft-witness}. */
+package io.vertxraft.server.impl.witness;
