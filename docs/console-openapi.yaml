@@ -605,6 +605,11 @@ components:
       properties:
         voters: {type: integer, format: int64}
         learners: {type: integer, format: int64}
+        witnesses: {type: integer, format: int64}
+        stateCopies:
+          type: [integer, 'null']
+          format: int64
+          description: The data members that are in sync. Null without a leader's report.
         votersUp: {type: integer, format: int64}
         required: {type: integer, format: int64}
         joint: {type: boolean}
@@ -644,6 +649,7 @@ components:
         role: {type: [string, 'null']}
         version: {type: [string, 'null']}
         voter: {type: boolean}
+        witness: {type: boolean}
         counts: {type: boolean, description: Whether it counts for the quorum now.}
         safeToStop: {type: boolean}
         downMs: {type: [integer, 'null'], format: int64}
@@ -1236,6 +1242,7 @@ components:
         host: {type: string}
         port: {type: integer, format: int64}
         priority: {type: integer, format: int64}
+        witness: {type: boolean, description: Present only for a witness.}
     Settings:
       type: object
       properties:

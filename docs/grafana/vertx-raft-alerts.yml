@@ -124,6 +124,19 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.node }} is low on space"
           description: "The member rejects entries until disk space is freed."
+      - alert: RaftWitnessLogHigh
+        expr: raft_witness_retained_bytes / raft_witness_retained_max_bytes > 0.5
+        labels: {severity: critical}
+        annotations:
+          summary: "The witness {{ $labels.node }} retains {{ $value | humanizePercentage }} of its log limit"
+          description: "A data member of {{ $labels.group }} is behind. Start or replace it: at the limit, writes fail."
+      - alert: RaftSingleCopy
+        expr: max by (cluster, group) (raft_state_copies == 1) and on (cluster, group) raft_witness == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Only one member of {{ $labels.group }} has a current copy of the state"
+          description: "A witness has only the log. Start or replace the other data member, and take a backup."
       - alert: RaftFollowerBehind
         expr: raft_follower_lag_entries > 100000
         for: 5m
@@ -161,7 +174,7 @@ groups:
           summary: "{{ $labels.group }} has not reached application version {{ $value }} for an hour"
           description: "A member is older or down, so commands that need this version are rejected. 'raftctl status' shows which."
       - alert: RaftAlarm
-        expr: raft_alarm{code!~"STATE_DIVERGED|SECOND_GROUP"} == 1
+        expr: raft_alarm{code!~"STATE_DIVERGED|SECOND_GROUP|WITNESS_LOG"} == 1
         for: 1m
         labels: {severity: warning}
         annotations:

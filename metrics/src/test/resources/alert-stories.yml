@@ -549,3 +549,31 @@ tests:
       - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="a"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
     alert_rule_test:
       - {eval_time: 20m, alertname: RaftJobStopped}
+
+  - name: a data member stays away from a group with a witness
+    interval: 1m
+    input_series:
+      - {series: 'raft_state_copies{cluster="shop", group="orders", node="n1"}', values: '2x4 1x20'}
+      - {series: 'raft_witness{cluster="shop", group="orders", node="n1"}', values: '0x25'}
+      - {series: 'raft_witness{cluster="shop", group="orders", node="n3"}', values: '1x25'}
+      - {series: 'raft_witness_retained_bytes{cluster="shop", group="orders", node="n3"}', values: '0x4 0+50x20'}
+      - {series: 'raft_witness_retained_max_bytes{cluster="shop", group="orders", node="n3"}', values: '1000x25'}
+      - {series: 'raft_state_copies{cluster="shop", group="alone", node="n1"}', values: '1x25'}
+      - {series: 'raft_witness{cluster="shop", group="alone", node="n1"}', values: '0x25'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: RaftSingleCopy}
+      - eval_time: 11m
+        alertname: RaftSingleCopy
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: shop, group: orders}
+            exp_annotations:
+              summary: "Only one member of orders has a current copy of the state"
+              description: "A witness has only the log. Start or replace the other data member, and take a backup."
+      - {eval_time: 14m, alertname: RaftWitnessLogHigh}
+      - eval_time: 17m
+        alertname: RaftWitnessLogHigh
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: shop, group: orders, node: n3}
+            exp_annotations:
+              summary: "The witness n3 retains 60% of its log limit"
+              description: "A data member of orders is behind. Start or replace it: at the limit, writes fail."

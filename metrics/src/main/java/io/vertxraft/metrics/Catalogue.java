@@ -14,6 +14,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotStatus;
 import io.vertxraft.StageStatus;
+import io.vertxraft.WitnessStatus;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import java.util.List;
@@ -105,6 +106,18 @@ final class Catalogue {
               "raft.storage.shortage",
               "1 while this member rejects entries because of low disk space, else 0",
               status -> flag(status.getStorageShortage() != null)),
+          gauge(
+              "raft.witness",
+              "1 if this member is a witness, else 0",
+              status -> flag(status.getWitness() != null)),
+          gauge(
+              "raft.witness.retained.bytes",
+              "On a witness: the log that it retains for data members that are behind",
+              status -> ofWitness(status, WitnessStatus::getRetainedBytes)),
+          gauge(
+              "raft.witness.retained.max.bytes",
+              "On a witness: the retained log at which it is full",
+              status -> ofWitness(status, WitnessStatus::getRetainedBytesMax)),
           gauge("raft.first.index", "First index of the log", RaftStatus::getFirstIndex),
           gauge("raft.last.index", "Last index of the log", RaftStatus::getLastIndex),
           gauge("raft.durable.index", "Last durable index", RaftStatus::getDurableIndex),
@@ -160,7 +173,11 @@ final class Catalogue {
           gauge(
               "raft.fault.tolerance",
               "On a leader: how many more voters may fail; negative if no quorum is in sync",
-              verdict -> onLeader(verdict, verdict.tally().spare())));
+              verdict -> onLeader(verdict, verdict.tally().spare())),
+          gauge(
+              "raft.state.copies",
+              "On a leader: data members that are in sync",
+              verdict -> onLeader(verdict, verdict.copies().size())));
 
   /** The used share of each limited resource, by tag value. */
   static final Map<String, ToDoubleFunction<ProcessStatus>> RESOURCES =
@@ -250,7 +267,8 @@ final class Catalogue {
           RaftAlarm.SNAPSHOT_FAILING,
           RaftAlarm.DATA_NOT_SAVED,
           RaftAlarm.HANDLER_FAILED,
-          RaftAlarm.STATE_DIVERGED);
+          RaftAlarm.STATE_DIVERGED,
+          RaftAlarm.WITNESS_LOG);
 
   /** The published latency quantiles, by tag value. */
   static final Map<String, ToLongFunction<LatencyStatus>> QUANTILES =
@@ -297,6 +315,10 @@ final class Catalogue {
 
   private static double onLeader(QuorumVerdict verdict, int value) {
     return verdict.leader().isPresent() ? value : Double.NaN;
+  }
+
+  private static double ofWitness(RaftStatus status, ToLongFunction<WitnessStatus> value) {
+    return status.getWitness() == null ? Double.NaN : value.applyAsLong(status.getWitness());
   }
 
   private static double ratio(long part, long whole) {

@@ -167,7 +167,9 @@ public final class RaftHealth {
     }
     if (status.getRole() == RaftRole.LEADER && !status.isLeaderReady() && !isBriefPause) {
       return format(
-          "is the leader of term %d, but has not yet applied the term's first entry",
+          status.getWitness() == null
+              ? "is the leader of term %d, but has not yet applied the term's first entry"
+              : "is a witness, and leads term %d only until a data member has caught up",
           status.getTerm());
     }
     return hasLostData(status) ? "has lost data, and does not count for the quorum yet" : null;

@@ -46,7 +46,7 @@ public final class RaftHostMetrics {
   private Future<Void> periodic = Future.succeededFuture();
 
   /** The group whose replica reports on the process and the disk, which all replicas share. */
-  private volatile String witness;
+  private volatile String sampledGroup;
 
   private record Bound(RaftNode node, Future<RaftMetrics> metrics) {}
 
@@ -116,7 +116,7 @@ public final class RaftHostMetrics {
   }
 
   private Future<Void> sampleProcess() {
-    RaftNode known = witness == null ? null : host.replica(witness);
+    RaftNode known = sampledGroup == null ? null : host.replica(sampledGroup);
     return (known == null ? anyReplica() : Future.succeededFuture(known))
         .compose(node -> node == null ? Future.<RaftStatus>succeededFuture() : node.status())
         .timeout(1, TimeUnit.SECONDS)
@@ -124,7 +124,7 @@ public final class RaftHostMetrics {
         .map(
             status -> {
               if (status == null || status.getState() != NodeState.RUNNING) {
-                witness = null;
+                sampledGroup = null;
               }
               meters.takeProcess(status);
               return null;
@@ -140,7 +140,7 @@ public final class RaftHostMetrics {
         .map(
             page -> {
               String groupId = page.groups().isEmpty() ? null : page.groups().get(0).groupId();
-              witness = groupId;
+              sampledGroup = groupId;
               return groupId == null ? null : host.replica(groupId);
             });
   }

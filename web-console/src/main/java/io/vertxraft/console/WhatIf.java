@@ -124,10 +124,12 @@ public final class WhatIf {
   }
 
   private String consequence() {
+    long copies = verdict.copies().stream().filter(id -> !down.contains(id)).count();
     List<String> isolated = view.isolated().stream().filter(up::contains).toList();
     return format(
-        " Fault tolerance: %d.%s%s",
+        " Fault tolerance: %d.%s%s%s",
         faultTolerance(),
+        verdict.witnesses() == 0 ? "" : format(" Copies of the state: %d.", copies),
         isLeaderLost() ? " A new leader is elected." : "",
         isolated.isEmpty()
             ? ""

@@ -23,9 +23,10 @@ import java.util.stream.Stream;
  *     before it has replicated its own
  * @param learners the listed members that do not vote
  * @param leader the leader that has reported and reaches a quorum, or null
- * @param hasWitness whether a member follows a leader whose report is unavailable
+ * @param hasUnseenLeader whether a member follows a leader whose report is unavailable
  * @param stuck the members whose state machine has stopped at an entry, but that still replicate
  * @param ineligible the members that may not become the leader
+ * @param witnesses the members without a state
  */
 public record QuorumSummary(
     VoterSets voters,
@@ -34,9 +35,10 @@ public record QuorumSummary(
     List<MemberVerdict> members,
     List<String> learners,
     Leader leader,
-    boolean hasWitness,
+    boolean hasUnseenLeader,
     Set<String> stuck,
-    Set<String> ineligible) {
+    Set<String> ineligible,
+    Set<String> witnesses) {
 
   /**
    * A leader.
@@ -57,10 +59,10 @@ public record QuorumSummary(
             .map(id -> new MemberVerdict(id, voting.contains(id), conditionOf(id, group), null, -1))
             .toList();
     String leaderId = group.leaderId();
-    boolean hasWitness =
+    boolean hasUnseenLeader =
         leaderId != null
             && (voting.isEmpty() || conditionOf(leaderId, group) == MemberCondition.UNKNOWN);
-    boolean leads = leaderId != null && !hasWitness && isReached(voters, members);
+    boolean leads = leaderId != null && !hasUnseenLeader && isReached(voters, members);
     return new QuorumSummary(
         voters,
         List.of(),
@@ -68,9 +70,10 @@ public record QuorumSummary(
         members,
         group.learners(),
         leads ? new Leader(leaderId, quorum.leaderReady(), quorum.readOnly()) : null,
-        hasWitness,
+        hasUnseenLeader,
         Set.copyOf(quorum.stuck()),
-        Set.copyOf(quorum.ineligible()));
+        Set.copyOf(quorum.ineligible()),
+        Set.of());
   }
 
   /** Returns the condition of a member of a listed group. */
@@ -107,6 +110,11 @@ public record QuorumSummary(
     return leader != null && tally.isQuorum() ? OptionalInt.of(tally.spare()) : OptionalInt.empty();
   }
 
+  /** Returns the data members that are in sync, and so hold a current copy of the state. */
+  public List<String> copies() {
+    return ids(members, member -> isServing(member) && !witnesses.contains(member.nodeId()));
+  }
+
   /** Returns the state of the group. */
   public State state() {
     if (leader != null) {
@@ -116,7 +124,7 @@ public record QuorumSummary(
       boolean inOrder = members.stream().allMatch(this::isInOrder);
       return inOrder && leader.isReady() ? State.HEALTHY : State.DEGRADED;
     }
-    if (hasWitness) {
+    if (hasUnseenLeader) {
       return State.DEGRADED;
     }
     if (voters.voters().isEmpty()) {

@@ -82,7 +82,7 @@ public final class QuorumVerdict {
   private final RaftStatus membership;
   private final VoterSets voters;
   private final Observation leader;
-  private final Observation witness;
+  private final Observation followerOfUnseen;
   private final QuorumSummary summary;
 
   private QuorumVerdict(
@@ -95,13 +95,14 @@ public final class QuorumVerdict {
     judge = new MemberJudge(observer, List.copyOf(observations), silentAfterMs, progress);
     Observation claimant =
         observations.stream().filter(Observation::leads).max(byTerm()).orElse(null);
-    witness = findWitness(claimant, silentAfterMs);
+    followerOfUnseen = findFollowerOfUnseen(claimant, silentAfterMs);
     membership = newestMembership(claimant);
     voters =
         membership == null
             ? VoterSets.of(List.copyOf(observed.keySet()))
             : VoterSets.of(membership);
-    boolean leads = claimant != null && witness == null && !isOutside() && reachesQuorum(claimant);
+    boolean leads =
+        claimant != null && followerOfUnseen == null && !isOutside() && reachesQuorum(claimant);
     leader = leads ? claimant : null;
     if (!leads) {
       judgeAll(null);
@@ -128,9 +129,10 @@ public final class QuorumVerdict {
             ? null
             : new QuorumSummary.Leader(
                 leader.nodeId(), leader.status().isLeaderReady(), leader.status().isReadOnly()),
-        witness != null,
+        followerOfUnseen != null,
         Set.copyOf(ids(this::isStuck)),
-        Set.copyOf(ids(member -> !mayLead(member.nodeId()))));
+        Set.copyOf(ids(member -> !mayLead(member.nodeId()))),
+        Set.copyOf(ids(member -> isWitness(member.nodeId()))));
   }
 
   /**
@@ -159,7 +161,7 @@ public final class QuorumVerdict {
   }
 
   /** Returns a member that follows a leader without a report, of a later term than any claim. */
-  private Observation findWitness(Observation claimant, long silentAfterMs) {
+  private Observation findFollowerOfUnseen(Observation claimant, long silentAfterMs) {
     long termMin = claimant == null ? 0 : claimant.status().getTerm() + 1;
     return observed.values().stream()
         .filter(member -> member.isRunning() && member.status().getTerm() >= termMin)
@@ -237,6 +239,22 @@ public final class QuorumVerdict {
     return summary.learners();
   }
 
+  /** Returns whether a node is listed as a witness, or runs as one. */
+  public boolean isWitness(String nodeId) {
+    RaftStatus own = observation(nodeId).status();
+    return listed(nodeId).map(Member::isWitness).orElse(own != null && own.getWitness() != null);
+  }
+
+  /** Returns the number of witnesses. */
+  public int witnesses() {
+    return summary.witnesses().size();
+  }
+
+  /** See {@link QuorumSummary#copies}. */
+  public List<String> copies() {
+    return summary.copies();
+  }
+
   private Optional<Member> listed(String nodeId) {
     return membership().stream()
         .flatMap(status -> status.getMembers().stream())
@@ -260,8 +278,10 @@ public final class QuorumVerdict {
   }
 
   /** Returns the id of a member that follows a leader whose report is unavailable. */
-  public Optional<String> witness() {
-    return isOutside() ? Optional.empty() : Optional.ofNullable(witness).map(Observation::nodeId);
+  public Optional<String> followerOfUnseenLeader() {
+    return isOutside()
+        ? Optional.empty()
+        : Optional.ofNullable(followerOfUnseen).map(Observation::nodeId);
   }
 
   /** Returns how many more voters may fail; empty if that is unknown or there is no quorum. */
@@ -311,7 +331,8 @@ public final class QuorumVerdict {
 
   private boolean mayLead(String nodeId) {
     Observation member = observation(nodeId);
-    return listed(nodeId).filter(entry -> entry.getPriority() == 0).isEmpty()
+    return !isWitness(nodeId)
+        && listed(nodeId).filter(entry -> entry.getPriority() == 0).isEmpty()
         && !(member.fresh() && member.status().isIsolated());
   }
 }

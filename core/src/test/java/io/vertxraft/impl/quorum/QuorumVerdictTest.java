@@ -215,6 +215,26 @@ class QuorumVerdictTest {
   }
 
   @Test
+  void aWitnessCountsForTheQuorumButIsNeitherACopyNorASuccessor() {
+    Group group = well(3);
+    List<Observation> seen = observe(group, 0);
+    seen.get(0)
+        .status()
+        .setMembers(
+            List.of(
+                new Member("n0", "h", 1),
+                new Member("n1", "h", 2),
+                new Member("n2", "h", 3).asWitness()));
+    QuorumVerdict verdict = judge(group, 0, seen);
+    assertThat(verdict.faultTolerance()).hasValue(1);
+    assertThat(verdict.copies()).containsExactly("n0", "n1");
+    assertThat(verdict.without(List.of("n0")).risk()).isEqualTo(Risk.NONE);
+
+    seen.get(1).status().setIsolated(true);
+    assertThat(judge(group, 0, seen).without(List.of("n0")).risk()).isEqualTo(Risk.NO_SUCCESSOR);
+  }
+
+  @Test
   void aConfigurationThatFollowersStillHaveMustKeepItsQuorum() {
     Truth[] truths = {Truth.WELL, Truth.WELL, Truth.KILLED, Truth.WELL};
     Group group = new Group(4, 0b1011, 0, 0b1011, truths);

@@ -38,8 +38,9 @@ const isOutside = (frame) => ['REMOVED', 'WAITING'].includes(frame.banner.state)
 export const note = (text) => h('span', { class: 'figure-note' }, text);
 
 function votersTile(quorum) {
-  const { voters, votersUp, required, faultTolerance, learners, joint } = quorum;
-  const facts = [`${count(required)} required`, Number.isFinite(faultTolerance) && `fault tolerance: ${faultTolerance}`];
+  const { voters, votersUp, required, faultTolerance, learners, joint, witnesses, stateCopies } = quorum;
+  const facts = [`${count(required)} required`, Number.isFinite(faultTolerance) && `fault tolerance: ${faultTolerance}`,
+    witnesses > 0 && Number.isFinite(stateCopies) && `copies of the state: ${stateCopies}`];
   return tile('voters', href({ tab: 'admin' }), joint ? 'Voters up (joint consensus)' : 'Voters up',
     [`${count(votersUp)} of ${count(voters)}`, learners > 0 && h('small', {}, ` + ${plural(learners, 'learner', 'learners')}`)],
     note(facts.filter(Boolean).join(', ')));

@@ -7,8 +7,9 @@ const NEW_ID = {
 };
 
 const NEW_ADDRESS = {
-  name: 'address', title: 'Address', type: 'text', required: true, placeholder: '10.0.0.4:7101', pattern: '[^\\s,;=]+:\\d{1,5}',
-  description: 'Its Raft address as host:port, not its HTTP address.',
+  name: 'address', title: 'Address', type: 'text', required: true, placeholder: '10.0.0.4:7101',
+  pattern: '[^\\s,;=]+:\\d{1,5}(\\/witness)?',
+  description: 'Its Raft address as host:port, not its HTTP address. For a witness, append /witness.',
 };
 
 const member = (title) => ({ name: 'member', title, type: 'member', required: true });

@@ -19,6 +19,7 @@ function fact(name, value) {
 
 function facts(member) {
   const { status } = member;
+  const { witness } = status;
   return h('dl', { class: 'facts-list' },
     fact('Role', `${reportedRole(member).word} for ${duration(status.roleSinceMs)}`),
     fact('Activity', status.quiescent && 'quiescent: no heartbeats while the group is idle'),
@@ -32,12 +33,14 @@ function facts(member) {
     fact('Elections started', count(status.electionsStarted)),
     fact('Log', `${count(status.firstIndex)} to ${count(status.lastIndex)}`),
     fact('Log size', status.snapshots?.logBytes > 0 && bytes(status.snapshots.logBytes)),
+    fact('Retained as a witness', witness && `${bytes(witness.retainedBytes)} of ${bytes(witness.retainedBytesMax)}`),
+    fact('Safe index', witness && count(witness.safeIndex)),
     fact('Durable', count(status.durableIndex)),
     fact('Committed', count(status.commitIndex)),
     fact('Applied', count(status.appliedIndex)),
-    fact('Replica', verdictWords(status)),
-    fact('Application version', versionWords(status)),
-    fact('Format version', formatWords(status)),
+    fact('Replica', !witness && verdictWords(status)),
+    fact('Application version', !witness && versionWords(status)),
+    fact('Format version', !witness && formatWords(status)),
     fact('Proposals in flight', `${count(status.proposalsInFlight)}, ${bytes(status.proposalBytesInFlight)}`),
     fact('Reads in flight', count(status.readsInFlight)),
     fact('Writes in flight', `${count(status.writesInFlight)}, oldest ${milliseconds(status.oldestWriteAgeMs)}`));

@@ -12,7 +12,7 @@ function roleOf(node) {
   if (['REMOVED', 'WAITING'].includes(node.condition)) {
     return '–';
   }
-  return node.voter ? 'Voter' : 'Learner';
+  return (node.voter ? 'Voter' : 'Learner') + (node.witness ? ' (witness)' : '');
 }
 
 function row(node, change) {

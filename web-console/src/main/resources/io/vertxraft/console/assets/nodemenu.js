@@ -16,16 +16,17 @@ export function nodeMenu(page, node) {
   const isHere = member === page.frame.seenFrom;
   const url = page.consoleOf(member);
   const isUp = !isDown(node);
+  const mayLead = isUp && node.voter && !node.witness;
   // A member takes only its own snapshots.
   const snapshot = isHere ? actions.item('snapshot', {}, 'Take snapshot')
     : actions.find('snapshot') && url && { label: 'Take snapshot in its console', url: `${url}#admin` };
   return [
     { label: 'Show details', run: () => page.openReport(member) },
     !page.bundle && { label: 'Safe to stop?', run: page.isCurrent ? () => page.stopCheck.open(member) : null },
-    node.role === 'LEADER' ? actions.item('transfer', {}) : isUp && node.voter && actions.item('transfer', { target: member }, 'Transfer leadership here'),
-    isUp && node.voter && node.role !== 'LEADER' && actions.item('election', { member }),
+    node.role === 'LEADER' ? actions.item('transfer', {}) : mayLead && actions.item('transfer', { target: member }, 'Transfer leadership here'),
+    mayLead && node.role !== 'LEADER' && actions.item('election', { member }),
     isUp && snapshot,
-    node.role === 'LEARNER' && actions.item('member:promote', { member, address }),
+    node.role === 'LEARNER' && actions.item('member:promote', { member, address: node.witness ? `${address}/witness` : address }),
     actions.item('member:replace', { member }, 'Replace'),
     actions.item('member:remove', { member }, 'Remove'),
     ...ownItems(page, member),

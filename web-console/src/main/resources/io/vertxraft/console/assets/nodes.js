@@ -43,7 +43,10 @@ function resource(usage, text, word) {
 
 function roleOf(node) {
   const word = ROLES[node.role] ?? (node.voter === false && isDown(node) ? ROLES.LEARNER : '–');
-  return node.role === 'LEADER' ? h('span', { class: 'tag lead' }, word) : word;
+  if (node.role === 'LEADER') {
+    return h('span', { class: 'tag lead' }, node.witness ? 'Leader (witness)' : word);
+  }
+  return node.witness ? 'Witness' : word;
 }
 
 function row(frame, node) {

@@ -9,6 +9,7 @@ import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
+import io.vertxraft.options.OptionText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -53,6 +55,17 @@ public final class MembersCommand implements Runnable {
         "a subcommand is missing: use list, add, remove, replace, set or cancel");
   }
 
+  private static String listed(List<String> members, boolean asWitnesses) {
+    return members.stream()
+        .flatMap(text -> OptionText.list(text).stream())
+        .map(
+            text ->
+                asWitnesses && !text.endsWith(OptionText.WITNESS)
+                    ? text + OptionText.WITNESS
+                    : text)
+        .collect(Collectors.joining(","));
+  }
+
   /** Lists the members. */
   @Command(
       name = "list",
@@ -86,8 +99,8 @@ public final class MembersCommand implements Runnable {
               table.row(
                   id,
                   address(member),
-                  role(members, "voters", "learners", id),
-                  changing ? role(members, "nextVoters", "nextLearners", id) : null,
+                  role(members, "voters", "learners", member),
+                  changing ? role(members, "nextVoters", "nextLearners", member) : null,
                   answering.isEmpty() ? null : answering.contains(id) ? "yes" : "no"));
       List<String> lines = new ArrayList<>(table.lines());
       if (changing) {
@@ -110,11 +123,15 @@ public final class MembersCommand implements Runnable {
           Locale.ROOT, host.contains(":") ? "[%s]:%d" : "%s:%d", host, member.getInteger("port"));
     }
 
-    private static String role(JsonObject members, String voters, String learners, String id) {
+    private static String role(
+        JsonObject members, String voters, String learners, JsonObject member) {
+      String id = member.getString("nodeId");
+      boolean isWitness = member.getBoolean("witness", false);
       if (ids(members, voters).contains(id)) {
-        return "voter";
+        return isWitness ? "witness" : "voter";
       }
-      return ids(members, learners).contains(id) ? "learner" : null;
+      String learner = isWitness ? "learner (witness)" : "learner";
+      return ids(members, learners).contains(id) ? learner : null;
     }
 
     private static Set<String> ids(JsonObject members, String list) {
@@ -140,11 +157,16 @@ public final class MembersCommand implements Runnable {
     @Option(names = "--learner", description = "Add them as learners, which do not vote.")
     private boolean learner;
 
+    @Option(
+        names = "--witness",
+        description = "Add them as witnesses; the same as ID=HOST:PORT/witness.")
+    private boolean witness;
+
     Add() {}
 
     @Override
     JsonObject change() {
-      return new JsonObject().put(learner ? "learners" : "add", String.join(",", members));
+      return new JsonObject().put(learner ? "learners" : "add", listed(members, witness));
     }
   }
 
@@ -177,11 +199,14 @@ public final class MembersCommand implements Runnable {
     @Parameters(index = "1", paramLabel = "ID=HOST:PORT", description = "The member to add.")
     private String by;
 
+    @Option(names = "--witness", description = "The new member is a witness.")
+    private boolean witness;
+
     Replace() {}
 
     @Override
     JsonObject change() {
-      return new JsonObject().put("remove", old).put("add", by);
+      return new JsonObject().put("remove", old).put("add", listed(List.of(by), witness));
     }
   }
 

@@ -265,9 +265,10 @@ public final class StatusText implements StatusReport {
         continue;
       }
       boolean leads = "LEADER".equals(report.getString("role"));
+      boolean hasState = report.getValue("witness") == null;
       table.row(
           ids.shorten(id),
-          PlainText.name(node.getString("role", report.getString("role"))),
+          role(node, report),
           report.getLong("term"),
           ids.shorten(report.getString("leaderId")),
           report.getLong("commitIndex"),
@@ -278,10 +279,18 @@ public final class StatusText implements StatusReport {
           leads ? null : PlainText.duration(follower.getNumber("lastContactAgeMs")),
           report.getJsonObject("snapshots", new JsonObject()).getLong("lastIndex"),
           PlainText.duration(member.getNumber("ageMs")),
-          report.getInteger("applicationVersion", 0),
-          PlainText.name(report.getString("replicaVerdict")));
+          hasState ? report.getInteger("applicationVersion", 0) : null,
+          hasState ? PlainText.name(report.getString("replicaVerdict")) : null);
     }
     return table;
+  }
+
+  private static String role(JsonObject node, JsonObject report) {
+    String role = PlainText.name(node.getString("role", report.getString("role")));
+    if (report.getValue("witness") == null) {
+      return role;
+    }
+    return role.equals("follower") ? "witness" : role + " (witness)";
   }
 
   private static String condition(JsonObject report, JsonObject follower) {

@@ -73,6 +73,12 @@ final class ForceMembersCommand extends DirectoryCommand {
     List<String> members = members(storageDirectory, survivor);
     String node = survivor.owner().nodeId();
     String group = survivor.owner().groupId();
+    if (survivor.isWitness()) {
+      throw usageError(
+          format(
+              "%s is a witness, and has no state: use a data member, or restore a backup if none survives",
+              node));
+    }
     if (survivor.lastIndex() == 0) {
       throw usageError(
           format("%s has no data of group '%s': use another surviving member", node, group));

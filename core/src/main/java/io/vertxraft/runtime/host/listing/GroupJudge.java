@@ -22,7 +22,7 @@ final class GroupJudge {
       return with(group, group.state(), null, group.detail(), List.of());
     }
     QuorumSummary summary = QuorumSummary.of(group);
-    if (summary.leader() == null && !summary.hasWitness()) {
+    if (summary.leader() == null && !summary.hasUnseenLeader()) {
       // A quiescent leader steps down only when its turn to wake comes.
       GroupState state = group.state() == GroupState.FAILED ? group.state() : GroupState.NO_LEADER;
       String detail = state == group.state() ? group.detail() : "a quorum of its replicas is down";

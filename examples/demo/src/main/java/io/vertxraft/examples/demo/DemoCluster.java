@@ -30,6 +30,9 @@ import java.util.stream.IntStream;
  * demo's context.
  */
 final class DemoCluster {
+  /** The id of the member that {@code --witness} makes a witness. */
+  static final String WITNESS = "w1";
+
   private static final String HOST = "127.0.0.1";
 
   /** The maximum number of voters in a group. */
@@ -97,7 +100,10 @@ final class DemoCluster {
   /** Assigns free ports to these ids. Blocks briefly. */
   static List<Member> addresses(Collection<String> ids) {
     Iterator<Integer> ports = FreePorts.find(ids.size()).iterator();
-    return ids.stream().map(id -> new Member(id, HOST, ports.next())).toList();
+    return ids.stream()
+        .map(id -> new Member(id, HOST, ports.next()))
+        .map(member -> member.getNodeId().equals(WITNESS) ? member.asWitness() : member)
+        .toList();
   }
 
   /** Sets the function that deletes a removed member's data. */
@@ -141,6 +147,11 @@ final class DemoCluster {
   /** Returns the quorum size. */
   int majority() {
     return members.size() / 2 + 1;
+  }
+
+  /** Returns the smallest number of data members in a quorum. */
+  int dataMajority() {
+    return majority() - (int) members.stream().filter(DemoMember::isWitness).count();
   }
 
   /** Returns whether a quorum is running and connected. */

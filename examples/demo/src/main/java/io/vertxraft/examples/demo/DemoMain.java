@@ -11,12 +11,14 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.LogManager;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -110,8 +112,14 @@ public final class DemoMain {
     List<String> earlier =
         options.data() == null
             ? List.of()
-            : all.stream().filter(id -> Files.isDirectory(options.data().resolve(id))).toList();
-    return earlier.isEmpty() ? all.subList(0, options.members()) : earlier;
+            : Stream.concat(all.stream(), Stream.of(DemoCluster.WITNESS))
+                .filter(id -> Files.isDirectory(options.data().resolve(id)))
+                .toList();
+    List<String> requested = new ArrayList<>(all.subList(0, options.members()));
+    if (options.hasWitness()) {
+      requested.set(requested.size() - 1, DemoCluster.WITNESS);
+    }
+    return earlier.isEmpty() ? requested : earlier;
   }
 
   private int run(DemoOptions options, boolean logsToScreen, Demo.Environment environment) {

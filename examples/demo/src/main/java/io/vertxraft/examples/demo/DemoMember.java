@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftVerticle;
+import io.vertxraft.StateMachine;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.util.Locale;
@@ -59,6 +60,11 @@ final class DemoMember {
     return options.getNodeId();
   }
 
+  /** Returns whether the member is a witness, whose {@link #stateMachine()} stays empty. */
+  boolean isWitness() {
+    return id().equals(DemoCluster.WITNESS);
+  }
+
   State state() {
     return state;
   }
@@ -93,7 +99,9 @@ final class DemoMember {
     storage = new SlowDisk(vertx, parts.storage().get());
     transport = new CuttableTransport(parts.transport().get());
     stateMachine = parts.stateMachine().get();
-    RaftVerticle verticle = new RaftVerticle(options, stateMachine, storage, transport);
+    RaftVerticle verticle =
+        new RaftVerticle(
+            options, isWitness() ? StateMachine.witness() : stateMachine, storage, transport);
     Future<RaftNode> deployed =
         vertx
             .deployVerticle(verticle)

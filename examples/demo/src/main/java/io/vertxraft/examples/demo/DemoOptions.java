@@ -66,6 +66,11 @@ final class DemoOptions {
   private int members;
 
   @Option(
+      names = "--witness",
+      description = "make one of the members a witness, which has a log but no state")
+  private boolean witness;
+
+  @Option(
       names = "--groups",
       paramLabel = "N",
       defaultValue = "0",
@@ -188,6 +193,10 @@ final class DemoOptions {
     range("--election-timeout-ms", electionTimeoutMs);
     range("--snapshot-entries", snapshotEntries);
     range("--seconds", seconds);
+    if (witness && (members < 3 || groups > 0)) {
+      throw new ParameterException(
+          spec.commandLine(), "--witness needs --members 3 or more, and no --groups");
+    }
     if (scriptText != null) {
       try {
         script = Script.parse(scriptText);
@@ -215,6 +224,11 @@ final class DemoOptions {
   /** Members of the group. */
   int members() {
     return members;
+  }
+
+  /** Whether one of the members is a witness. */
+  boolean hasWitness() {
+    return witness;
   }
 
   /** Returns the number of groups on hosts, or 0 for one plain group. */

@@ -174,13 +174,13 @@ final class LoadGenerator {
             });
   }
 
-  /** Returns a random running member below its in-flight limit, or null. */
+  /** Returns a random running data member below its in-flight limit, or null. */
   private DemoMember choose() {
     List<DemoMember> up = cluster.up();
     int first = up.isEmpty() ? 0 : random.nextInt(up.size());
     for (int i = 0; i < up.size(); i++) {
       DemoMember member = up.get((first + i) % up.size());
-      if (outstanding.getOrDefault(member, 0) < outstandingPerMemberMax) {
+      if (!member.isWitness() && outstanding.getOrDefault(member, 0) < outstandingPerMemberMax) {
         return member;
       }
     }

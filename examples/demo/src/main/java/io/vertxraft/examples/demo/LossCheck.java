@@ -98,7 +98,7 @@ final class LossCheck {
    * @param waitMs how long a member may take to apply up to the highest acknowledged index
    */
   LossCheck(DemoCluster cluster, AckLedger ledger, boolean earlierData, long waitMs) {
-    this(() -> connected(cluster), cluster::majority, ledger, earlierData, waitMs);
+    this(() -> connected(cluster), cluster::dataMajority, ledger, earlierData, waitMs);
   }
 
   /** Creates a check of the state machines that {@code members} returns by node id. */
@@ -118,7 +118,7 @@ final class LossCheck {
   private static Map<String, DemoStateMachine> connected(DemoCluster cluster) {
     Map<String, DemoStateMachine> states = new LinkedHashMap<>();
     cluster.up().stream()
-        .filter(DemoMember::isConnected)
+        .filter(member -> member.isConnected() && !member.isWitness())
         .forEach(member -> states.put(member.id(), member.stateMachine()));
     return states;
   }

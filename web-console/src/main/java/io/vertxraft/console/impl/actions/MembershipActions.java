@@ -60,7 +60,10 @@ final class MembershipActions {
     @Override
     public List<ActionParameter> parameters() {
       return List.of(
-          text("add", "Add", "voters to add, as comma-separated id=host:port"),
+          text(
+              "add",
+              "Add",
+              "voters to add, as comma-separated id=host:port; a witness is id=host:port/witness"),
           text("learners", "Add learners", "learners to add, as comma-separated id=host:port"),
           text("remove", "Remove", "comma-separated ids of the members to remove"),
           new ActionParameter(

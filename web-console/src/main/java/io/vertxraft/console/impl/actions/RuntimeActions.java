@@ -131,6 +131,7 @@ final class RuntimeActions {
       ActionEffect effect = ActionEffect.of(call.view(), does, Set.of(), null);
       List<String> older =
           call.view().fresh().stream()
+              .filter(member -> member.status().getWitness() == null)
               .filter(member -> member.status().getFormatVersion() < newest)
               .map(MemberReport::nodeId)
               .toList();

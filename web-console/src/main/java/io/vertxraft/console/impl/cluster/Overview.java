@@ -138,6 +138,7 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
         .put("downMs", hasDowntime ? member.silenceMs() : null)
         .put("role", role(member))
         .put("voter", member.voter())
+        .put("witness", verdict.isWitness(member.nodeId()))
         .put("counts", member.counts())
         .put(
             "safeToStop",

@@ -99,12 +99,13 @@ public final class Banner {
 
   private String tolerance() {
     int spare = verdict.faultTolerance().orElse(0);
-    if (spare > 0) {
-      return format(" Fault tolerance: %d.", spare);
-    }
-    return missingVoters().isEmpty()
-        ? " Fault tolerance: 0."
-        : " One more failure loses the quorum.";
+    String quorum =
+        spare > 0 || missingVoters().isEmpty()
+            ? format(" Fault tolerance: %d.", spare)
+            : " One more failure loses the quorum.";
+    return verdict.witnesses() == 0
+        ? quorum
+        : format("%s Copies of the state: %d.", quorum, verdict.copies().size());
   }
 
   private String nextStep() {
@@ -203,6 +204,8 @@ public final class Banner {
     return new JsonObject()
         .put("voters", tally.voters())
         .put("learners", verdict.learners().size())
+        .put("witnesses", verdict.witnesses())
+        .put("stateCopies", verdict.leader().isPresent() ? verdict.copies().size() : null)
         .put("votersUp", tally.up())
         .put("required", tally.required())
         .put("joint", verdict.voters().isJoint())
@@ -216,6 +219,9 @@ public final class Banner {
     int learners = verdict.learners().size();
     return (sets.size() > 1 ? sets.get(0).size() + " → " : "")
         + Words.count(sets.get(sets.size() - 1).size(), "voter", "voters")
+        + (verdict.witnesses() == 0
+            ? ""
+            : " (" + Words.count(verdict.witnesses(), "witness", "witnesses") + ")")
         + (learners == 0 ? "" : ", " + Words.count(learners, "learner", "learners"));
   }
 }

@@ -51,8 +51,9 @@ public final class Explainer {
       case ELECTING, QUORUM_LOST, UNKNOWN -> withoutLeader(view.claimant(), disagreements);
       case HEALTHY, DEGRADED -> {
         if (leader.isEmpty()) {
-          MemberReport witness = verdict.witness().flatMap(view::member).orElseThrow();
-          yield withUnseenLeader(witness, disagreements);
+          MemberReport follower =
+              verdict.followerOfUnseenLeader().flatMap(view::member).orElseThrow();
+          yield withUnseenLeader(follower, disagreements);
         }
         yield isNew(leader.get()) && view.heardByLeader() < view.majority()
             ? newLeader(leader.get(), disagreements)
@@ -89,8 +90,11 @@ public final class Explainer {
       add(
           Severity.WARNING,
           format(
-              "%s is not ready: it has not applied the first entry of term %d",
-              leader.nodeId(), status.getTerm()),
+              status.getWitness() == null
+                  ? "%s is not ready: it has not applied the first entry of term %d"
+                  : "%s is a witness, and leads term %d only until a data member has caught up",
+              leader.nodeId(),
+              status.getTerm()),
           fact(leader, "commit index " + status.getCommitIndex()));
     }
     unexplainedMembers(leader);
@@ -136,8 +140,8 @@ public final class Explainer {
   }
 
   /** Handles a leader that is unreachable from here but that a member still follows. */
-  private Explanation withUnseenLeader(MemberReport witness, List<Sentence> disagreements) {
-    RaftStatus status = witness.status();
+  private Explanation withUnseenLeader(MemberReport follower, List<Sentence> disagreements) {
+    RaftStatus status = follower.status();
     String leader = status.getLeaderId();
     List<String> hearers =
         view.fresh().stream()
@@ -161,7 +165,7 @@ public final class Explainer {
             Severity.WARNING,
             text,
             fact(
-                witness,
+                follower,
                 "last contact " + Words.duration(status.getLeaderContactAgeMs()) + " ago")));
     failedMembers();
     AbsentMembers.add(view, verdict, leader, sentences);
@@ -401,8 +405,12 @@ public final class Explainer {
   }
 
   private String faultTolerance() {
+    String copies =
+        verdict.witnesses() == 0
+            ? ""
+            : format(", %s of the state", Words.count(verdict.copies().size(), "copy", "copies"));
     return verdict.faultTolerance().isPresent()
-        ? "fault tolerance " + verdict.faultTolerance().getAsInt()
+        ? "fault tolerance " + verdict.faultTolerance().getAsInt() + copies
         : "no quorum is in sync";
   }
 

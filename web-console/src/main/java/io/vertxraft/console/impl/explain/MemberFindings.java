@@ -110,7 +110,11 @@ final class MemberFindings {
     if (status.getStorageShortage() != null) {
       add(
           Severity.WARNING,
-          format("%s rejects entries because of low disk space", member.nodeId()),
+          format(
+              status.getWitness() == null
+                  ? "%s rejects entries because of low disk space"
+                  : "the witness %s is full, and rejects entries",
+              member.nodeId()),
           member,
           Words.plain(status.getStorageShortage()));
     }
