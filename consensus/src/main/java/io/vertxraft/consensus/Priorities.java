@@ -54,7 +54,7 @@ final class Priorities {
             .filter(id -> configuration.isVoter(id) && !id.equals(settings.nodeId()))
             .filter(id -> !witnesses.contains(id))
             .mapToInt(this::of)
-            .filter(other -> shortOfRoom || witnesses.isLocal() ? other > 0 : other > own)
+            .filter(other -> (shortOfRoom || witnesses.isLocal()) ? other > 0 : other > own)
             .distinct()
             .count();
   }

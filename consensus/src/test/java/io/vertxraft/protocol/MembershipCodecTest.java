@@ -55,10 +55,22 @@ class MembershipCodecTest {
                 + "0000000000000007");
   }
 
+  /** Earlier releases ignore unknown flags, and would take a witness for a data member. */
+  @Test
+  void onlyAnEntryWithAWitnessHasVersionThree() {
+    MembershipEntry witnessed = SETTLED.with(SETTLED.member("n2").asWitness(true).replacedBy(5));
+    byte[] encoded = MembershipCodec.encode(witnessed);
+
+    assertThat(encoded[0]).isEqualTo((byte) 3);
+    assertThat(decode(encoded)).isEqualTo(witnessed);
+    assertThat(decode(encoded).member("n2").witness()).isTrue();
+    assertThat(MembershipCodec.encode(SETTLED)[0]).isEqualTo((byte) 1);
+  }
+
   @Test
   void theEncodingOfANewerVersionIsRefused() {
     byte[] newerFormat = MembershipCodec.encode(SETTLED);
-    newerFormat[0] = 3;
+    newerFormat[0] = 4;
     byte[] newerPhase = MembershipCodec.encode(SETTLED);
     newerPhase[1] = 4;
 
