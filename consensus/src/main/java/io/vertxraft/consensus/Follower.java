@@ -270,14 +270,18 @@ final class Follower extends Role {
 
   /**
    * Stores the entries that the reserve is for, and the uncommitted commands before them. A quorum
-   * holds the committed ones, so no member has to catch up within its reserve.
+   * holds the committed ones, so no data member has to catch up within its reserve. A witness does,
+   * because it may be all that is left for a quorum.
    */
   private void takeIntoReserve(AppendEntries message) {
     long bytesLeft = state.eligibility().reserve().appendBytesMax();
     for (LogEntry entry : message.entries()) {
       boolean isHeld = entry.index() <= state.log().lastIndex();
       boolean isNeeded =
-          isHeld || entry.index() > message.leaderCommit() || DiskReserve.isFor(entry);
+          isHeld
+              || state.witnesses().isLocal()
+              || entry.index() > message.leaderCommit()
+              || DiskReserve.isFor(entry);
       bytesLeft -= isHeld ? 0 : entry.encodedBytes();
       if (entry.index() > reserveIndex || !isNeeded || bytesLeft < 0) {
         return;

@@ -490,7 +490,7 @@ final class MemberState {
     boolean isApplying = appliedIndex < log.memberships().committedIndex(commitIndex);
     return eligibility.features()
         | quiescence.features()
-        | (witnesses.isLocal() ? HeartbeatReply.WITNESS : 0)
+        | (witnesses.isLocal() ? HeartbeatReply.WITNESS | HeartbeatReply.NOT_SERVING : 0)
         | (isApplying ? HeartbeatReply.APPLYING : 0)
         | (isRecovered() ? 0 : HeartbeatReply.RECOVERING);
   }

@@ -178,7 +178,7 @@ public final class Progress {
 
   /** Returns whether the follower's state machine has neither failed nor diverged. */
   boolean isServing() {
-    return (features & HeartbeatReply.NOT_SERVING) == 0;
+    return (features & HeartbeatReply.NOT_SERVING) == 0 || runsAs(true);
   }
 
   /** Returns whether the follower has reported that it runs as a witness, or as a data member. */

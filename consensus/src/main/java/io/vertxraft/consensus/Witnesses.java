@@ -54,6 +54,12 @@ public final class Witnesses {
     return false;
   }
 
+  /** Returns the leader if it serves requests; null if there is none, or if it is a witness. */
+  public String servingLeader() {
+    String leader = state.role().leaderId();
+    return leader == null || contains(leader) ? null : leader;
+  }
+
   /** Returns the index up to which this member may discard its log once it has a snapshot. */
   public long safeIndex() {
     return isLocal ? Math.min(safeIndex, state.log().durableIndex()) : Long.MAX_VALUE;

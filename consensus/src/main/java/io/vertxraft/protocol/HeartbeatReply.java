@@ -66,7 +66,10 @@ public record HeartbeatReply(
    */
   public static final int USES_RESERVE = 1 << 14;
 
-  /** The follower runs as a witness. */
+  /**
+   * The follower runs as a witness. It also sets {@link #NOT_SERVING}, so that a leader without
+   * witnesses does not promote it as a data member.
+   */
   public static final int WITNESS = 1 << 15;
 
   /** Position of the four bits of the format version in the features. */

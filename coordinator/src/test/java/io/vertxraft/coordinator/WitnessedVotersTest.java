@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Vertx;
 import io.vertxraft.Member;
+import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.cli.InProcessRaftCtl;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationOptions;
@@ -129,12 +130,19 @@ class WitnessedVotersTest {
   @Test
   void theDirectoryOfAWitnessNeverBecomesThatOfADataMember() throws Exception {
     String console = url("w");
+    Await.value(
+        "a snapshot",
+        () -> servers.get("w").node().snapshot().await().getOutcome(),
+        SnapshotOutcome.TAKEN::equals);
     stop("w");
     String data = directory.resolve("w").toString();
     assertThat(raftctl(console, "storage", "info", data, "--json").output())
         .containsPattern("formatVersion\" : 9");
     assertThat(raftctl(console, "storage", "force-members", data).output())
         .contains("w is a witness, and has no state");
+
+    assertThat(raftctl(console, "snapshot", "export", data, data + ".zip").output())
+        .contains("belongs to a witness");
 
     Member asData = new Member("w", "127.0.0.1", members.get(2).getPort());
     assertThatThrownBy(

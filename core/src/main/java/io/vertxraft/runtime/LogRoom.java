@@ -23,6 +23,9 @@ final class LogRoom {
   /** The retained size is measured in steps of this fraction of the limit. */
   private static final int STEPS = 256;
 
+  /** A restart counts the entries after the newest snapshot as retained: at most this fraction. */
+  private static final int SNAPSHOTS_PER_LIMIT = 16;
+
   /** The size of all entries that were applied since the start, up to an index. */
   private record Sample(long index, long total) {}
 
@@ -36,6 +39,7 @@ final class LogRoom {
   /** Begins with the last sample at or before the safe index. */
   private final List<Sample> samples = new ArrayList<>();
 
+  private long savedTotal;
   private boolean isFull;
   private boolean isAlarming;
 
@@ -55,8 +59,7 @@ final class LogRoom {
   void start() {
     if (core.witnesses().isLocal()) {
       samples.add(new Sample(0, 0));
-      core.eligibility()
-          .reserve(new DiskReserve(() -> disk().low() ? 0 : disk().usableBytes(), false));
+      core.eligibility().reserve(new DiskReserve(parts.storage()::reserveBytes, false));
     }
     parts.storage().roomHandler(room -> changed());
     if (disk().low()) {
@@ -100,6 +103,10 @@ final class LogRoom {
       samples.remove(0);
     }
     long retained = retainedBytes();
+    if (total - retained - savedTotal > bytesMax / SNAPSHOTS_PER_LIMIT || disk().low()) {
+      savedTotal = total - retained;
+      snapshots.saveSafeIndex();
+    }
     boolean wasFull = isFull;
     isFull = retained >= bytesMax;
     if (isFull != wasFull || isAlarming != (retained > bytesMax / 2)) {

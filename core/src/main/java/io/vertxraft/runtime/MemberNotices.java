@@ -200,7 +200,7 @@ final class MemberNotices {
         core.isRecovered()
             && !applier.isLoading()
             && serves.getAsBoolean()
-            && (core.isLeader() ? core.isReady() : core.leaderId() != null)
+            && (core.isLeader() ? core.isReady() : core.witnesses().servingLeader() != null)
             && !CurrentMembers.isRemoved(options, core);
     readiness.leads(isUsable && core.isLeader() ? core.term() : 0);
     if (readiness.becomes(isUsable)) {

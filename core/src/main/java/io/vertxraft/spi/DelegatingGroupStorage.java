@@ -112,6 +112,11 @@ public abstract class DelegatingGroupStorage implements GroupStorage {
   }
 
   @Override
+  public long reserveBytes() {
+    return delegate.reserveBytes();
+  }
+
+  @Override
   public void roomHandler(Consumer<Room> handler) {
     delegate.roomHandler(handler);
   }

@@ -165,11 +165,14 @@ public final class RaftHealth {
     if (status.getLeaderId() == null && !isBriefPause) {
       return whyLeaderless(status);
     }
+    if (status.getMembers().stream()
+        .anyMatch(each -> each.isWitness() && each.getNodeId().equals(status.getLeaderId()))) {
+      return format(
+          "waits until a data member has caught up with the witness %s", status.getLeaderId());
+    }
     if (status.getRole() == RaftRole.LEADER && !status.isLeaderReady() && !isBriefPause) {
       return format(
-          status.getWitness() == null
-              ? "is the leader of term %d, but has not yet applied the term's first entry"
-              : "is a witness, and leads term %d only until a data member has caught up",
+          "is the leader of term %d, but has not yet applied the term's first entry",
           status.getTerm());
     }
     return hasLostData(status) ? "has lost data, and does not count for the quorum yet" : null;

@@ -562,6 +562,11 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   }
 
   @Override
+  public long reserveBytes() {
+    return storage.reserveBytes();
+  }
+
+  @Override
   public void roomHandler(Consumer<Room> handler) {
     roomHandler = handler;
   }

@@ -96,7 +96,7 @@ public final class ReadRouter implements PendingReads.Sink {
       }
       List<Read> batch = waiting;
       waiting = new ArrayList<>();
-      String leader = core.leaderId();
+      String leader = core.witnesses().servingLeader();
       if (leader == null || core.isLeader()) {
         // The leader has changed while these reads waited for the previous request.
         batch.removeIf(Read::isDone);
@@ -169,7 +169,7 @@ public final class ReadRouter implements PendingReads.Sink {
     } else if (core.isLeader()) {
       boolean lease = read.consistency.getLevel() == Level.LEASE;
       (lease ? toLease : toConfirm).add(read);
-    } else if (core.leaderId() == null) {
+    } else if (core.witnesses().servingLeader() == null) {
       rejectForLeader(read);
     } else {
       probe.reached(Mark.READ_FORWARDED);

@@ -116,7 +116,7 @@ public final class ProposalRouter {
    * the next one.
    */
   public void release() {
-    if (!core.isLeader() && core.leaderId() != null && waiting.size() > 0) {
+    if (!core.isLeader() && core.witnesses().servingLeader() != null && waiting.size() > 0) {
       route(waiting.take());
     }
     while (core.isLeader() && !core.leadership().holdsProposals()) {
@@ -154,7 +154,8 @@ public final class ProposalRouter {
                 proposal.conditions.requiredTerm(),
                 core.term(),
                 core.leaderId()));
-      } else if ((options.isForwardToLeader() || proposal.isCheck) && core.leaderId() != null) {
+      } else if ((options.isForwardToLeader() || proposal.isCheck)
+          && core.witnesses().servingLeader() != null) {
         probe.reached(Mark.FORWARDED);
         forward(proposal, core.leaderId());
       } else {

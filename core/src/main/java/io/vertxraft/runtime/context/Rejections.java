@@ -115,13 +115,21 @@ public final class Rejections {
           null);
     }
     if (core.witnesses().isLocal()) {
-      String leaderId = core.isLeader() ? null : core.leaderId();
+      String leaderId = core.isLeader() ? null : core.witnesses().servingLeader();
       return new Rejected(
           Rejected.Reason.NOT_LEADER,
           format(
               "%s is a witness, and has no state: use %s",
               self, leaderId == null ? "a data member" : leaderId),
           leaderId);
+    }
+    if (core.leaderId() != null && core.witnesses().servingLeader() == null) {
+      return new Rejected(
+          Rejected.Reason.NOT_LEADER,
+          format(
+              "the witness %s leads until a data member has caught up: try again later",
+              core.leaderId()),
+          null);
     }
     return notLeader(self, core.leaderId());
   }

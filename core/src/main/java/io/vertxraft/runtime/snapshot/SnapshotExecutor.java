@@ -16,6 +16,7 @@ import io.vertxraft.SnapshotStatus;
 import io.vertxraft.SnapshotsUnsupportedException;
 import io.vertxraft.consensus.Effects;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.Witnesses;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.runtime.apply.Applier;
@@ -67,6 +68,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   /** The minimum last index of the snapshot that a repair needs. */
   private long borrowedIndex;
+
+  /** The minimum last index of the snapshot that a witness needs. */
+  private long safeIndex;
 
   /** The latest deletion of old snapshots. */
   private Future<Void> deleted = Future.succeededFuture();
@@ -228,6 +232,12 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     triggers.want();
   }
 
+  /** Lets a witness record its safe index in a snapshot, and discard the entries up to it. */
+  public void saveSafeIndex() {
+    safeIndex = Math.min(applier.appliedIndex(), parts.core().witnesses().safeIndex());
+    saveIfDue();
+  }
+
   /** Starts an automatic snapshot if one is due; called whenever that may have changed. */
   public void saveIfDue() {
     if (stopped || save != null || unsupported != null) {
@@ -255,6 +265,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       // The log does not record the conversion, so later code could replay it differently.
       return "the state was converted";
     }
+    if (catalog.newestIndex() < safeIndex) {
+      return "the witness can discard entries";
+    }
     return catalog.newestIndex() < borrowedIndex ? "a repair needs one" : null;
   }
 
@@ -279,7 +292,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (save != null) {
       return SnapshotOutcome.SKIPPED_SAVING;
     }
-    if (parts.storage().room().low()) {
+    if (parts.storage().room().low() && !parts.core().witnesses().isLocal()) {
       return SnapshotOutcome.SKIPPED_NO_ROOM;
     }
     // A snapshot that the log does not continue from is useless to a follower.
@@ -295,9 +308,21 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     return savableIndex() - catalog.newestIndex();
   }
 
-  /** Returns the last index of a snapshot that is taken now. */
   private long savableIndex() {
-    return Math.min(applier.appliedIndex(), parts.core().witnesses().safeIndex());
+    return lastIndexOfSave(applier.appliedIndex());
+  }
+
+  /**
+   * A witness with a low disk takes no more entries, but compaction needs all kept snapshots to be
+   * recent. So it takes them at consecutive indexes.
+   */
+  @Override
+  public long lastIndexOfSave(long appliedIndex) {
+    Witnesses witnesses = parts.core().witnesses();
+    long last = Math.min(appliedIndex, witnesses.safeIndex());
+    return witnesses.isLocal() && parts.storage().room().low()
+        ? Math.min(last, Math.max(catalog.newestIndex() + 1, last + 1 - options.getKept()))
+        : last;
   }
 
   private SnapshotResult skipped(SnapshotOutcome outcome) {

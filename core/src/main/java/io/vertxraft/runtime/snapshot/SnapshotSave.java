@@ -36,6 +36,9 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
 
   /** Receives the outcome, on the node's context. */
   interface Listener {
+    /** Returns the last index of a snapshot that begins now. */
+    long lastIndexOfSave(long appliedIndex);
+
     /** Reports that the snapshot is durable and verified. */
     void saved(SnapshotSave save, SnapshotManifest manifest);
 
@@ -195,7 +198,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
 
   @Override
   public void begin(long appliedIndex) {
-    long index = Math.min(appliedIndex, parts.core().witnesses().safeIndex());
+    long index = listener.lastIndexOfSave(appliedIndex);
     sum = applier.sizes().total();
     RaftOptions options = parts.options();
     MembershipEntry membership = parts.core().log().memberships().at(index);

@@ -402,6 +402,11 @@ final class SimStorage implements RaftStorage {
     }
 
     @Override
+    public long reserveBytes() {
+      return disk.freeBytes();
+    }
+
+    @Override
     public void roomHandler(Consumer<Room> handler) {
       roomHandler = handler;
     }

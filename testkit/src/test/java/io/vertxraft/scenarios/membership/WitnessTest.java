@@ -24,6 +24,7 @@ import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimCommand.Operation;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class WitnessTest {
   private static final long T = 300;
   private static final long PATIENCE_MS = 200 * T;
   private static final int LIMIT = 40_000;
+  private static final long LOW_DISK_BYTES = 1024 * 1024;
   private static final int PADDING = 1_000;
 
   private final SimCluster cluster =
@@ -119,6 +121,12 @@ class WitnessTest {
     return answer(leader.runtime().changeMembership(change));
   }
 
+  private void replace(SimNode lost) {
+    cluster.boot(cluster.node("n4"));
+    assertThat(change(new MembershipChange().replace(lost.nodeId(), cluster.member("n4"))).cause())
+        .isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2", "n3"})
   void theGroupSurvivesTheLossOfAnyMember(String lost) {
@@ -171,14 +179,92 @@ class WitnessTest {
     cluster.run(T);
     assertRejected(add(leader, 1), Reason.STORAGE_FULL, "the quorum needs the witness n3");
 
-    cluster.boot(cluster.node("n4"));
-    assertThat(
-            change(new MembershipChange().replace(follower.nodeId(), cluster.member("n4"))).cause())
-        .isNull();
+    replace(follower);
     cluster.run(3 * T);
     assertThat(status(witness).getWitness().getRetainedBytes()).isZero();
     leader.machine().crash();
     assertNothingIsLost();
+  }
+
+  @Test
+  void aFullWitnessCatchesUpToElectALeaderThatCanReplaceTheLostOne() {
+    start();
+    follower.machine().crash();
+    write(LIMIT / PADDING - 2);
+    cluster.run(T);
+    cluster.network().isolate("n3");
+    cluster.restart(follower);
+    cluster.run(20 * T);
+    awaitLeader();
+    write(3);
+    SimNode lost = leader;
+    lost.machine().crash();
+    cluster.network().healAll();
+
+    awaitLeader();
+    replace(lost);
+    assertNothingIsLost();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWitnessWithALowDiskRecoversWhenTheAbsentMemberReturnsOrIsReplaced(boolean returns) {
+    start();
+    witness.machine().disk().freeBytes(LOW_DISK_BYTES + 10 * PADDING);
+    follower.machine().crash();
+    while (status(witness).getStorageShortage() == null) {
+      write(1);
+    }
+    cluster.run(T);
+
+    if (returns) {
+      cluster.restart(follower);
+    } else {
+      replace(follower);
+    }
+    until(() -> witness.disk().log().firstIndex() > writes, "the witness has compacted its log");
+    witness.machine().disk().freeSpace();
+    cluster.run(3 * T);
+    leader.machine().crash();
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aRestartDoesNotFillAWitnessWithEntriesThatBothDataMembersHave() {
+    witness.nextOptions().setSnapshots(new SnapshotOptions());
+    start("n3");
+    write(LIMIT / PADDING / 2);
+    cluster.run(T);
+    write(LIMIT / PADDING / 2 + 5);
+    cluster.run(T);
+    leader.machine().crash();
+    witness.machine().crash();
+    cluster.restart(witness);
+
+    awaitLeader();
+    cluster.run(3 * T);
+    assertThat(status(witness).getWitness().getRetainedBytes()).isLessThan(LIMIT / 8);
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aDataMemberIsNotReadyWhileTheWitnessLeads() {
+    start();
+    follower.machine().crash();
+    write(25);
+    leader.machine().crash();
+    follower.machine().disk().latency(TimeUnit.MILLISECONDS.toNanos(T / 3), 0);
+    cluster.restart(follower);
+    until(
+        () -> follower.isRunning() && "n3".equals(follower.runtime().core().leaderId()),
+        "the witness leads");
+
+    assertRejected(
+        add(follower, 1),
+        Reason.NOT_LEADER,
+        "the witness n3 leads until a data member has caught up");
+    assertThat(answer(follower.runtime().whenReady()).succeeded()).isTrue();
+    assertThat(follower.isLeader()).isTrue();
   }
 
   @Test

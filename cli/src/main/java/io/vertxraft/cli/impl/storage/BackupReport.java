@@ -11,6 +11,7 @@ import io.vertxraft.impl.text.Words;
 import io.vertxraft.leveldb.ClusterArchive;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.spi.SnapshotManifest;
+import io.vertxraft.spi.StorageException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,9 +29,16 @@ public record BackupReport(String text, JsonObject json) {
   /** Verifies a backup of either kind, and closes the stream. */
   static BackupReport verify(InputStream backup, String name) throws IOException {
     try (BufferedInputStream in = new BufferedInputStream(backup)) {
-      return ClusterArchive.begins(in)
-          ? of(ClusterArchive.verify(in, name))
-          : of(SnapshotArchive.verify(in, name));
+      if (ClusterArchive.begins(in)) {
+        return of(ClusterArchive.verify(in, name));
+      }
+      SnapshotManifest manifest = SnapshotArchive.verify(in, name);
+      if (!manifest.hasState()) {
+        throw new StorageException(
+            StorageException.Kind.CORRUPT,
+            format("'%s' is from a witness, and has no state: back up a data member", name));
+      }
+      return of(manifest);
     }
   }
 

@@ -47,6 +47,12 @@ public final class SnapshotExportCommand extends SnapshotDirectoryCommand {
               all.isEmpty() ? "" : " to export: the registry is never restored"));
     }
     Snapshot newest = chosen.get(0);
+    if (newest.manifest() != null && !newest.manifest().hasState()) {
+      throw usageError(
+          format(
+              "'%s' belongs to a witness, and has no state: export from a data member",
+              storage.directory()));
+    }
     export(storage, newest);
     out.println(
         json()

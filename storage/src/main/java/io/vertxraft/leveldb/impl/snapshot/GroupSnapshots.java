@@ -145,7 +145,7 @@ public final class GroupSnapshots implements SnapshotStorage {
     DraftFiles content = DraftFiles.any(files, paths.saving(), room);
     DraftDirectory draft = new DraftDirectory(this, saving, paths.saving(), content, head, false);
     SteppedTask<SnapshotDraft> work = new SteppedTask<>();
-    work.then(room::requireNotLow);
+    work.then(() -> room.requireNotLow(head));
     work.then(() -> FileTrees.delete(files, paths.saving()));
     work.then(() -> FileTrees.createDirectories(files, SnapshotPaths.files(paths.saving())));
     work.then(() -> thread.opened(content));

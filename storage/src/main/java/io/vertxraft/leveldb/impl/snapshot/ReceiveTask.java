@@ -56,7 +56,7 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
     this.reuse = new FileReuse(group, content);
     this.result = result;
     manifest.files().forEach(file -> wantedByName.put(file.name(), file));
-    then(group.room()::requireNotLow);
+    then(() -> group.room().requireNotLow(manifest));
     then(() -> group.thread().opened(content));
     then(this::look);
     then(this::describe);

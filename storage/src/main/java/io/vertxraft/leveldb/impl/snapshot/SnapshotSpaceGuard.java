@@ -6,6 +6,7 @@ import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
 import io.vertxraft.spi.Room;
+import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,13 +33,13 @@ public final class SnapshotSpaceGuard {
   }
 
   /**
-   * Checks the space before a snapshot is started.
+   * Checks the space before a snapshot is started. That of a witness needs none, and frees some.
    *
    * @throws StorageException DISK_FULL if disk space is low
    */
-  public void requireNotLow() {
+  public void requireNotLow(SnapshotManifest manifest) {
     Room room = logRoom.get();
-    if (room.low()) {
+    if (room.low() && manifest.hasState()) {
       throw SnapshotErrors.full(home.resolve(SnapshotPaths.ROOT), room.reason());
     }
   }

@@ -121,7 +121,9 @@ final class BackupRoute {
             : 500;
     if (cause instanceof Rejected || cause instanceof RaftException.Unknown) {
       status = 503;
-      if (cause instanceof Rejected rejected && rejected.reason() == Rejected.Reason.NOT_LEADER) {
+      if (cause instanceof Rejected rejected
+          && rejected.reason() == Rejected.Reason.NOT_LEADER
+          && rejected.leaderId() == null) {
         why += "; without a quorum, only a local backup is possible (raftctl backup --local)";
       }
     }
