@@ -163,6 +163,7 @@ public final class MessageCodec {
     if (message instanceof InstallSnapshot m) {
       return ENVELOPE_OVERHEAD_BYTES
           + MembershipCodec.bytesMax(m.members())
+          + (m.isForWitness() ? MembershipCodec.bytesMax(m.witnessBase()) : 0)
           + bytesMax(m.history());
     }
     if (message instanceof IntroductionRequest m) {

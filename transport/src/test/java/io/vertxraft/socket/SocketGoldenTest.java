@@ -16,6 +16,7 @@ import io.vertxraft.spi.GroupIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,13 +56,15 @@ class SocketGoldenTest {
   @Test
   void laterVersionsMayAppendToEveryFrame() {
     ReceivingGroup group = new ReceivingGroup(GoldenMessages.GROUP);
-    for (Message message : GoldenMessages.ALL) {
+    List<Message> messages = new ArrayList<>(GoldenMessages.ALL);
+    messages.add(new Heartbeat(7, 298, 6, -5, 0, true, 0, 0, 290));
+    for (Message message : messages) {
       byte[] frame = RawSocket.frame(GoldenMessages.GROUP, message);
       // A frame may omit its last fields only if nothing follows.
-      boolean omitsId =
-          (message instanceof Heartbeat beat && beat.commitTermId() == 0)
+      boolean omitsField =
+          (message instanceof Heartbeat beat && beat.safeIndex() == 0)
               || (message instanceof AppendEntries append && append.prevLogTermId() == 0);
-      if (frame[Integer.BYTES] != FrameType.ENVELOPE && !omitsId) {
+      if (frame[Integer.BYTES] != FrameType.ENVELOPE && !omitsField) {
         ByteBuf longer = Unpooled.buffer().writeBytes(frame).writeLong(42);
         longer.skipBytes(Integer.BYTES);
         new FrameParser(group.reader(message)).read(longer, longer.readableBytes());

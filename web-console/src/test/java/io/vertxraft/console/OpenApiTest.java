@@ -55,6 +55,7 @@ class OpenApiTest {
   /** Fields that need a situation that this test does not set up. */
   private static final List<String> NOT_PROVOKED =
       List.of(
+          "Member.witness",
           "Error.user",
           "Error.role",
           "Error.requiredRole",
