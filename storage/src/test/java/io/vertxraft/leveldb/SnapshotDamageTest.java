@@ -336,14 +336,15 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void nothingIsBegunWhileDiskSpaceIsLow() {
+  void onlyAWitnessBeginsASnapshotWhileDiskSpaceIsLow() {
     SnapshotSpaceGuard room =
         new SnapshotSpaceGuard(
             directory,
             TestLog.options(directory).settings(),
             home -> Long.MAX_VALUE,
             () -> new Room(true, 1, "1 byte is free"));
-    StorageException failure = refusal(room::requireNotLow);
+    room.requireNotLow(head(30).withoutState());
+    StorageException failure = refusal(() -> room.requireNotLow(head(30)));
     assertThat(failure.kind()).isEqualTo(Kind.DISK_FULL);
     assertThat(failure).hasMessageContaining("1 byte is free").hasMessageContaining("snapshots");
   }
