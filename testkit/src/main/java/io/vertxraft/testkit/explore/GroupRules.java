@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The safety properties of an {@link ExchangeSearch}, and the history that they need. Nodes forget
@@ -194,22 +195,24 @@ final class GroupRules {
         IntStream.range(0, scope.nodes().size()).mapToObj(at -> nodes.state(state[at])).toList();
     Configuration configuration =
         logs.inForce(history.committedUpTo(Long.MAX_VALUE)).configuration();
-    for (Set<String> voters : List.of(configuration.voters(), configuration.outgoing())) {
-      long holders =
-          all.stream()
-              .filter(node -> voters.contains(name(node)) && !Scope.isWitness(name(node)))
-              .filter(
-                  node ->
-                      logs.isPrefix(witness.discardable(), node.log())
-                          || Node.hasLostDisk(node.disk()))
-              .count();
-      if (voters.contains(name(witness)) && holders <= (voters.size() - 1) / 2) {
-        return format(
-            "continued state: %s may discard %s, which only %d data members of %s hold",
-            name(witness), logs.text(witness.discardable()), holders, voters);
-      }
-    }
-    return null;
+    List<String> holders =
+        all.stream()
+            .filter(
+                node ->
+                    logs.isPrefix(witness.discardable(), node.log())
+                        || Node.hasLostDisk(node.disk()))
+            .map(this::name)
+            .filter(id -> !Scope.isWitness(id))
+            .toList();
+    boolean survives =
+        Stream.of(configuration.voters(), configuration.outgoing())
+            .anyMatch(
+                half -> half.stream().filter(holders::contains).count() > (half.size() - 1) / 2);
+    return survives || !configuration.isVoter(name(witness))
+        ? null
+        : format(
+            "continued state: %s may discard %s, which in %s only %s hold",
+            name(witness), logs.text(witness.discardable()), configuration, holders);
   }
 
   private String logMatching(NodeStates.State one, NodeStates.State other) {

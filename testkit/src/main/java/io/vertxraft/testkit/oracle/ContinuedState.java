@@ -5,6 +5,7 @@ import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.Message;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Continued State (I34): after the loss of any minority, every committed entry is in a surviving
@@ -50,23 +51,30 @@ final class ContinuedState implements DiskOracle {
       return;
     }
     long chain = context.ledger().chainHashAt(start);
-    for (Set<String> voters : List.of(configuration.voters(), configuration.outgoing())) {
-      List<String> holders =
-          context.nodes().stream()
-              .filter(node -> voters.contains(node.nodeId()) || node.hasLostEntries())
-              .filter(node -> !node.isWitness() && context.isDurableOrLost(node, start, chain))
-              .map(NodeProbe::nodeId)
-              .toList();
-      if (voters.contains(witness.nodeId()) && holders.size() <= (voters.size() - 1) / 2) {
-        throw context.violation(
-            id(),
-            "the log of the witness %s continues index %d, which among the voters %s only %s can reach",
-            witness.nodeId(),
-            start,
-            voters,
-            holders);
-      }
+    // The lost nodes are a minority of both halves of a joint configuration, so one half suffices.
+    boolean survives =
+        Stream.of(configuration.voters(), configuration.outgoing())
+            .anyMatch(
+                voters ->
+                    !voters.isEmpty()
+                        && holders(voters, start, chain).size() > (voters.size() - 1) / 2);
+    if (configuration.isVoter(witness.nodeId()) && !survives) {
+      throw context.violation(
+          id(),
+          "the log of the witness %s continues index %d, which in %s only %s can reach",
+          witness.nodeId(),
+          start,
+          configuration,
+          holders(configuration.members(), start, chain));
     }
+  }
+
+  private List<String> holders(Set<String> voters, long index, long chain) {
+    return context.nodes().stream()
+        .filter(node -> voters.contains(node.nodeId()) || node.hasLostEntries())
+        .filter(node -> !node.isWitness() && context.isDurableOrLost(node, index, chain))
+        .map(NodeProbe::nodeId)
+        .toList();
   }
 
   /** A witness has no state, so it must not offer one. */
