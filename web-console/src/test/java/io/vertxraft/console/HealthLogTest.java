@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftRole;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.cluster.HealthLog;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("health in the log")
 class HealthLogTest {
@@ -42,35 +45,67 @@ class HealthLogTest {
                 + " 7 for 4 min; fault tolerance 1");
   }
 
-  @Test
-  void aSlowFirstElectionIsNoWarning() {
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 2, 5})
+  void aSlowFirstElectionIsNoWarning(long term) {
     Views campaign =
         Views.of(
-            Reports.lost("n1", RaftRole.CANDIDATE, 1),
-            Reports.lost("n2", RaftRole.FOLLOWER, 1),
-            Reports.lost("n3", RaftRole.FOLLOWER, 1));
+            empty(Reports.lost("n1", RaftRole.FOLLOWER, term)),
+            empty(Reports.lost("n2", RaftRole.CANDIDATE, term)),
+            empty(Reports.lost("n3", RaftRole.FOLLOWER, term)));
 
     see(campaign, campaign, campaign);
 
-    assertThat(lines).singleElement().asString().startsWith("INFO");
+    assertThat(lines).singleElement().asString().startsWith("INFO").contains("No leader");
   }
 
-  @Test
-  void aMemberThatIsSlowToApplyTheFirstEntryIsNoWarning() {
-    see(replaying(), replaying(), replaying());
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void aMemberThatIsSlowToApplyTheFirstEntryIsNoWarning(long term) {
+    see(replaying(term), replaying(term), replaying(term));
 
     assertThat(lines).singleElement().asString().startsWith("INFO").contains("n3 is replaying");
   }
 
   @Test
   void aReplayAfterTheFirstStartIsAWarning() {
-    Views started =
-        Views.of(
-            Reports.follower("n1", "n2", 1),
-            Reports.leader("n2", 1),
-            Reports.follower("n3", "n2", 1));
+    see(well(), replaying(7), replaying(7));
 
-    see(started, replaying(), replaying());
+    assertThat(lines).singleElement().asString().startsWith("WARNING");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void aRestartedGroupWithoutALeaderIsAWarning(long term) {
+    Views restarted =
+        Views.of(
+            Reports.lost("n1", RaftRole.FOLLOWER, term).setAppliedIndex(0),
+            Reports.lost("n2", RaftRole.FOLLOWER, term).setAppliedIndex(0),
+            Reports.lost("n3", RaftRole.FOLLOWER, term).setAppliedIndex(0));
+
+    see(restarted, restarted);
+
+    assertThat(lines).singleElement().asString().startsWith("WARNING");
+  }
+
+  @Test
+  void anEmptyMemberThatHasLostItsDataIsAWarning() {
+    Views views = withThird(empty(Reports.follower("n3", "n2", 7)).setDamage("its log is lost"));
+
+    see(views, views);
+
+    assertThat(lines).singleElement().asString().startsWith("WARNING");
+  }
+
+  @Test
+  void anEmptyMemberThatHasFailedIsAWarning() {
+    Views views =
+        withThird(
+            empty(Reports.lost("n3", RaftRole.FOLLOWER, 0))
+                .setState(NodeState.FAILED)
+                .setFailure("no room"));
+
+    see(views, views);
 
     assertThat(lines).singleElement().asString().startsWith("WARNING");
   }
@@ -85,17 +120,6 @@ class HealthLogTest {
             Reports.lost("n3", RaftRole.FOLLOWER, 8));
     see(views, views, well(), well());
     assertThat(lines).hasSize(2).allMatch(line -> line.startsWith("DEBUG "));
-  }
-
-  @Test
-  void aNewGroupThatAwaitsItsFirstElectionIsNoWarning() {
-    Views views =
-        Views.of(
-            Reports.lost("n1", RaftRole.FOLLOWER, 0),
-            Reports.lost("n2", RaftRole.FOLLOWER, 0),
-            Reports.lost("n3", RaftRole.FOLLOWER, 0));
-    see(views, views, views);
-    assertThat(lines).singleElement().asString().startsWith("INFO ");
   }
 
   @Test
@@ -115,22 +139,27 @@ class HealthLogTest {
     }
   }
 
-  private static Views well() {
-    return Views.of(
-        Reports.follower("n1", "n2", 7), Reports.leader("n2", 7), Reports.follower("n3", "n2", 7));
+  private static RaftStatus empty(RaftStatus status) {
+    return status.setLastIndex(0).setDurableIndex(0).setCommitIndex(0).setAppliedIndex(0);
   }
 
-  private static Views replaying() {
+  private static Views withThird(RaftStatus n3) {
+    return Views.of(Reports.follower("n1", "n2", 7), Reports.leader("n2", 7), n3);
+  }
+
+  private static Views well() {
+    return withThird(Reports.follower("n3", "n2", 7));
+  }
+
+  private static Views replaying(long term) {
     return Views.of(
-        Reports.follower("n1", "n2", 1),
-        Reports.leader("n2", 1),
-        Reports.follower("n3", "n2", 1).setRecovering(true));
+        Reports.follower("n1", "n2", term),
+        Reports.leader("n2", term),
+        Reports.follower("n3", "n2", term).setAppliedIndex(0).setRecovering(true));
   }
 
   private static Views failing() {
-    return Views.of(
-        Reports.follower("n1", "n2", 7),
-        Reports.leader("n2", 7),
+    return withThird(
         Reports.follower("n3", "n2", 7).setState(NodeState.FAILED).setFailure("no\nroom"));
   }
 

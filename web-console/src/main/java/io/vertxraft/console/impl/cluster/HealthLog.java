@@ -2,6 +2,7 @@ package io.vertxraft.console.impl.cluster;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.impl.quorum.MemberCondition;
@@ -9,6 +10,7 @@ import io.vertxraft.impl.text.Words;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 
 /**
  * Logs changes of a group's health: WARNING when it worsens, INFO when it recovers. A change must
@@ -75,11 +77,20 @@ public final class HealthLog {
 
   /** Whether the first leader is still to be elected, or its first entry to be applied. */
   private static boolean awaitsFirstEntry(ClusterFrame frame) {
-    if (frame.term() != 1) {
-      return frame.term() == 0;
-    }
-    return frame.explanation().health() == ClusterHealth.NO_LEADER
-        || frame.view().fresh().stream().anyMatch(member -> member.status().isRecovering());
+    List<MemberReport> members = frame.view().fresh();
+    return members.isEmpty() || members.stream().anyMatch(HealthLog::awaitsFirstEntry);
+  }
+
+  /**
+   * The term does not tell, because a split vote raises it. A member that has entries, but neither
+   * a leader nor an applied entry, has restarted.
+   */
+  private static boolean awaitsFirstEntry(MemberReport member) {
+    RaftStatus status = member.status();
+    return status.getAppliedIndex() == 0
+        && (status.getLastIndex() == 0 || status.getLeaderId() != null)
+        && status.getDamage() == null
+        && !member.hasFailed();
   }
 
   /** A planned stop is no reason to warn; a member that stays away is reported afterwards. */
