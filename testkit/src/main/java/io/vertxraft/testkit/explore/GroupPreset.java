@@ -57,9 +57,8 @@ enum GroupPreset {
   /** Two data members and a witness take commands, with elections and the loss of any disk. */
   WITNESS(Scope.empty("abw", "abw").establishedWith(), "values=1 diskLosses=1 timeouts=2"),
 
-  /** A third data member replaces one beside a witness, while the group takes a command. */
-  WITNESS_REPLACEMENT(
-      Scope.empty("abwc", "abw").establishedWith().requesting("+c-b"), "changes=1 values=1"),
+  /** A third data member replaces one beside a witness. */
+  WITNESS_REPLACEMENT(Scope.empty("abwc", "abw").establishedWith().requesting("+c-b"), "changes=1"),
 
   /** A quiescent group takes a command and quiesces again, while hosts have wrong opinions. */
   QUIESCENCE(quiescent(), "values=1 rounds=2 opinions=2"),

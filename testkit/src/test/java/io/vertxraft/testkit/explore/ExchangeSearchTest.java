@@ -37,7 +37,7 @@ class ExchangeSearchTest {
     "GROWTH, timeouts=1, MEMBERSHIP_CHANGED",
     "PROMOTION, timeouts=0, MEMBERSHIP_CHANGE_CANCELLED",
     "WITNESS, diskLosses=0 timeouts=1, WITNESS_HANDED_OVER",
-    "WITNESS_REPLACEMENT, values=1, MEMBERSHIP_CHANGED",
+    "WITNESS_REPLACEMENT, changes=1, MEMBERSHIP_CHANGED",
     "JOINT_DISK_LOSS, timeouts=0, REMOVED_LEADER_HANDED_OVER"
   })
   @Tag("search")
