@@ -36,7 +36,7 @@ class ExchangeSearchTest {
     "DIVERGENT_LOGS, timeouts=1, OLD_TERM_NOT_COMMITTED",
     "GROWTH, timeouts=1, MEMBERSHIP_CHANGED",
     "PROMOTION, timeouts=0, MEMBERSHIP_CHANGE_CANCELLED",
-    "WITNESS, diskLosses=0 timeouts=1, WITNESS_HANDED_OVER",
+    "WITNESS, diskLosses=0 timeouts=2, WITNESS_HANDED_OVER",
     "WITNESS_REPLACEMENT, changes=1, MEMBERSHIP_CHANGED",
     "JOINT_DISK_LOSS, timeouts=0, REMOVED_LEADER_HANDED_OVER"
   })
