@@ -46,4 +46,23 @@ class CreationWithoutRegistryTest extends GroupCreationTest {
     hosts.await(hosts.api("n2").createGroup("g", on("n2", "n3")));
     requireOn(hosts, "g", "n2", "n3");
   }
+
+  @Test
+  void aCoordinatorThatHadStartedDeletesItsReplicaOfADestroyedCreation() {
+    SimHosts hosts = started(11, 3);
+    hosts.api("n1").createGroup("g", on());
+    hosts.require(() -> hosts.host("n1").stores("g"), 1_000, "n1 has decided");
+    hosts.host("n2").crash();
+    hosts.host("n3").crash();
+    hosts.run(3_000);
+    hosts.host("n1").crash();
+    hosts.await(Future.all(hosts.host("n2").start(), hosts.host("n3").start()));
+
+    hosts.await(hosts.destroy("n3", "g"));
+    assertThat(hosts.host("n1").stores("g")).isTrue();
+    hosts.await(hosts.host("n1").start());
+
+    hosts.require(() -> holders(hosts, "g").isEmpty(), 30_000, "n1 has deleted its replica");
+    hosts.run(100);
+  }
 }

@@ -38,6 +38,9 @@ final class DeletionOracle {
   /** The group of each replica that has ever known it. */
   private final Map<Key, GroupHistory> groups = new HashMap<>();
 
+  /** The ids of the groups that a call has asked to destroy. */
+  private final Set<String> doomed = new HashSet<>();
+
   DeletionOracle(HostOracles oracles, SimLoop loop) {
     this.oracles = oracles;
     this.loop = loop;
@@ -73,6 +76,10 @@ final class DeletionOracle {
     }
   }
 
+  void destructionRequested(String groupId) {
+    doomed.add(groupId);
+  }
+
   /** A run of a replica has ended. */
   void stopped(SimReplica replica) {
     if (replica.probe != null) {
@@ -103,6 +110,10 @@ final class DeletionOracle {
   }
 
   private void requireRemoved(String nodeId, long incarnation, GroupHistory group) {
+    // A creation whose coordinator is gone is destroyed without a terminal entry.
+    if (doomed.contains(group.groupId()) && group.oracles().ledger().lastIndex() == 0) {
+      group.discard();
+    }
     MembershipEntry committed = group.membership();
     if (group.destroyedAt() == 0 && committed.counts(nodeId, incarnation)) {
       throw oracles.violation(

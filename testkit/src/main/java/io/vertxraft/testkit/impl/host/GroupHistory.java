@@ -100,7 +100,7 @@ final class GroupHistory {
     return destroyedAt;
   }
 
-  /** Records a forced destruction, which has no entry. */
+  /** Records a destruction that has no entry, such as a forced one. */
   void discard() {
     destroyedAt = destroyedAt() == 0 ? Long.MAX_VALUE : destroyedAt;
   }

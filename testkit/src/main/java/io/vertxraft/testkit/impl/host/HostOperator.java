@@ -118,7 +118,8 @@ final class HostOperator {
     if (random.chance(0.4)) {
       withHost(
           host ->
-              run.note(host.nodeId() + " destroys " + groupId, host.api().destroyGroup(groupId))
+              run.note(
+                      host.nodeId() + " destroys " + groupId, hosts.destroy(host.nodeId(), groupId))
                   .onSuccess(done -> run.reached(HostMark.CONCURRENT_CREATION_AND_DESTRUCTION)));
     }
   }
@@ -224,7 +225,7 @@ final class HostOperator {
   private void destroy(SimHost host, String groupId) {
     GroupHistory target = live(groupId);
     boolean certain = !unfinished.containsKey(groupId) && target.membership().isKnown();
-    run.note(host.nodeId() + " destroys " + groupId, host.api().destroyGroup(groupId))
+    run.note(host.nodeId() + " destroys " + groupId, hosts.destroy(host.nodeId(), groupId))
         .onSuccess(done -> hosts.oracles().afterThisStep(() -> destroyed(target, certain)));
   }
 

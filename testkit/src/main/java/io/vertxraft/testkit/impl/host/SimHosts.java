@@ -217,6 +217,12 @@ public final class SimHosts {
     require(() -> hasConverged(groupId), AWAIT_MS, groupId + " converges");
   }
 
+  /** Starts a destruction through a node, which may also end a group that has committed nothing. */
+  public Future<Void> destroy(String nodeId, String groupId) {
+    deletions.destructionRequested(groupId);
+    return api(nodeId).destroyGroup(groupId);
+  }
+
   /** Applies a new command through a node, and returns the reply of the {@link Tally}. */
   public Tally.Reply write(String nodeId, String groupId) {
     return Tally.Reply.of(await(api(nodeId).group(groupId).apply(nextCommand())));
