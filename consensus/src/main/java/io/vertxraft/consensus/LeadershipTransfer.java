@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.TimeoutNow;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Transfers leadership on request, or when the leader's disk is full or stalled or its state is
@@ -99,9 +100,13 @@ final class LeadershipTransfer {
    * of the log.
    */
   private Progress best(long now) {
+    return best(each -> obstacle(each, now) == null, now);
+  }
+
+  private Progress best(Predicate<Progress> isEligible, long now) {
     Progress best = null;
     for (Progress follower : followers.values()) {
-      if (obstacle(follower, now) == null && (best == null || isBetter(follower, best, now))) {
+      if (isEligible.test(follower) && (best == null || isBetter(follower, best, now))) {
         best = follower;
       }
     }
@@ -202,15 +207,13 @@ final class LeadershipTransfer {
    * Accepts a voter whose state machine has failed, because only a data member can skip an entry.
    */
   private void leaveToDataVoter(long now) {
-    Progress best = null;
-    for (Progress follower : followers.values()) {
-      if (follower.matchIndex() == state.log().lastIndex()
-          && state.configuration().voters().contains(follower.nodeId())
-          && obstacleToElection(follower, now) == null
-          && (best == null || isBetter(follower, best, now))) {
-        best = follower;
-      }
-    }
+    Progress best =
+        best(
+            each ->
+                each.matchIndex() == state.log().lastIndex()
+                    && state.configuration().voters().contains(each.nodeId())
+                    && obstacleToElection(each, now) == null,
+            now);
     if (best != null) {
       state.reached(Mark.WITNESS_HANDED_OVER);
       start(best, now);

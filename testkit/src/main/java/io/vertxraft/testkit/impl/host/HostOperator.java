@@ -118,8 +118,7 @@ final class HostOperator {
     if (random.chance(0.4)) {
       withHost(
           host ->
-              run.note(
-                      host.nodeId() + " destroys " + groupId, hosts.destroy(host.nodeId(), groupId))
+              requestDestruction(host, groupId)
                   .onSuccess(done -> run.reached(HostMark.CONCURRENT_CREATION_AND_DESTRUCTION)));
     }
   }
@@ -225,8 +224,12 @@ final class HostOperator {
   private void destroy(SimHost host, String groupId) {
     GroupHistory target = live(groupId);
     boolean certain = !unfinished.containsKey(groupId) && target.membership().isKnown();
-    run.note(host.nodeId() + " destroys " + groupId, hosts.destroy(host.nodeId(), groupId))
+    requestDestruction(host, groupId)
         .onSuccess(done -> hosts.oracles().afterThisStep(() -> destroyed(target, certain)));
+  }
+
+  private Future<Void> requestDestruction(SimHost host, String groupId) {
+    return run.note(host.nodeId() + " destroys " + groupId, hosts.destroy(host.nodeId(), groupId));
   }
 
   private void destroyed(GroupHistory target, boolean certain) {
