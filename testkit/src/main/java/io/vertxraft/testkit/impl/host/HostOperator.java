@@ -11,6 +11,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.host.model.Tombstone;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class HostOperator {
   /** The random numbers of the current step. */
   private SimRandom random;
 
-  private final boolean singleReplicas;
+  private final boolean losesDisks;
 
   /** The creations whose outcome is unknown. Only an identical request completes them. */
   private final Map<String, GroupOptions> unfinished = new TreeMap<>();
@@ -40,13 +41,13 @@ final class HostOperator {
   private final Map<String, String> vacated = new TreeMap<>();
 
   /**
-   * @param singleReplicas whether some groups have one replica, and so cannot survive a wiped disk
+   * @param losesDisks whether the faults of this run may wipe disks
    */
-  HostOperator(HostRun run, boolean singleReplicas) {
+  HostOperator(HostRun run, boolean losesDisks) {
     this.run = run;
     this.hosts = run.hosts;
     this.random = hosts.loop().random("host operator");
-    this.singleReplicas = singleReplicas;
+    this.losesDisks = losesDisks;
   }
 
   void create(String groupId, SimRandom step) {
@@ -123,7 +124,10 @@ final class HostOperator {
     }
   }
 
-  /** Destroys the groups whose quorum has gone with the lost disks. */
+  /**
+   * Destroys the groups whose quorum has gone with the lost disks. That includes a destroyed group
+   * if those disks had its only tombstones, because its other replicas cannot learn of its end.
+   */
   void discardLostGroups() {
     for (GroupHistory group : hosts.oracles().histories()) {
       String groupId = group.groupId();
@@ -131,10 +135,10 @@ final class HostOperator {
           hosts.replicas(groupId).stream()
               .filter(replica -> replica.identity() == group.identity())
               .toList();
-      if (group.destroyedAt() == 0
+      if ((group.destroyedAt() == 0 || (!left.isEmpty() && !hasTombstone(group)))
           && !groupId.equals(HostRun.MIXED_GROUP)
           && (left.isEmpty() || left.stream().anyMatch(replica -> lacksQuorum(replica, left)))) {
-        boolean isNewest = group == live(groupId);
+        boolean isNewest = group == newest(groupId);
         group.discard();
         run.reached(HostMark.LOST_GROUP_DISCARDED);
         if (isNewest) {
@@ -143,6 +147,13 @@ final class HostOperator {
         }
       }
     }
+  }
+
+  private boolean hasTombstone(GroupHistory group) {
+    return hosts.hosts().stream()
+        .flatMap(host -> host.machine().disk().tombstones().stream())
+        .map(stored -> Tombstone.decode(stored.record()))
+        .anyMatch(tombstone -> tombstone.identity() == group.identity() && tombstone.isDestroyed());
   }
 
   private static boolean lacksQuorum(SimReplica replica, List<SimReplica> left) {
@@ -158,10 +169,15 @@ final class HostOperator {
                             other.nodeId().equals(id) && members.counts(id, other.incarnation())));
   }
 
-  /** Returns the newest group with an id that is not destroyed, or null. */
-  private GroupHistory live(String groupId) {
+  /** Returns the newest group with an id, or null. */
+  private GroupHistory newest(String groupId) {
     List<GroupHistory> all = hosts.oracles().histories(groupId);
-    GroupHistory last = all.isEmpty() ? null : all.get(all.size() - 1);
+    return all.isEmpty() ? null : all.get(all.size() - 1);
+  }
+
+  /** Returns the newest group with an id unless it is destroyed, or null. */
+  private GroupHistory live(String groupId) {
+    GroupHistory last = newest(groupId);
     return last == null || last.destroyedAt() != 0 ? null : last;
   }
 
@@ -171,12 +187,14 @@ final class HostOperator {
       resume(host, groupId).onSuccess(done -> run.reached(HostMark.CREATION_RESUMED));
     } else if (existing == null) {
       boolean reused = !hosts.oracles().histories(groupId).isEmpty();
-      int size = random.chance(0.8) ? 3 : singleReplicas && random.chance(0.5) ? 1 : 5;
+      int size = random.chance(0.8) ? 3 : !losesDisks && random.chance(0.5) ? 1 : 5;
       unfinished.put(groupId, founders(size));
       resume(host, groupId).onSuccess(done -> run.reachedIf(reused, HostMark.ID_REUSED));
     } else if (existing.membership().configuration().voters().size() >= 3) {
-      // Any three of the five nodes include a voter, which must refuse other options.
-      GroupOptions other = founders(3).setOverrides(new JsonObject().put("applyEntriesMax", 7));
+      // Any three of the five nodes include a voter, which must refuse other options. Without a
+      // registry only the founders must answer, and a voter that has lost its disk cannot refuse.
+      int size = losesDisks && !run.hasRegistry ? HostRun.NODES.size() : 3;
+      GroupOptions other = founders(size).setOverrides(new JsonObject().put("applyEntriesMax", 7));
       run.note(describe(host, groupId, other), host.api().createGroup(groupId, other))
           .onFailure(refused -> run.reached(HostMark.CONFLICTING_CREATION_REFUSED));
     }

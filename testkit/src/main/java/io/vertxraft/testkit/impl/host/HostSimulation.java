@@ -148,7 +148,7 @@ public final class HostSimulation {
     run.hasRegistry = !mixed && draw.chance(0.8);
     int wipes = draw.chance(0.4) ? (run.hasRegistry && draw.chance(0.6) ? 3 : 1) : 0;
     HostClients clients = new HostClients(run);
-    HostOperator operator = new HostOperator(run, wipes == 0);
+    HostOperator operator = new HostOperator(run, wipes > 0);
     HostFaults faults = new HostFaults(run, wipes);
     if (mixed) {
       bootstrapMixedGroup();
