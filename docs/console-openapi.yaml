@@ -638,8 +638,8 @@ components:
           description: From the option memberConsoles, or else as the member advertises it.
         condition:
           type: string
-          enum: [UP, CATCHING_UP, BEHIND, DISK_FULL, DATA_LOST, FAILED, STARTING, STOPPING, WAITING, REMOVED, DOWN,
-            UNREACHABLE, NEVER_CONNECTED, OTHER_GROUP, UNKNOWN]
+          enum: [UP, CATCHING_UP, BEHIND, DISK_FULL, WITNESS_FULL, DATA_LOST, FAILED, STARTING, STOPPING, WAITING,
+            REMOVED, DOWN, UNREACHABLE, NEVER_CONNECTED, OTHER_GROUP, UNKNOWN]
           description: >-
             DOWN means closed, or that connections are refused. OTHER_GROUP means ignored, because it has the data
             of another group.

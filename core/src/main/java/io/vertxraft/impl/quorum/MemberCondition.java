@@ -15,6 +15,10 @@ public enum MemberCondition {
   BEHIND,
   /** Rejects entries because of low disk space. */
   DISK_FULL,
+  /**
+   * Is a witness that rejects entries, because its log has reached its limit or filled its disk.
+   */
+  WITNESS_FULL,
   /** Has lost entries or its whole directory. */
   DATA_LOST,
   /** Its storage or state machine has failed, or it is fenced. */

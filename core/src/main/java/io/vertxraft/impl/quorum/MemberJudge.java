@@ -92,9 +92,12 @@ record MemberJudge(
     if (status.getDamage() != null) {
       return new Finding(MemberCondition.DATA_LOST, status.getDamage());
     }
-    return status.getStorageShortage() == null
-        ? null
-        : new Finding(MemberCondition.DISK_FULL, status.getStorageShortage());
+    if (status.getStorageShortage() == null) {
+      return null;
+    }
+    return new Finding(
+        status.getWitness() == null ? MemberCondition.DISK_FULL : MemberCondition.WITNESS_FULL,
+        status.getStorageShortage());
   }
 
   private Finding alone(Observation member) {

@@ -10,6 +10,7 @@ import io.vertxraft.PeerContact;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.WitnessStatus;
 import io.vertxraft.impl.quorum.QuorumVerdict.Risk;
 import io.vertxraft.impl.quorum.QuorumVerdict.Safety;
 import io.vertxraft.impl.quorum.QuorumVerdict.State;
@@ -232,6 +233,19 @@ class QuorumVerdictTest {
 
     seen.get(1).status().setIsolated(true);
     assertThat(judge(group, 0, seen).without(List.of("n0")).risk()).isEqualTo(Risk.NO_SUCCESSOR);
+  }
+
+  @Test
+  void aFullWitnessIsNotReportedAsAFullDisk() {
+    Group group = well(3);
+    List<Observation> seen = observe(group, 0);
+    seen.get(1).status().setStorageShortage("full");
+    seen.get(2).status().setStorageShortage("full").setWitness(new WitnessStatus());
+
+    assertThat(judge(group, 0, seen).members())
+        .extracting(MemberVerdict::condition)
+        .containsExactly(
+            MemberCondition.UP, MemberCondition.DISK_FULL, MemberCondition.WITNESS_FULL);
   }
 
   @Test

@@ -191,7 +191,7 @@ function condition(member) {
     return ['corrupt log', true];
   }
   if (status.storageShortage) {
-    return ['low disk space', true];
+    return [status.witness ? 'log full' : 'low disk space', true];
   }
   if (status.oldestWriteAgeMs >= STALL_MS) {
     return [`write stalled ${duration(status.oldestWriteAgeMs)}`, true];

@@ -67,7 +67,7 @@ export function troubles(status) {
     status.failure,
     replicaTrouble(status),
     status.damage && `Corrupt data: ${status.damage}`,
-    status.storageShortage && `Low disk space: ${status.storageShortage}`,
+    status.storageShortage && `${status.witness ? 'Log full' : 'Low disk space'}: ${status.storageShortage}`,
     status.recovering && (status.snapshots?.activity === 'LOADING'
       ? 'Recovering: rejects reads until its state machine has loaded a snapshot'
       : 'Recovering: rejects reads while it replays its log'),

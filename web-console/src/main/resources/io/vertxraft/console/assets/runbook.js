@@ -114,7 +114,7 @@ const TOPICS = {
 const BY_STATE = { QUORUM_LOST: 'quorum-lost', ELECTING: 'election', REMOVED: 'not-member', WAITING: 'not-member', UNKNOWN: 'other' };
 const BY_CONDITION = {
   DOWN: 'node-down', UNREACHABLE: 'node-down', NEVER_CONNECTED: 'node-down', CATCHING_UP: 'lagging', BEHIND: 'lagging',
-  DISK_FULL: 'disk-full', FAILED: 'node-failed', DATA_LOST: 'node-failed', OTHER_GROUP: 'other-group',
+  WITNESS_FULL: 'lagging', DISK_FULL: 'disk-full', FAILED: 'node-failed', DATA_LOST: 'node-failed', OTHER_GROUP: 'other-group',
 };
 
 /** The topic for the server's verdict, or null if nothing needs to be done. */

@@ -306,7 +306,7 @@ public final class StatusText implements StatusReport {
       return "corrupt";
     }
     if (report.getString("storageShortage") != null) {
-      return "low disk space";
+      return report.getValue("witness") == null ? "low disk space" : "log full";
     }
     if (report.getBoolean("recovering", false)) {
       return "recovering";

@@ -160,7 +160,14 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
     return switch (member.condition()) {
       case UP -> "OK";
       case CATCHING_UP, BEHIND, STARTING, STOPPING, WAITING, REMOVED, UNKNOWN -> "WARNING";
-      case DISK_FULL, DATA_LOST, FAILED, DOWN, UNREACHABLE, NEVER_CONNECTED, OTHER_GROUP ->
+      case DISK_FULL,
+          WITNESS_FULL,
+          DATA_LOST,
+          FAILED,
+          DOWN,
+          UNREACHABLE,
+          NEVER_CONNECTED,
+          OTHER_GROUP ->
           "CRITICAL";
     };
   }

@@ -21,6 +21,7 @@ public final class Conditions {
       case CATCHING_UP -> "Catching up";
       case BEHIND -> "Behind";
       case DISK_FULL -> "Low disk space";
+      case WITNESS_FULL -> "Log full";
       case DATA_LOST -> "Data lost";
       case FAILED -> "Failed";
       case STARTING -> "Starting";
@@ -93,6 +94,8 @@ public final class Conditions {
           format("Check the address and the directory of %s with 'raftctl storage info'.", place);
       case STOPPING -> format("Wait until %s has restarted before stopping another member.", id);
       case DISK_FULL -> format("Free disk space on %s.", id);
+      case WITNESS_FULL ->
+          format("Start or replace the data member that is behind, or give %s more space.", id);
       case FAILED -> format("Fix the cause in the log of %s, then restart it.", id);
       case BEHIND -> format("Check the disk and the network of %s.", id);
       case DATA_LOST ->
@@ -113,6 +116,7 @@ public final class Conditions {
       case CATCHING_UP -> is + "catching up";
       case BEHIND -> is + "behind the leader";
       case DISK_FULL -> has + "low disk space";
+      case WITNESS_FULL -> has + "a full log";
       case DATA_LOST -> has + "lost data";
       case FAILED -> has + "failed";
       case STARTING -> is + "starting";
