@@ -67,13 +67,16 @@ final class MembershipDriver implements MemberView {
   /**
    * Returns whether a configuration may be appended: the previous one and an entry of this term
    * must be committed. Otherwise two leaders could derive configurations with disjoint quorums from
-   * the same entry. After a forced recovery, the group first skips its indexes. A witness leaves
-   * all changes to its successor.
+   * the same entry. After a forced recovery, the group first skips its indexes.
    */
-  private boolean mayGoOn() {
+  private boolean mayAppend() {
     return state.commitIndex() >= Math.max(firstOwnIndex, state.log().memberships().index())
-        && state.snapshots().gapEnd() == 0
-        && !state.witnesses().isLocal();
+        && state.snapshots().gapEnd() == 0;
+  }
+
+  /** Returns whether a change may begin or continue. A witness leaves that to its successor. */
+  private boolean mayGoOn() {
+    return mayAppend() && !state.witnesses().isLocal();
   }
 
   /**
@@ -84,6 +87,12 @@ final class MembershipDriver implements MemberView {
   MembershipEntry next(long newNow) {
     now = newNow;
     observe();
+    if (state.witnesses().isLocal() && mayAppend() && transfer.target() == null) {
+      MembershipEntry withSuccessor = steps.promotedSuccessor(inForce());
+      if (withSuccessor != null) {
+        return withSuccessor;
+      }
+    }
     if (state.introductions().incarnation() == 0 || !mayGoOn()) {
       if (inForce().isChanging() && phaseNanos() > state.settings().electionTimeoutNanos()) {
         waitsFor = "a quorum to store the newest configuration entry";

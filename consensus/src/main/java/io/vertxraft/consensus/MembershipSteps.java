@@ -346,6 +346,22 @@ final class MembershipSteps {
     return Step.NOTHING;
   }
 
+  /**
+   * Returns the entry with which a witness promotes a refilled data member that can lead, or null.
+   * After two demotions, witnesses can be a quorum by themselves, and have no other successor.
+   */
+  MembershipEntry promotedSuccessor(MembershipEntry now) {
+    if (now.isJoint() || now.members().stream().anyMatch(now::hasLeft)) {
+      return null;
+    }
+    return now.members().stream()
+        .filter(member -> member.arrival() == Arrival.REPLACED && willVote(member))
+        .filter(member -> !member.witness() && mayLead(member))
+        .findFirst()
+        .map(member -> promoted(now, member).next())
+        .orElse(null);
+  }
+
   /** Only the vote of a witness can let a quorum do with fewer data members than before. */
   private boolean hasDataQuorumWith(MembershipEntry now, Member witness) {
     return hasDataQuorum(

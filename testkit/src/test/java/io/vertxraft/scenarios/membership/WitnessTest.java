@@ -281,6 +281,33 @@ class WitnessTest {
   }
 
   @Test
+  void witnessesThatAreAQuorumByThemselvesPromoteARefilledDataMember() {
+    cluster.nodes().forEach(node -> node.nextOptions().setSnapshots(new SnapshotOptions()));
+    start();
+    cluster.boot(cluster.node("n4"));
+    cluster.boot(cluster.node("n5"));
+    MembershipChange grow =
+        new MembershipChange().add(cluster.member("n4")).add(cluster.member("n5"));
+    assertThat(change(grow).cause()).isNull();
+    List<SimNode> emptied = List.of(follower, cluster.node("n4"));
+    for (SimNode node : emptied) {
+      node.machine().crash();
+      node.machine().disk().empty();
+      cluster.restart(node);
+      until(
+          () -> leader.runtime().core().configuration().learners().contains(node.nodeId()),
+          "it is demoted");
+      node.machine().crash();
+    }
+    cluster.run(T);
+
+    leader.machine().crash();
+    emptied.forEach(cluster::restart);
+
+    assertNothingIsLost();
+  }
+
+  @Test
   void aWitnessReplacesADataMemberOfARunningGroupThroughAFollower() {
     start("n5");
     write(25);
