@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Formats a console's status of a cluster of hosts as text. The responses of release 4886cf37 have
- * no banner and no warnings.
+ * Formats a console's status of a cluster of hosts as text. The responses of earlier releases may
+ * have no banner and no warnings.
  *
  * @param json a response of the {@code nodes} endpoint
  * @param access the console's {@code access} object
