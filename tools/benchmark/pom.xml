@@ -23,7 +23,7 @@
     <compile.failOnWarning>false</compile.failOnWarning>
     <libraries>${project.build.directory}/raft-bench-lib</libraries>
     <!-- What RaftApp adds to a member. Vert.x would initialize Jackson's databind at every start if it were present. -->
-    <app.libraries>vertx-raft,vertx-raft-console,vertx-raft-metrics,jackson-annotations,jackson-databind,micrometer-commons,micrometer-core,micrometer-observation,micrometer-registry-prometheus,pcollections,vertx-auth-common,vertx-bridge-common,vertx-eventbus-bridge-common,vertx-health-check,vertx-micrometer-metrics,vertx-web,vertx-web-common</app.libraries>
+    <app.libraries>vertx-raft,vertx-raft-console,vertx-raft-metrics,jackson-annotations,jackson-databind,micrometer-commons,micrometer-core,micrometer-observation,micrometer-registry-prometheus,pcollections,prometheus-metrics-config,prometheus-metrics-core,prometheus-metrics-exposition-formats,prometheus-metrics-exposition-textformats,prometheus-metrics-model,prometheus-metrics-tracer-common,vertx-auth-common,vertx-bridge-common,vertx-eventbus-bridge-common,vertx-health-check,vertx-micrometer-metrics,vertx-web,vertx-web-common</app.libraries>
 
     <jraft.version>1.4.1</jraft.version>
     <!-- The versions that SOFAJRaft is built with, where they differ from this project's. -->

@@ -1,5 +1,6 @@
 package io.vertxraft.examples.benchmark;
 
+import io.vertxraft.examples.benchmark.app.StartCommand;
 import io.vertxraft.examples.benchmark.cluster.ClusterCommand;
 import io.vertxraft.examples.benchmark.groups.GroupsCommand;
 import io.vertxraft.examples.harness.WorkDirectory;
@@ -25,6 +26,7 @@ public final class BenchMain {
         .addSubcommand("pieces", new PartCommand.Pieces())
         .addSubcommand("app", new PartCommand.App())
         .addSubcommand("bank", new PartCommand.Bank())
+        .addSubcommand("start", new StartCommand())
         .addSubcommand("kv", new ServerCommand.LargeState())
         .addSubcommand("members", new ServerCommand.Members())
         .addSubcommand("cluster", new ClusterCommand())

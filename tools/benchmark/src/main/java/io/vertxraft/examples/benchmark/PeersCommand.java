@@ -233,6 +233,10 @@ final class PeersCommand implements Callable<Integer> {
                       wrong(
                           "--measures names " + measure + "; expected one of " + Measure.keys())));
     }
+    if (libraries.contains(Library.FLOOR)
+        && (chosen.contains(Measure.FAILOVER) || chosen.contains(Measure.RESTART))) {
+      throw wrong("--peers names floor, which can neither fail over nor restart: leave it out");
+    }
     payloads.forEach(bytes -> within("--payloads", bytes, 1, 1 << 20));
     inFlight.forEach(count -> within("--in-flight", count, 0, 1 << 16));
     rates.forEach(rate -> within("--rates", rate, 0, 10_000_000));

@@ -23,6 +23,7 @@ class PeersCommandTest {
         "--measures beauty | --measures names beauty; expected one of commands, reads",
         "--measures restart --rounds 0 | --rounds must be 1 to 1000, not 0",
         "--measures failover --rounds 0 | --rounds must be 1 to 1000, not 0",
+        "--peers floor --measures restart | --peers names floor, which can neither fail over nor restart",
         "--shapes c | '--shapes'",
         "--payloads 0 | --payloads must be 1 to 1048576, not 0",
         "--payloads 2000000 | --payloads must be 1 to 1048576, not 2000000",

@@ -32,6 +32,9 @@ final class GroupsRun implements AutoCloseable {
 
   private static final long BALANCE_SECONDS = 60;
 
+  /** The slice of the warm-up that begins at this time is the cold throughput. */
+  private static final int COLD_SECONDS = 25;
+
   /** The difference in leaders at which balancing has nearly finished. */
   private static final int EVEN_ENOUGH = 2;
 
@@ -46,6 +49,7 @@ final class GroupsRun implements AutoCloseable {
   private final Path data;
   private final GroupsCluster cluster;
   private final List<String> rounds = new ArrayList<>();
+  private int loadedSeconds;
   private long failed;
   private boolean hasRecovered;
   private boolean isComplete;
@@ -214,9 +218,16 @@ final class GroupsRun implements AutoCloseable {
 
   void warmUp() throws InterruptedException {
     progress.accept("warming up");
-    figures.put(
-        Row.WARM_UP,
-        WarmUp.run(plan.warmUpSeconds(), seconds -> load(0, seconds).compilerPercent()));
+    figures.put(Row.WARM_UP, WarmUp.run(plan.warmUpSeconds(), this::warmUpSlice));
+  }
+
+  private double warmUpSlice(int seconds) throws InterruptedException {
+    Loaded loaded = load(0, seconds);
+    if (loadedSeconds == COLD_SECONDS) {
+      figures.put(Row.COLD, Math.rint(loaded.result().perSecond()));
+    }
+    loadedSeconds += seconds;
+    return loaded.compilerPercent();
   }
 
   /** Measures the throughput once more. */

@@ -58,6 +58,13 @@ final class GroupsTable {
   /** Returns a Markdown table of the rows that have a figure. */
   String markdown() {
     for (Column column : columns) {
+      if (column.numbers.containsKey(Row.COLD) && column.numbers.containsKey(Row.THROUGHPUT)) {
+        double cold = column.numbers.get(Row.COLD).get(0);
+        column
+            .numbers
+            .get(Row.THROUGHPUT)
+            .forEach(warm -> column.put(Row.COLD_OF_WARM, cold / warm));
+      }
       if (column.groups > 1) {
         Column one = find(column.library, 1);
         derive(column, Row.START_ABOVE, Row.START, one, (own, base) -> own - base);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -16,6 +17,20 @@ public final class EarlierBuild {
       "A packaged checkout of another commit, or a directory with its jars. It is measured as the"
           + " library 'earlier'.";
 
+  /** A library; one that is not required is missing from some commits. */
+  private record Artifact(String module, String id, boolean isRequired) {}
+
+  private static final List<Artifact> ARTIFACTS =
+      List.of(
+          new Artifact("core", "vertx-raft-core", true),
+          new Artifact("storage", "vertx-raft-leveldb", true),
+          new Artifact("transport", "vertx-raft-grpc", true),
+          new Artifact("consensus", "vertx-raft-consensus", false),
+          new Artifact("metrics", "vertx-raft-metrics", false),
+          new Artifact("web-console", "vertx-raft-console", false),
+          new Artifact("server", "vertx-raft-server", false),
+          new Artifact("app", "vertx-raft", false));
+
   private EarlierBuild() {}
 
   /**
@@ -25,31 +40,30 @@ public final class EarlierBuild {
    * @throws IllegalArgumentException unless it has exactly one jar of each library
    */
   public static List<Path> jars(Path directory) {
-    return directory == null
-        ? List.of()
-        : List.of(
-            jar(directory, "core", "vertx-raft-core"),
-            jar(directory, "storage", "vertx-raft-leveldb"),
-            jar(directory, "transport", "vertx-raft-grpc"));
+    List<Path> jars = new ArrayList<>();
+    for (Artifact artifact : directory == null ? List.<Artifact>of() : ARTIFACTS) {
+      jars.addAll(jars(directory, artifact));
+    }
+    return jars;
   }
 
-  private static Path jar(Path directory, String module, String artifact) {
-    Path target = directory.resolve(module).resolve("target");
-    Pattern name = Pattern.compile(artifact + "(-[\\d.]+(-SNAPSHOT)?)?\\.jar");
+  private static List<Path> jars(Path directory, Artifact artifact) {
+    Path target = directory.resolve(artifact.module()).resolve("target");
+    Pattern name = Pattern.compile(artifact.id() + "(-[\\d.]+(-SNAPSHOT)?)?\\.jar");
     try (Stream<Path> files =
         Files.list((Files.isDirectory(target) ? target : directory).toRealPath())) {
       List<Path> found =
           files.filter(file -> name.matcher(String.valueOf(file.getFileName())).matches()).toList();
-      if (found.size() != 1) {
+      if (found.size() > 1 || (found.isEmpty() && artifact.isRequired())) {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
                 "--earlier is %s, which has %d jars of %s instead of one: run 'mvn clean package' there",
                 directory,
                 found.size(),
-                artifact));
+                artifact.id()));
       }
-      return found.get(0);
+      return found;
     } catch (IOException | UncheckedIOException unreadable) {
       throw new IllegalArgumentException(
           "--earlier is " + directory + ", which cannot be read: " + unreadable, unreadable);

@@ -42,10 +42,22 @@ public final class JavaCommand {
       List<String> options,
       Class<?> main,
       List<String> arguments) {
-    List<String> classPath =
-        EarlierBuild.replace(
-            classPath(List.of(library.libraries())),
-            library == Library.EARLIER ? earlierJars : List.of());
+    List<Path> ownJars = library == Library.EARLIER ? earlierJars : List.of();
+    return of(List.of(library.libraries()), ownJars, options, main, arguments);
+  }
+
+  /**
+   * Returns the command line of a member.
+   *
+   * @param ownJars replace this project's libraries, if there are any
+   */
+  public static List<String> of(
+      List<String> peers,
+      List<Path> ownJars,
+      List<String> options,
+      Class<?> main,
+      List<String> arguments) {
+    List<String> classPath = EarlierBuild.replace(classPath(peers), ownJars);
     List<String> all = new ArrayList<>(options);
     all.add(JvmTime.JVM_OPTION);
     // The DNS client of Vert.x would open a UDP socket on all interfaces.

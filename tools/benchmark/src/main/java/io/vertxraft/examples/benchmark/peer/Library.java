@@ -98,6 +98,15 @@ public enum Library {
           + " and a timeout of 2 s, the smallest values that work, with an election timeout"
           + " of 1 s; it has no transport, so the benchmark supplies plain TCP with blocking"
           + " threads and its own codec; replicate at the leader"),
+  /** No library. */
+  FLOOR(
+      "floor",
+      "floor",
+      "FloorMember",
+      EnumSet.noneOf(ReadKind.class),
+      false,
+      "not a library: only the syncs and messages of replication, one batch at a time, with one"
+          + " thread per member and no checksums, elections or snapshots"),
   /** etcd, where it is installed. */
   ETCD(
       "etcd",
@@ -140,7 +149,7 @@ public enum Library {
 
   /** Returns its library directory. External programs use this project's libraries. */
   public String libraries() {
-    return this == ETCD || isOurs() ? OURS.key : key;
+    return this == ETCD || this == FLOOR || isOurs() ? OURS.key : key;
   }
 
   /** Why it cannot be measured here, or the empty string. */

@@ -31,7 +31,7 @@ class ClusterTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource({"OURS, 1", "OURS, 3", "MICRORAFT, 1", "ETCD, 1"})
+  @CsvSource({"OURS, 1", "OURS, 3", "MICRORAFT, 1", "FLOOR, 1", "ETCD, 1"})
   void threeMembersInOneProcessServeALoadAndReportItsCost(Library library, int groups)
       throws Exception {
     assumeThat(library.missing()).isEmpty();

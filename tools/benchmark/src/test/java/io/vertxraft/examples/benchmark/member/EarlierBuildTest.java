@@ -29,6 +29,9 @@ class EarlierBuildTest {
 
     Path transport = file("vertx-raft-grpc.jar");
     assertThat(EarlierBuild.jars(directory)).containsExactly(core, storage, transport);
+
+    Path consensus = file("consensus/target/vertx-raft-consensus-0.1.0.jar");
+    assertThat(EarlierBuild.jars(directory)).containsExactly(core, storage, transport, consensus);
   }
 
   @Test
