@@ -41,9 +41,13 @@ public record EmbeddedPort(
         .compose(
             http -> {
               OperationsPort port = new OperationsPort(context, member, http, this);
+              // Its classes load while the storage opens.
+              Future<PrometheusMeterRegistry> registry =
+                  vertx.executeBlocking(this::registry, false);
               return port.loadFiles()
                   .compose(loaded -> start.get())
-                  .compose(started -> port.listen(backend.get(), registry()))
+                  .compose(started -> registry)
+                  .compose(meters -> port.listen(backend.get(), meters))
                   .recover(cause -> Future.failedFuture(explain(cause, http)))
                   .map(listening -> logged(http.directUrl("localhost", port.port())));
             });

@@ -107,10 +107,15 @@ public final class ClusterSampler {
     watchers--;
   }
 
-  /** Keeps sampling without viewers from now on. */
+  /**
+   * Keeps sampling without viewers, beginning after one interval. The first frame loads hundreds of
+   * classes, which would otherwise delay the first election and write of a starting member.
+   */
   public void record() {
     recording = true;
-    start();
+    if (timer == NONE) {
+      timer = vertx.setPeriodic(options.getSampleIntervalMs(), id -> tick());
+    }
   }
 
   private boolean isWatched(long nowMs) {
