@@ -250,7 +250,7 @@ public final class Leadership {
    * otherwise null.
    */
   public String fullWitness(long now) {
-    return state.role() instanceof Leader leader && state.log().memberships().inForce().hasWitness()
+    return state.role() instanceof Leader leader && state.log().memberships().hasWitness()
         ? leader.fullWitness(now)
         : null;
   }

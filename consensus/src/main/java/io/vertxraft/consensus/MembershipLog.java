@@ -23,6 +23,7 @@ public final class MembershipLog {
 
   private MembershipEntry inForce = MembershipEntry.UNKNOWN;
   private Configuration configuration;
+  private boolean hasWitness;
 
   /** Index of a configuration, reported by a peer, that omits this member; 0 for none. */
   private long removedBy;
@@ -43,6 +44,11 @@ public final class MembershipLog {
   /** Returns the newest configuration, or {@link MembershipEntry#UNKNOWN}. */
   public MembershipEntry inForce() {
     return inForce;
+  }
+
+  /** Returns whether the configuration in force has a witness. Every turn asks that. */
+  public boolean hasWitness() {
+    return hasWitness;
   }
 
   /** Returns the index of the configuration in force; 0 if there is none. */
@@ -121,5 +127,6 @@ public final class MembershipLog {
   private void changed() {
     inForce = entries.isEmpty() ? MembershipEntry.UNKNOWN : entries.lastEntry().getValue();
     configuration = inForce.isKnown() ? inForce.configuration() : null;
+    hasWitness = inForce.hasWitness();
   }
 }

@@ -44,8 +44,11 @@ public final class Witnesses {
 
   /** Returns whether the configuration in force, or else the initial one, has this witness. */
   public boolean contains(String nodeId) {
-    MembershipEntry inForce = inForce();
-    List<Member> members = inForce.isKnown() ? inForce.members() : state.settings().members();
+    MembershipLog log = state.log().memberships();
+    if (log.configuration() != null && !log.hasWitness()) {
+      return false;
+    }
+    List<Member> members = log.hasWitness() ? log.inForce().members() : state.settings().members();
     for (int i = 0; i < members.size(); i++) {
       if (members.get(i).witness() && members.get(i).id().equals(nodeId)) {
         return true;
@@ -87,7 +90,7 @@ public final class Witnesses {
 
   /** Returns the safe index; 0 if the group has no witness. */
   long safeIndex(Map<String, Progress> followers) {
-    if (!inForce().hasWitness()) {
+    if (!state.log().memberships().hasWitness()) {
       return 0;
     }
     long safe = state.commitIndex();

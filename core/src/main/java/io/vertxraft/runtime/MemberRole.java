@@ -67,8 +67,8 @@ final class MemberRole {
             ? offer.members()
             : core.log().memberships().inForce();
     boolean isWitness = core.witnesses().isLocal();
-    MembershipEntry.Member self =
-        isWitness || entry.hasWitness() ? entry.member(core.nodeId()) : null;
+    boolean hasWitness = isCurrent ? entry.hasWitness() : core.log().memberships().hasWitness();
+    MembershipEntry.Member self = isWitness || hasWitness ? entry.member(core.nodeId()) : null;
     if (self == null
         || self.witness() == isWitness
         || self.arrival() == MembershipEntry.Arrival.NEW) {
