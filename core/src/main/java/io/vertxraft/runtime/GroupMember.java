@@ -92,7 +92,7 @@ final class GroupMember {
   private final MemberRecovery.Opened opened;
   private final NodeCalls calls;
   private final PendingProposals proposals;
-  private final Supplier<JsonObject> status;
+  private final Supplier<RaftStatus> status;
   private final FailureSink failureSink;
   private final RaftCore core;
   private final ConsensusHost host;
@@ -142,7 +142,7 @@ final class GroupMember {
       StateMachine stateMachine,
       MemberRecovery.Opened opened,
       NodeCalls calls,
-      Supplier<JsonObject> status,
+      Supplier<RaftStatus> status,
       Probe probe,
       FailureSink failureSink) {
     this.options = options;
@@ -197,9 +197,7 @@ final class GroupMember {
             () -> applier.sessions().isReadOnly(),
             logTime::isAwaited);
     this.hosted = new HostedMember(parts, health, replicas, views);
-    this.turns =
-        new TurnSequence(
-            identity, effects, handshake, router, finalizer, calls.memberPolls(), hosted);
+    this.turns = new TurnSequence(identity, effects);
     WritePath path = new WritePath(proposals, applier, snapshots);
     this.receiver =
         new MessageReceiver(parts, path, handshake, identity, health, status, failureSink);
@@ -208,17 +206,10 @@ final class GroupMember {
 
   /** Adds the links that lead back to earlier stages, which no constructor can be given. */
   private void connectStages(WritePath path) {
-    host.connect(
-        decided -> {
-          turns.endTurn(decided);
-          room.turnEnded();
-        });
-    host.watch(
-        () -> {
-          isLeaseAskedFor = false;
-          health.check();
-          views.refresh();
-        });
+    host.connect(turns::endTurn);
+    turns.observe(
+        identity::turnEnded, handshake::turnEnded, router::turnEnded, finalizer::turnEnded);
+    host.watch(List.of(() -> isLeaseAskedFor = false, health::check, views::refresh));
     logWriter.connect(effects::send, router::release);
     applier.connect(
         new ApplyResults(
@@ -320,7 +311,13 @@ final class GroupMember {
     bootstrap = new BootstrapCalls(parts, peers.calls());
     router.start(endpoint, peers.calls());
     notices.start(peers.calls());
-    turns.start(peers);
+    effects.start(endpoint, peers.reads());
+    turns.observe(
+        peers.membership()::turnEnded,
+        peers.removal()::turnEnded,
+        calls.memberPolls()::turnEnded,
+        hosted::turnEnded,
+        room::turnEnded);
     receiver.start(peers, calls.admin(), hosted);
     replicas.start(peers.calls());
     identity.start(endpoint);
@@ -620,7 +617,7 @@ final class GroupMember {
   void leave() {
     host.step(raft -> raft.leadership().leave());
     // Peers read only the request id, and a host closes thousands of replicas at once.
-    JsonObject last = parts.shared().isHosted() ? new JsonObject() : status.get();
+    JsonObject last = parts.shared().isHosted() ? new JsonObject() : status.get().toJson();
     byte[] farewell = last.toBuffer().getBytes();
     for (Member other : CurrentMembers.of(options, core)) {
       if (!other.getNodeId().equals(options.getNodeId())) {

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.AppendEntries;
@@ -37,6 +38,7 @@ import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.divergence.ChecksumReport;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
@@ -65,7 +67,7 @@ final class MessageReceiver {
   private final StartupHandshake handshake;
   private final MemberIdentity identity;
   private final MemberHealth health;
-  private final Supplier<JsonObject> status;
+  private final Supplier<RaftStatus> status;
   private final Consumer<Throwable> failureSink;
   private final CommandEncoder encoder;
 
@@ -86,7 +88,7 @@ final class MessageReceiver {
       StartupHandshake handshake,
       MemberIdentity identity,
       MemberHealth health,
-      Supplier<JsonObject> status,
+      Supplier<RaftStatus> status,
       Consumer<Throwable> failureSink) {
     this.parts = parts;
     this.proposals = path.proposals();
@@ -180,8 +182,7 @@ final class MessageReceiver {
                               Math.max(0, index),
                               parts.core().leaderId())));
     } else if (message instanceof StatusRequest request) {
-      JsonObject json = request.membersOnly() ? members() : status.get();
-      peers.endpoint().send(from, new StatusReply(request.requestId(), json.toBuffer().getBytes()));
+      peers.endpoint().send(from, new StatusReply(request.requestId(), status(request)));
     } else if (message instanceof StatusReply reply && reply.requestId() == FAREWELL) {
       health.peerStopped(from, true);
       peers.calls().peerCloses(from, MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs()));
@@ -194,6 +195,13 @@ final class MessageReceiver {
     } else {
       peers.calls().answered(from, message);
     }
+  }
+
+  private byte[] status(StatusRequest request) {
+    if (request.checksumsOnly()) {
+      return ChecksumReport.encode(status.get());
+    }
+    return (request.membersOnly() ? members() : status.get().toJson()).toBuffer().getBytes();
   }
 
   /** Returns the part of the status that describes the membership. */

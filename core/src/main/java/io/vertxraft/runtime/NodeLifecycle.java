@@ -195,14 +195,7 @@ final class NodeLifecycle {
   private Future<Void> createMember(MemberRecovery.Opened opened) {
     member =
         new GroupMember(
-            options,
-            scheduler,
-            stateMachine,
-            opened,
-            calls,
-            () -> status().toJson(),
-            probe,
-            new Failures());
+            options, scheduler, stateMachine, opened, calls, this::status, probe, new Failures());
     return transport
         .join(
             identity(),

@@ -49,7 +49,8 @@ final class CallCodec {
       envelope
           .getStatusRequestBuilder()
           .setRequestId(m.requestId())
-          .setMembersOnly(m.membersOnly());
+          .setMembersOnly(m.membersOnly())
+          .setChecksumsOnly(m.checksumsOnly());
     } else if (call instanceof StatusReply m) {
       envelope
           .getStatusReplyBuilder()
@@ -195,7 +196,7 @@ final class CallCodec {
       }
       case STATUS_REQUEST -> {
         var m = envelope.getStatusRequest();
-        yield new StatusRequest(m.getRequestId(), m.getMembersOnly());
+        yield new StatusRequest(m.getRequestId(), m.getMembersOnly(), m.getChecksumsOnly());
       }
       case STATUS_REPLY -> {
         var m = envelope.getStatusReply();

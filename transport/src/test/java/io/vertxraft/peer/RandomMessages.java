@@ -64,7 +64,7 @@ public final class RandomMessages {
       case 7 -> heartbeatReply();
       case 8 -> new ForwardRequest(random.nextLong(), number(), bytes(300));
       case 9 -> forwardReply();
-      case 10 -> new StatusRequest(random.nextLong(), random.nextBoolean());
+      case 10 -> new StatusRequest(random.nextLong(), random.nextBoolean(), random.nextBoolean());
       case 11 -> new StatusReply(random.nextLong(), bytes(300));
       case 12 -> new TimeoutNow(number());
       case 13 -> new ReadIndexRequest(random.nextLong(), random.nextBoolean());

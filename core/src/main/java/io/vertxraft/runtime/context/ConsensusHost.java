@@ -4,6 +4,7 @@ import io.vertxraft.consensus.Effects;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.SleepWatch;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -32,7 +33,7 @@ public final class ConsensusHost {
   private final Runnable endTurn = this::endTurn;
   private final SleepWatch sleep;
   private Consumer<Effects> executor;
-  private Runnable watch = () -> {};
+  private List<Runnable> watches = List.of();
   private Gate gate = now -> 0;
   private boolean turnOpen;
   private boolean stopped;
@@ -52,11 +53,11 @@ public final class ConsensusHost {
   }
 
   /**
-   * Sets a periodic callback, which runs at least once every two election timeouts while the core
-   * is awake and its timeouts are not delayed.
+   * Sets periodic callbacks, which run at least once every two election timeouts while the core is
+   * awake and its timeouts are not delayed.
    */
-  public void watch(Runnable newWatch) {
-    watch = newWatch;
+  public void watch(List<Runnable> newWatches) {
+    watches = newWatches;
   }
 
   /** Sets the gate for timeouts; by default, none is delayed. */
@@ -177,7 +178,9 @@ public final class ConsensusHost {
       }
     }
     if (!stopped) {
-      watch.run();
+      for (Runnable watch : watches) {
+        watch.run();
+      }
     }
   }
 }

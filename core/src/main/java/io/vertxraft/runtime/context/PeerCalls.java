@@ -102,9 +102,19 @@ public final class PeerCalls {
    * is retried, because it may be lost while the members connect.
    */
   public Future<StatusReply> status(String peer, long timeoutMs) {
-    Future<PeerRpc> answer = ask(peer, StatusReply.class, StatusRequest::new);
+    return status(peer, timeoutMs, StatusRequest::new);
+  }
+
+  /** Like {@link #status}, but requests only the results of the peer's replica checks. */
+  public Future<StatusReply> checksums(String peer, long timeoutMs) {
+    return status(peer, timeoutMs, id -> new StatusRequest(id, false, true));
+  }
+
+  private Future<StatusReply> status(
+      String peer, long timeoutMs, LongFunction<StatusRequest> request) {
+    Future<PeerRpc> answer = ask(peer, StatusReply.class, request::apply);
     long pauseNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs) / REPEATS;
-    repeat(peer, new StatusRequest(nextId), answer, pauseNanos);
+    repeat(peer, request.apply(nextId), answer, pauseNanos);
     return within(timeoutMs, peer, answer).map(StatusReply.class::cast);
   }
 

@@ -57,11 +57,17 @@ final class MemberReports {
         .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))));
   }
 
+  private Future<RaftStatus> checksumsOf(String peer) {
+    return peerCalls
+        .checksums(peer, parts.options().getElectionTimeoutMs())
+        .map(reply -> ChecksumReport.decode(reply.json()));
+  }
+
   /**
    * Asks all members, again while one may yet reach the check at {@code index}.
    *
    * @param enough ends the wait for lagging members early
-   * @return the latest status of each member that has answered; never fails
+   * @return the latest {@link ChecksumReport} of each member that has answered; never fails
    */
   Future<Map<String, RaftStatus>> collect(long index, Predicate<Map<String, RaftStatus>> enough) {
     Rounds rounds = new Rounds(index, enough);
@@ -128,7 +134,7 @@ final class MemberReports {
       for (String id : dataMembers().members()) {
         boolean isDue = !statuses.containsKey(id) || lags(statuses.get(id));
         if (isDue && !stopped && !id.equals(parts.core().nodeId())) {
-          answers.add(of(id).onSuccess(status -> statuses.put(id, status)));
+          answers.add(checksumsOf(id).onSuccess(status -> statuses.put(id, status)));
         }
       }
       Future.join(answers).onComplete(done -> asked());
