@@ -21,11 +21,11 @@ final class EngineSelection {
    * @throws StorageException UNSUPPORTED_PLATFORM if the native engine is required and unusable
    */
   static StorageSettings resolve(Path directory, LevelDbOptions options) throws IOException {
-    return resolve(directory, options, System.getProperty("os.arch"));
+    return resolve(directory, options, System.getProperty("os.name"), System.getProperty("os.arch"));
   }
 
-  /** Resolves the option as on the given CPU architecture. */
-  static StorageSettings resolve(Path directory, LevelDbOptions options, String arch)
+  /** Resolves the option as on the given operating system and CPU architecture. */
+  static StorageSettings resolve(Path directory, LevelDbOptions options, String os, String arch)
       throws IOException {
     if (options.getEngine() == StorageEngine.JAVA) {
       return options.settings();
@@ -33,6 +33,10 @@ final class EngineSelection {
     if (options.getEngine() == StorageEngine.AUTO && arch.equals("aarch64")) {
       return javaEngine(
           directory, options, "the native LevelDB library has no verifiable build for arm64");
+    }
+    if (options.getEngine() == StorageEngine.AUTO
+        && (os.startsWith("Windows") || os.startsWith("Mac"))) {
+      return javaEngine(directory, options, "the native LevelDB library is less safe on " + os);
     }
     NativeLibrary.Obstacle obstacle = NativeLibrary.checkPath(directory);
     if (obstacle == null) {

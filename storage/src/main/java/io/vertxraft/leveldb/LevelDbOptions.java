@@ -170,7 +170,7 @@ public class LevelDbOptions {
   }
 
   /**
-   * Returns the LevelDB implementation. The default, {@code AUTO}, uses the native library on x86
+   * Returns the LevelDB implementation. The default, {@code AUTO}, uses the native library on Linux x86
    * if it works, and the Java engine elsewhere, including arm64. It can change at any restart.
    */
   public StorageEngine getEngine() {

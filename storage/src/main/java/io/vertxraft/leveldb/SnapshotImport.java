@@ -27,6 +27,7 @@ import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.spi.StorageWrite;
 import io.vertxraft.spi.StorageWrite.LogStart;
+import io.vertxraft.leveldb.impl.directory.Renames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,12 +258,12 @@ public final class SnapshotImport {
             || name.equals(RestoreNote.NAME)
             || CatalogFiles.NAMES.contains(name)
             || name.equals(SnapshotPaths.ROOT)) {
-          Files.move(child, home.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+          Renames.atomically(child, home.resolve(name));
         }
       }
     }
     DataDirectory.sync(home);
-    Files.move(Identity.file(building), Identity.file(home), StandardCopyOption.ATOMIC_MOVE);
+    Renames.atomically(Identity.file(building), Identity.file(home));
     DataDirectory.sync(home);
     DataDirectory.deleteTree(building);
   }

@@ -89,18 +89,21 @@ class EngineSelectionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "amd64, AUTO, true",
-    "x86_64, AUTO, true",
-    "amd64, JAVA, false",
-    "aarch64, AUTO, false",
-    "aarch64, NATIVE, true"
+    "Linux, amd64, AUTO, true",
+    "Linux, x86_64, AUTO, true",
+    "Linux, amd64, JAVA, false",
+    "Linux, aarch64, AUTO, false",
+    "Linux, aarch64, NATIVE, true",
+    "Windows 11, amd64, AUTO, false",
+    "Windows 11, amd64, NATIVE, true",
+    "Mac OS X, x86_64, AUTO, false"
   })
-  void autoPrefersTheNativeEngineExceptOnArm64(String arch, StorageEngine engine, boolean isNative)
+  void autoPrefersTheNativeEngineOnlyOnLinuxOnX86(String os, String arch, StorageEngine engine, boolean isNative)
       throws Exception {
     LevelDbOptions options = new LevelDbOptions().setDirectory(directory.toString());
     assertThat(options.getEngine()).isEqualTo(StorageEngine.AUTO);
     options.setEngine(engine);
-    assertThat(EngineSelection.resolve(directory, options, arch).nativeEngine())
+    assertThat(EngineSelection.resolve(directory, options, os, arch).nativeEngine())
         .isEqualTo(isNative);
   }
 

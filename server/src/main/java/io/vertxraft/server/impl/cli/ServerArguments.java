@@ -172,7 +172,8 @@ public final class ServerArguments {
         "<auto|native|java>",
         false,
         "The LevelDB implementation; it can change at any restart. auto uses the native library"
-            + " on x86 if it works. Only java survives a disk that another program fills suddenly."
+            + " on Linux x86 if it works. Only java survives a disk that another program fills"
+            + " suddenly."
             + " Default: auto. Allowed: auto, native, java.");
   }
 

@@ -156,12 +156,29 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Syncs a directory. Does nothing on Windows, which cannot open directories. */
   public static void sync(Path directory) throws IOException {
-    if (System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows")) {
+    if (isWindows()) {
       return;
     }
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
+      try {
+        channel.force(true);
+      } catch (IOException e) {
+        throw cannotSync(directory, e);
+      }
     }
+  }
+
+  private static IOException cannotSync(Path directory, IOException cause) {
+    return new IOException(
+        format(
+            "the fsync of the directory '%s' has failed (%s); if its file system cannot sync"
+                + " directories, like some shared folders, use a local or block volume",
+            directory, cause.getMessage()),
+        cause);
+  }
+
+  static boolean isWindows() {
+    return System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows");
   }
 
   /** Replaces a file of a directory, atomically and durably. */
@@ -176,7 +193,7 @@ public final class DataDirectory implements AutoCloseable {
       write(channel, content, 0);
       channel.force(true);
     }
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    Renames.atomically(temporary, file);
     sync(home);
   }
 
@@ -325,7 +342,7 @@ public final class DataDirectory implements AutoCloseable {
     if (Presence.exists(database())) {
       deleteTree(rebuilt());
     } else {
-      Files.move(rebuilt(), database(), StandardCopyOption.ATOMIC_MOVE);
+      Renames.atomically(rebuilt(), database());
       sync(home);
     }
   }
@@ -335,9 +352,9 @@ public final class DataDirectory implements AutoCloseable {
     sync(rebuilt());
     if (Presence.exists(database())) {
       deleteTree(damaged());
-      Files.move(database(), damaged(), StandardCopyOption.ATOMIC_MOVE);
+      Renames.atomically(database(), damaged());
     }
-    Files.move(rebuilt(), database(), StandardCopyOption.ATOMIC_MOVE);
+    Renames.atomically(rebuilt(), database());
     sync(home);
     deleteTree(scratch());
   }

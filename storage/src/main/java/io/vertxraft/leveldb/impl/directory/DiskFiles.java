@@ -93,7 +93,7 @@ public final class DiskFiles implements FileCalls {
 
   @Override
   public void move(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    Renames.atomically(from, to);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader.Ending;
 import io.vertxraft.leveldb.impl.engine.Levels.Compaction;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.leveldb.impl.directory.Renames;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,7 @@ final class TableSet {
       }
       if (!found.equals(Table.file(directory, table.number))) {
         // Needs no fsync, because either name is found.
-        Files.move(found, Table.file(directory, table.number), StandardCopyOption.ATOMIC_MOVE);
+        Renames.atomically(found, Table.file(directory, table.number));
       }
     }
   }
@@ -218,7 +219,7 @@ final class TableSet {
     // The names of the new files must be durable before CURRENT depends on them.
     DataDirectory.sync(directory);
     inDoubt = true;
-    Files.move(temporary, directory.resolve("CURRENT"), StandardCopyOption.ATOMIC_MOVE);
+    Renames.atomically(temporary, directory.resolve("CURRENT"));
     DataDirectory.sync(directory);
     inDoubt = false;
     levels = next;

@@ -1,6 +1,7 @@
 package io.vertxraft.leveldb.impl.log;
 
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.Renames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -34,7 +35,7 @@ final class FileRewriter {
       Files.deleteIfExists(fresh);
       throw e;
     }
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+    Renames.atomically(fresh, file);
     DataDirectory.sync(file.getParent());
   }
 }

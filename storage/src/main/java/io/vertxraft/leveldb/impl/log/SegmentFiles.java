@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,6 +47,10 @@ public final class SegmentFiles implements AutoCloseable {
   private final ExecutorService filling;
   private final ConcurrentLinkedQueue<Path> spares = new ConcurrentLinkedQueue<>();
   private final SortedSet<Long> segments = new TreeSet<>();
+
+  /** Obsolete files that could not be renamed or deleted, as on Windows while they are open. */
+  private final List<Path> leftovers = new ArrayList<>();
+
   private long lastSpare;
   private Future<?> fillTask;
 
@@ -64,7 +70,7 @@ public final class SegmentFiles implements AutoCloseable {
     this.directory = directory;
     this.bytes = bytes;
     this.filling = Threads.single("raft-log-spares " + directory);
-    Files.deleteIfExists(directory.resolve(UNFINISHED));
+    deleteIfPossible(directory.resolve(UNFINISHED));
     for (long spare : numbers(directory, SPARE)) {
       spares.add(directory.resolve(SPARE + spare));
       lastSpare = spare;
@@ -123,9 +129,7 @@ public final class SegmentFiles implements AutoCloseable {
   /** Removes the replay marks of earlier generations. */
   void removeReplayMarks() throws IOException {
     try (DirectoryStream<Path> marks = Files.newDirectoryStream(directory, REPLAY + "*")) {
-      for (Path mark : marks) {
-        Files.delete(mark);
-      }
+      marks.forEach(this::discard);
     }
   }
 
@@ -145,6 +149,7 @@ public final class SegmentFiles implements AutoCloseable {
    * @param pages see {@link SegmentFile}
    */
   SegmentFile create(long number, ByteBuffer pages) throws IOException {
+    leftovers.removeIf(SegmentFiles::deleteIfPossible);
     Path file = segment(directory, number);
     FileChannel channel = ShortageException.repeatable(() -> openNew(file));
     try {
@@ -160,10 +165,9 @@ public final class SegmentFiles implements AutoCloseable {
   }
 
   private FileChannel openNew(Path file) throws IOException {
-    Path spare = spares.peek();
+    Path spare = spares.poll();
     if (spare != null) {
-      Files.move(spare, file, StandardCopyOption.ATOMIC_MOVE);
-      spares.remove(spare);
+      recycle(spare, file);
     }
     return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }
@@ -182,17 +186,37 @@ public final class SegmentFiles implements AutoCloseable {
     Path file = segment(directory, number);
     if (spares.size() < SPARES_MAX && Presence.exists(file) && Files.size(file) <= bytes) {
       Path spare = directory.resolve(SPARE + ++lastSpare);
-      Files.move(file, spare, StandardCopyOption.ATOMIC_MOVE);
-      spares.add(spare);
+      if (recycle(file, spare)) {
+        spares.add(spare);
+      }
     } else {
-      Files.deleteIfExists(file);
+      discard(file);
     }
   }
 
-  /** Deletes the spares that only a busy journal needs. */
+  /** Renames an obsolete file, or else discards it. The journal works without recycling. */
+  private boolean recycle(Path from, Path to) {
+    try {
+      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+      return true;
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "cannot recycle " + from, e);
+      discard(from);
+      return false;
+    }
+  }
+
+  private void discard(Path obsolete) {
+    if (!deleteIfPossible(obsolete)) {
+      leftovers.add(obsolete);
+    }
+  }
+
+  /** Deletes the spares that only a busy journal needs, and the files that were in use before. */
   void trimSpares() {
+    leftovers.removeIf(SegmentFiles::deleteIfPossible);
     while (spares.size() > IDLE_SPARES_MAX) {
-      deleteIfPossible(spares.remove());
+      discard(spares.remove());
     }
   }
 
@@ -229,11 +253,13 @@ public final class SegmentFiles implements AutoCloseable {
     }
   }
 
-  private static void deleteIfPossible(Path file) {
+  private static boolean deleteIfPossible(Path file) {
     try {
       Files.deleteIfExists(file);
+      return true;
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "cannot delete " + file, e);
+      return false;
     }
   }
 
