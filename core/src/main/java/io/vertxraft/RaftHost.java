@@ -85,6 +85,8 @@ public interface RaftHost {
    * Creates a group on its initial members, which need not include this node. A majority of them
    * must be up, and so must a quorum of the registry unless the group exists. Repeating an
    * identical request resumes an interrupted creation; a conflicting request is refused.
+   * Until the upgrade of a cluster is finalized, a conflict is noticed only if a node that holds the
+   * existing group answers.
    *
    * <p>In a new cluster it waits 60 election timeouts for all listed nodes, and with {@link
    * Bootstrap#NEVER} until the cluster is {@linkplain #bootstrap() created}.
@@ -96,7 +98,8 @@ public interface RaftHost {
   /**
    * Destroys a group permanently, from any node. Each replica deletes its data; a replica that is
    * offline does so when it returns. The id can then be used for a new group. A group that has
-   * permanently lost its quorum needs {@link #forceDestroyGroup(String)}.
+   * permanently lost its quorum needs {@link #forceDestroyGroup(String)}, also if it was destroyed
+   * and the only nodes that knew of that have lost their disks.
    */
   Future<Void> destroyGroup(String groupId);
 

@@ -90,6 +90,7 @@ final class MembershipDriver implements MemberView {
     if (state.witnesses().isLocal() && mayAppend() && transfer.target() == null) {
       MembershipEntry withSuccessor = steps.promotedSuccessor(inForce());
       if (withSuccessor != null) {
+        mark(inForce(), withSuccessor);
         return withSuccessor;
       }
     }

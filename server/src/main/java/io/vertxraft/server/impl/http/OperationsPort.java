@@ -97,6 +97,8 @@ public final class OperationsPort {
 
   /** Vert.x would undeploy a child verticle before the member has begun to stop. */
   private Future<?> startInline(HttpVerticle http) {
+    // A member that is stopping closes the part at once.
+    http.init(vertx, context);
     member.add(
         "the HTTP server",
         () -> {
@@ -104,7 +106,6 @@ public final class OperationsPort {
           context.runOnContext(now -> http.stop().<Void>mapEmpty().onComplete(stopped));
           return stopped.future();
         });
-    http.init(vertx, context);
     return http.start();
   }
 

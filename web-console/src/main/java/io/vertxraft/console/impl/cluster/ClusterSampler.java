@@ -114,6 +114,7 @@ public final class ClusterSampler {
   public void record() {
     recording = true;
     if (timer == NONE) {
+      roundAtMs = nowMs() - UNWATCHED_SAMPLES * options.getSampleIntervalMs();
       timer = vertx.setPeriodic(options.getSampleIntervalMs(), id -> tick());
     }
   }

@@ -50,6 +50,7 @@ final class GroupsRun implements AutoCloseable {
   private final GroupsCluster cluster;
   private final List<String> rounds = new ArrayList<>();
   private int loadedSeconds;
+  private double coldPerSecond;
   private long failed;
   private boolean hasRecovered;
   private boolean isComplete;
@@ -219,12 +220,16 @@ final class GroupsRun implements AutoCloseable {
   void warmUp() throws InterruptedException {
     progress.accept("warming up");
     figures.put(Row.WARM_UP, WarmUp.run(plan.warmUpSeconds(), this::warmUpSlice));
+    if (coldPerSecond > 0) {
+      figures.put(Row.COLD, Math.rint(coldPerSecond));
+    }
   }
 
   private double warmUpSlice(int seconds) throws InterruptedException {
     Loaded loaded = load(0, seconds);
-    if (loadedSeconds == COLD_SECONDS) {
-      figures.put(Row.COLD, Math.rint(loaded.result().perSecond()));
+    boolean isWarm = loaded.compilerPercent() < WarmUp.COMPILER_PERCENT_MAX;
+    if (loadedSeconds == COLD_SECONDS || (loadedSeconds < COLD_SECONDS && isWarm)) {
+      coldPerSecond = loaded.result().perSecond();
     }
     loadedSeconds += seconds;
     return loaded.compilerPercent();
