@@ -84,9 +84,9 @@ public interface RaftHost {
   /**
    * Creates a group on its initial members, which need not include this node. A majority of them
    * must be up, and so must a quorum of the registry unless the group exists. Repeating an
-   * identical request resumes an interrupted creation; a conflicting request is refused.
-   * Until the upgrade of a cluster is finalized, a conflict is noticed only if a node that holds the
-   * existing group answers.
+   * identical request resumes an interrupted creation; a conflicting request is refused. Until the
+   * upgrade of a cluster is finalized, a conflict is noticed only if a node that holds the existing
+   * group answers.
    *
    * <p>In a new cluster it waits 60 election timeouts for all listed nodes, and with {@link
    * Bootstrap#NEVER} until the cluster is {@linkplain #bootstrap() created}.

@@ -21,7 +21,8 @@ final class EngineSelection {
    * @throws StorageException UNSUPPORTED_PLATFORM if the native engine is required and unusable
    */
   static StorageSettings resolve(Path directory, LevelDbOptions options) throws IOException {
-    return resolve(directory, options, System.getProperty("os.name"), System.getProperty("os.arch"));
+    return resolve(
+        directory, options, System.getProperty("os.name"), System.getProperty("os.arch"));
   }
 
   /** Resolves the option as on the given operating system and CPU architecture. */

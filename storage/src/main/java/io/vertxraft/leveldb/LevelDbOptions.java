@@ -170,8 +170,8 @@ public class LevelDbOptions {
   }
 
   /**
-   * Returns the LevelDB implementation. The default, {@code AUTO}, uses the native library on Linux x86
-   * if it works, and the Java engine elsewhere, including arm64. It can change at any restart.
+   * Returns the LevelDB implementation. The default, {@code AUTO}, uses the native library on Linux
+   * x86 if it works, and the Java engine elsewhere, including arm64. It can change at any restart.
    */
   public StorageEngine getEngine() {
     return engine;

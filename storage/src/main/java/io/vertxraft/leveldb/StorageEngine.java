@@ -7,8 +7,9 @@ package io.vertxraft.leveldb;
 public enum StorageEngine {
   /**
    * Uses {@link #NATIVE} if its library loads and can open the path of the data directory, except
-   * on Windows and macOS, where it is less safe, and on arm64, for which there are only unverifiable
-   * third-party builds. Otherwise logs the reason and uses {@link #JAVA}. This is the default.
+   * on Windows and macOS, where it is less safe, and on arm64, for which there are only
+   * unverifiable third-party builds. Otherwise logs the reason and uses {@link #JAVA}. This is the
+   * default.
    */
   AUTO,
 

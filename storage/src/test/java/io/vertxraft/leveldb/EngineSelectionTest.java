@@ -98,8 +98,8 @@ class EngineSelectionTest {
     "Windows 11, amd64, NATIVE, true",
     "Mac OS X, x86_64, AUTO, false"
   })
-  void autoPrefersTheNativeEngineOnlyOnLinuxOnX86(String os, String arch, StorageEngine engine, boolean isNative)
-      throws Exception {
+  void autoPrefersTheNativeEngineOnlyOnLinuxOnX86(
+      String os, String arch, StorageEngine engine, boolean isNative) throws Exception {
     LevelDbOptions options = new LevelDbOptions().setDirectory(directory.toString());
     assertThat(options.getEngine()).isEqualTo(StorageEngine.AUTO);
     options.setEngine(engine);
