@@ -57,12 +57,17 @@ public final class Gaps {
     return registry.leads() ? found : List.of();
   }
 
-  /** Runs once per election timeout. */
+  /**
+   * Runs once per election timeout. It compares nothing while a host restarts, because all rows of
+   * that host are changing, and fetching them would delay its pings.
+   */
   public void tick() {
     if (!isJudge()) {
       found = List.of();
       pause = 0;
-    } else if (round.isComplete() && (--pause <= 0 || parts.roster().isNewerThan(compared))) {
+    } else if (round.isComplete()
+        && (--pause <= 0 || parts.roster().isNewerThan(compared))
+        && !parts.liveness().isAnyRestarting()) {
       compared = parts.roster();
       round = census.take().compose(this::compare);
     }

@@ -162,6 +162,11 @@ public final class HostLiveness implements NodeLiveness {
     return (flags & Ping.DECOMMISSIONING) != 0;
   }
 
+  /** Returns whether this host, or another that is up, is opening or closing its replicas. */
+  public boolean isAnyRestarting() {
+    return isRestarting || peers().stream().anyMatch(peer -> peer.isUp() && peer.isRestarting());
+  }
+
   /** Sets whether pings announce that this host is opening or closing its replicas. */
   public void restarting(boolean restarts) {
     isRestarting = restarts;
