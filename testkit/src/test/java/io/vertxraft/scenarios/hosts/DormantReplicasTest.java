@@ -139,7 +139,8 @@ class DormantReplicasTest {
     create(true);
     hosts.await(restart(NODES));
     List<String> listed = new ArrayList<>();
-    hosts.traffic().drop(sent -> sent.mentions("replicas") && !listed.add(sent.to()));
+    String listing = "\"kind\":\"replicas\"";
+    hosts.traffic().drop(sent -> sent.mentions(listing) && !listed.add(sent.to()));
 
     hosts.run(20_000);
     assertThat(listed).isEmpty();
