@@ -11,7 +11,6 @@ import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaTable;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -119,10 +118,9 @@ final class DormantReplicas {
    * their peers and campaign, and that load would keep the others from catching up.
    */
   private Future<Void> keepInStep(NodeRuntime node) {
-    Collection<PeerHost> peers = parts.liveness().peers();
     if (node == null
-        || !peers.stream().allMatch(PeerHost::isUp)
-        || peers.stream().noneMatch(PeerHost::isRestarting)) {
+        || !parts.liveness().peers().stream().allMatch(PeerHost::isUp)
+        || parts.liveness().restartingPeers().isEmpty()) {
       return Future.succeededFuture();
     }
     if (unpaced > 0) {
