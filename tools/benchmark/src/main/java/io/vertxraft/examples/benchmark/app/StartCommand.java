@@ -3,6 +3,7 @@ package io.vertxraft.examples.benchmark.app;
 import io.vertxraft.examples.benchmark.member.Directories;
 import io.vertxraft.examples.benchmark.member.EarlierBuild;
 import io.vertxraft.examples.benchmark.member.JavaCommand;
+import io.vertxraft.examples.benchmark.report.Numbers;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.Launcher;
 import java.io.IOException;
@@ -135,7 +136,6 @@ public final class StartCommand implements Callable<Integer> {
   }
 
   private static double median(Build build, ToDoubleFunction<Start> figure) {
-    double[] sorted = build.restarts().stream().mapToDouble(figure).sorted().toArray();
-    return sorted[sorted.length / 2];
+    return Numbers.median(build.restarts().stream().mapToDouble(figure));
   }
 }

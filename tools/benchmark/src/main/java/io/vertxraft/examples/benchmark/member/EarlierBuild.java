@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -40,11 +39,9 @@ public final class EarlierBuild {
    * @throws IllegalArgumentException unless it has exactly one jar of each library
    */
   public static List<Path> jars(Path directory) {
-    List<Path> jars = new ArrayList<>();
-    for (Artifact artifact : directory == null ? List.<Artifact>of() : ARTIFACTS) {
-      jars.addAll(jars(directory, artifact));
-    }
-    return jars;
+    return directory == null
+        ? List.of()
+        : ARTIFACTS.stream().flatMap(artifact -> jars(directory, artifact).stream()).toList();
   }
 
   private static List<Path> jars(Path directory, Artifact artifact) {
