@@ -166,7 +166,7 @@ class OpenApiTest {
     leader.getFollowers().get(0).setIncarnation("1f");
     leader.setAttributes(Map.of(RaftStatus.WARNING, "no TLS"));
     leader.setContainers(JsonArray.of(JsonObject.of("name", "orders", "rows", 2, "bytes", 160)));
-    leader.getProcess().setHeapMaxBytes(1_000).setHeapLiveBytes(950);
+    leader.getProcess().setHeapMaxBytes(1_000).setHeapUsedBytes(980).setHeapLiveBytes(950);
     ScriptedNode node = new ScriptedNode("n1");
     node.says(Reports.follower("n1", "n2", 7)).says(leader).says(Reports.follower("n3", "n2", 7));
     long lostMs = System.currentTimeMillis() - 1_000;
