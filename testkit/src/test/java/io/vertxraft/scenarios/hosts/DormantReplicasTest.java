@@ -16,9 +16,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.host.HostBackups;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -35,24 +33,18 @@ class DormantReplicasTest {
   private SimHosts hosts;
   private long openMs;
 
-  /** The times of the nodes that differ from {@link #openMs}. */
-  private final Map<String, Long> openMsOf = new HashMap<>();
-
   private final class Slow implements StateMachine {
-    private final String nodeId;
     private final String groupId;
     private long wakeAtMs = Long.MAX_VALUE;
 
-    Slow(String nodeId, String groupId) {
-      this.nodeId = nodeId;
+    Slow(String groupId) {
       this.groupId = groupId;
     }
 
     @Override
     public Future<Long> durableAppliedIndex() {
       Promise<Long> opened = Promise.promise();
-      long ms = openMsOf.getOrDefault(nodeId, openMs);
-      hosts.loop().after(TimeUnit.MILLISECONDS.toNanos(ms), () -> opened.complete(0L));
+      hosts.loop().after(TimeUnit.MILLISECONDS.toNanos(openMs), () -> opened.complete(0L));
       return opened.future();
     }
 
@@ -78,7 +70,11 @@ class DormantReplicasTest {
   private void create(boolean opensInBackground) {
     RaftHostOptions options =
         new RaftHostOptions().setBalanceLeaders(false).setOpenInBackground(opensInBackground);
-    hosts = new SimHosts(1, 4, options).withoutOracles().stateMachines(Slow::new).startAll();
+    hosts =
+        new SimHosts(1, 4, options)
+            .withoutOracles()
+            .stateMachines((node, id) -> new Slow(id))
+            .startAll();
     GROUPS.forEach(group -> hosts.create(group, "n1", "n2", "n3"));
     hosts.run(5_000);
     openMs = 900;
@@ -106,46 +102,6 @@ class DormantReplicasTest {
 
     assertThat(hosts.nowMs() - startedAt).isLessThan(12_000);
     assertThat(hosts.api("n1").replica("g190")).isNull();
-  }
-
-  private long open(String nodeId) {
-    return GROUPS.stream().filter(group -> hosts.api(nodeId).replica(group) != null).count();
-  }
-
-  @Test
-  void hostsThatRestartTogetherOpenTheirReplicasInStep() {
-    create(true);
-    openMs = 30;
-    openMsOf.put("n3", 300L);
-    hosts.await(restart(NODES));
-
-    hosts.require(() -> open("n3") >= 20, 60_000, "the slower host makes progress");
-
-    assertThat(open("n1")).isLessThan(40);
-  }
-
-  @Test
-  void aHostThatIsMuchSlowerDoesNotHoldTheOthersBack() {
-    create(true);
-    openMs = 30;
-    openMsOf.put("n3", 20_000L);
-    hosts.await(restart(NODES));
-
-    hosts.require(() -> open("n1") == GROUPS.size(), 5_000, "the faster host opens all");
-  }
-
-  @Test
-  void theRegistryListsNoGroupsWhileHostsOpenThem() {
-    create(true);
-    hosts.await(restart(NODES));
-    List<String> listed = new ArrayList<>();
-    String listing = "\"kind\":\"replicas\"";
-    hosts.traffic().drop(sent -> sent.mentions(listing) && !listed.add(sent.to()));
-
-    hosts.run(20_000);
-    assertThat(listed).isEmpty();
-
-    hosts.require(() -> !listed.isEmpty(), 60_000, "it looks for gaps afterwards");
   }
 
   @Test

@@ -2,9 +2,7 @@ package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.link.Throttle;
-import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
@@ -45,9 +43,6 @@ final class DormantReplicas {
   private int unopened;
   private long coldUntil;
 
-  /** How many replicas open without waiting, so that one slow host does not set the pace. */
-  private int unpaced;
-
   /** The replicas that were opened for callers, and may not know a leader yet. */
   private final Set<Replica> called = new LinkedHashSet<>();
 
@@ -62,7 +57,7 @@ final class DormantReplicas {
     parts.replicas().onNeed(this::needed);
   }
 
-  /** Completes when every replica has started or failed, whether or not its peers answer. */
+  /** Completes when every replica has started or failed, and waits for no peer. */
   Future<Void> open(List<Replica> stored) {
     stored.stream()
         .sorted(
@@ -109,33 +104,7 @@ final class DormantReplicas {
     Replica next = (neededByPeers.isEmpty() ? waiting : neededByPeers).iterator().next();
     waiting.remove(next);
     neededByPeers.remove(next);
-    return open(next).compose(opened -> keepInStep(next.node()));
-  }
-
-  /**
-   * Waits for a replica's startup handshake while other hosts restart too, so that they open a
-   * group at about the same time. A host that ran ahead would have thousands of replicas that poll
-   * their peers and campaign, and that load would keep the others from catching up.
-   */
-  private Future<Void> keepInStep(NodeRuntime node) {
-    if (node == null
-        || !parts.liveness().peers().stream().allMatch(PeerHost::isUp)
-        || parts.liveness().restartingPeers().isEmpty()) {
-      return Future.succeededFuture();
-    }
-    if (unpaced > 0) {
-      unpaced--;
-      return Future.succeededFuture();
-    }
-    Future<Void> introduced = node.start();
-    return calls
-        .atMost(parts.electionTimeoutNanos() * 3 / 4, introduced)
-        .onSuccess(
-            over -> {
-              if (!introduced.isComplete()) {
-                unpaced = parts.options().getCampaignsMax();
-              }
-            });
+    return open(next);
   }
 
   /**

@@ -57,17 +57,12 @@ public final class Gaps {
     return registry.leads() ? found : List.of();
   }
 
-  /**
-   * Runs once per election timeout. It compares nothing while a host restarts, because all rows of
-   * that host are changing, and fetching them would delay its pings.
-   */
+  /** Runs once per election timeout. */
   public void tick() {
     if (!isJudge()) {
       found = List.of();
       pause = 0;
-    } else if (round.isComplete()
-        && (--pause <= 0 || parts.roster().isNewerThan(compared))
-        && !parts.liveness().isAnyRestarting()) {
+    } else if (round.isComplete() && (--pause <= 0 || parts.roster().isNewerThan(compared))) {
       compared = parts.roster();
       round = census.take().compose(this::compare);
     }

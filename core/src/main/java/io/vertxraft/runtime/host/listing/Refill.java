@@ -93,7 +93,11 @@ public final class Refill {
       return;
     }
     // A node that is still opening its replicas does not know their members.
-    List<String> opening = parts.liveness().restartingPeers();
+    List<String> opening =
+        parts.liveness().peers().stream()
+            .filter(peer -> peer.isUp() && peer.isRestarting())
+            .map(PeerHost::nodeId)
+            .toList();
     registry
         .listsThisNode()
         .onSuccess(listed -> census.take().onSuccess(all -> judge(all, opening, listed)));

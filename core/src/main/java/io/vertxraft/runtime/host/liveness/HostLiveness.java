@@ -162,19 +162,6 @@ public final class HostLiveness implements NodeLiveness {
     return (flags & Ping.DECOMMISSIONING) != 0;
   }
 
-  /** Returns whether this host, or another that is up, is opening or closing its replicas. */
-  public boolean isAnyRestarting() {
-    return isRestarting || !restartingPeers().isEmpty();
-  }
-
-  /** Returns the ids of the other hosts that are up, and opening or closing their replicas. */
-  public List<String> restartingPeers() {
-    return peers().stream()
-        .filter(peer -> peer.isUp() && peer.isRestarting())
-        .map(PeerHost::nodeId)
-        .toList();
-  }
-
   /** Sets whether pings announce that this host is opening or closing its replicas. */
   public void restarting(boolean restarts) {
     isRestarting = restarts;
