@@ -10,7 +10,12 @@ import io.vertxraft.leveldb.impl.log.Journal;
 import io.vertxraft.leveldb.impl.log.JournalSegment;
 import io.vertxraft.leveldb.impl.log.SegmentFiles;
 import io.vertxraft.spi.GroupStorage;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +96,32 @@ class SpareSegmentsTest {
     Await.until(() -> files("spare-") <= SegmentFiles.IDLE_SPARES_MAX);
     free.set(Long.MAX_VALUE);
     await(written);
+  }
+
+  /** Windows neither renames nor deletes a file while such a stream is open. */
+  @Test
+  void aProgramThatReadsAllSegmentsAndSparesFailsNoWrite() throws Exception {
+    List<InputStream> readers = new ArrayList<>();
+    try {
+      for (File file : Journal.in(storage.home().resolve("db")).toFile().listFiles()) {
+        if (file.getName().matches("(segment|spare)-.*")) {
+          readers.add(new FileInputStream(file));
+        }
+      }
+      write(SPARES);
+      await(group.truncatePrefix(last));
+      first = last + 1;
+      write(SPARES);
+    } finally {
+      for (InputStream reader : readers) {
+        reader.close();
+      }
+    }
+
+    close();
+    storage = LevelDbStorage.create(options(directory.resolve("home")));
+    assertThat(await(TestLog.open(storage).read(first, last, Integer.MAX_VALUE)))
+        .isEqualTo(TestLog.entries(first, last, 1, PAYLOAD));
   }
 
   @Test

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.vertxraft.examples.kv.ShardLayout.Phase;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.Renames;
 import io.vertxraft.leveldb.impl.directory.RestoreNote;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
 /**
@@ -119,7 +119,7 @@ record LayoutFile(Path directory) {
       }
       channel.force(true);
     }
-    Files.move(draft, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    Renames.atomically(draft, directory.resolve(NAME));
     DataDirectory.sync(directory);
   }
 

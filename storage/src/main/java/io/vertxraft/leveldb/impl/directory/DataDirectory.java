@@ -176,7 +176,8 @@ public final class DataDirectory implements AutoCloseable {
         cause);
   }
 
-  static boolean isWindows() {
+  /** Returns whether this JVM runs on Windows. */
+  public static boolean isWindows() {
     return System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows");
   }
 

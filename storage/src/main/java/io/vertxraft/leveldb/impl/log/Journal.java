@@ -192,7 +192,7 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Releases a {@linkplain #settledSegments settled} segment that is no longer needed. */
-  void release(long number) throws IOException {
+  void release(long number) {
     files.release(number);
   }
 

@@ -181,16 +181,25 @@ public final class SegmentFiles implements AutoCloseable {
   }
 
   /** Turns an obsolete segment into a spare, or deletes it. */
-  void release(long number) throws IOException {
+  void release(long number) {
     segments.remove(number);
     Path file = segment(directory, number);
-    if (spares.size() < SPARES_MAX && Presence.exists(file) && Files.size(file) <= bytes) {
+    if (spares.size() < SPARES_MAX && fitsASpare(file)) {
       Path spare = directory.resolve(SPARE + ++lastSpare);
       if (recycle(file, spare)) {
         spares.add(spare);
       }
     } else {
       discard(file);
+    }
+  }
+
+  private boolean fitsASpare(Path file) {
+    try {
+      return Files.size(file) <= bytes;
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "cannot measure " + file, e);
+      return false;
     }
   }
 

@@ -52,7 +52,7 @@ public final class SegmentReclaimer {
   }
 
   /** Releases the unused segments. */
-  void releaseUnused() throws IOException {
+  void releaseUnused() {
     for (long segment : journal.settledSegments()) {
       if (isUnused(segment)) {
         journal.release(segment);

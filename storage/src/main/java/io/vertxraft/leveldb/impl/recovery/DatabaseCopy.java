@@ -60,10 +60,17 @@ public final class DatabaseCopy {
       // LevelDB reports the missing table.
       return;
     }
-    try {
-      Files.createSymbolicLink(link, table.toAbsolutePath());
-    } catch (UnsupportedOperationException | IOException e) {
+    if (!tryLink(table, link)) {
       Files.copy(table, link);
+    }
+  }
+
+  private static boolean tryLink(Path table, Path link) {
+    try {
+      // Wine reports success without creating a link.
+      return Files.isSymbolicLink(Files.createSymbolicLink(link, table.toAbsolutePath()));
+    } catch (UnsupportedOperationException | IOException e) {
+      return false;
     }
   }
 }

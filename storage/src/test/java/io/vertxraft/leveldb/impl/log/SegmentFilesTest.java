@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Housekeeping never fails the journal. A directory with a file stands in for an open file. */
@@ -32,6 +34,18 @@ class SegmentFilesTest {
       Files.delete(open);
       files.create(2, SegmentFile.pages()).close();
       assertThat(directory.resolve("segment-1")).doesNotExist();
+    }
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a symbolic link")
+  void aSegmentThatCannotBeMeasuredIsDeleted() throws IOException {
+    Path loop = directory.resolve("segment-1");
+    Files.createSymbolicLink(loop, loop);
+    try (SegmentFiles files = new SegmentFiles(directory, BYTES, false)) {
+      files.release(1);
+
+      assertThat(directory).isEmptyDirectory();
     }
   }
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  */
 final class AuditFile {
   static final int BYTES_MAX = 2 * 1024 * 1024;
+
+  private static final System.Logger LOG = Logs.of(AuditFile.class);
 
   private final Path file;
   private final Path previous;
@@ -97,9 +100,18 @@ final class AuditFile {
     if (!Files.exists(file)) {
       Files.createDirectories(file.toAbsolutePath().getParent());
     } else if (Files.size(file) + bytes.length > BYTES_MAX) {
-      rotate();
+      rotateIfPossible();
     }
     write(file, bytes);
+  }
+
+  /** Windows renames no file that another program has open. The next entry tries again. */
+  private void rotateIfPossible() {
+    try {
+      rotate();
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.WARNING, "cannot rotate the audit log " + file, e);
+    }
   }
 
   private static byte[] encode(List<String> lines) {

@@ -32,6 +32,22 @@ class AuditFileTest {
   }
 
   @Test
+  void aFileThatCannotBeRotatedStillTakesEntries() throws IOException {
+    Path obstacle = Files.createDirectories(directory.resolve("audit.1/open"));
+    AuditFile file = new AuditFile(directory.resolve("audit"));
+    for (int sequence = 1; sequence <= 4; sequence++) {
+      file.append(line(sequence, AuditFile.BYTES_MAX / 4));
+    }
+
+    Files.delete(obstacle);
+    Files.delete(obstacle.getParent());
+    file.append(line(5, 1));
+
+    assertThat(directory.resolve("audit")).content().hasLineCount(1);
+    assertThat(file.read()).map(e -> e.getInteger("sequence")).containsExactly(1, 2, 3, 4, 5);
+  }
+
+  @Test
   void backupsDisplaceNoOtherEntry() throws IOException {
     Path path = directory.resolve("audit");
     AuditFile file = new AuditFile(path);
