@@ -22,7 +22,7 @@ jobs:
           - root java-engine cluster browser
           - endurance
           - runbook fuzz kubernetes
-          - arm64 oldest-vertx
+          - arm64 windows oldest-vertx
     steps:
       - uses: actions/checkout@v5
         with:
@@ -35,7 +35,7 @@ jobs:
           java-version: |
             25
             17
-      - if: contains(matrix.stages, 'kubernetes')
+      - if: contains(matrix.stages, 'kubernetes') || contains(matrix.stages, 'windows')
         uses: mamba-org/setup-micromamba@v2
       # Root can mount small disks, create network namespaces and install packages.
       - run: |
