@@ -788,6 +788,9 @@
               <java>
                 <includes>
                   <include>src/*/java/**/*.java</include>
+                  <!-- The projects to copy are not modules of this build. -->
+                  <include>examples/bank/src/**/*.java</include>
+                  <include>examples/counter*/src/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
                   <version>${google-java-format.version}</version>

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /examples/counter, /examples/counter-rx]
+    directories: [/, /examples/bank, /examples/counter, /examples/counter-rx]
     schedule:
       interval: weekly
     groups:

@@ -35,6 +35,10 @@
       <artifactId>vertx-raft-grpc</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-console</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-rx-java3</artifactId>
       <version>5.2.3</version>

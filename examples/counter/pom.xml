@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -7,27 +7,35 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.rxjava3.core.AbstractVerticle;
+import io.vertx.rxjava3.core.http.HttpServer;
 import io.vertx.rxjava3.core.http.HttpServerRequest;
+import io.vertx.rxjava3.ext.web.Router;
 import io.vertxraft.Command;
 import io.vertxraft.CommandStreamException;
 import io.vertxraft.Consistency;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.RaftVerticle;
+import io.vertxraft.SessionOptions;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.console.RaftConsole;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.rx.RaftFlowables;
+import io.vertxraft.rxjava3.RaftClient;
 import io.vertxraft.rxjava3.RaftNode;
 import java.util.List;
 
 /** The counter with RxJava: streams of amounts come in, streams of totals and events go out. */
 public class RxCounterServer extends AbstractVerticle {
-  private LevelDbStorage storage;
   private RaftNode node;
+  private RaftClient client;
+  private GracefulStop stop;
 
   /** The shared state: every member applies the same commands in the same order. */
   static class Counter implements StateMachine {
@@ -68,31 +76,41 @@ public class RxCounterServer extends AbstractVerticle {
     Launcher.launch(new RxCounterServer(), args);
   }
 
+  /** Deploys the member. What a verticle creates is closed with it, so there is no stop method. */
   @Override
   public Completable rxStart() {
     String id = config().getString("nodeId");
     RaftOptions options = new RaftOptions(config().getJsonObject("raft")).setNodeId(id);
-    String directory = config().getString("directory");
-    storage = LevelDbStorage.create(new LevelDbOptions().setDirectory(directory));
+    LevelDbStorage storage =
+        LevelDbStorage.create(new LevelDbOptions().setDirectory(config().getString("directory")));
     GrpcTransport transport = GrpcTransport.create(vertx.getDelegate());
     RaftVerticle raft = new RaftVerticle(options, Counter::new, storage, transport);
-    return vertx
-        .rxDeployVerticle(raft)
-        .doOnSuccess(deployed -> node = RaftNode.newInstance(raft.node()))
-        .flatMap(
-            deployed -> listen(config().getInteger("httpPort"), config().getString("httpHost")))
-        .ignoreElement();
+    return vertx.rxDeployVerticle(raft).flatMap(deployed -> serve(raft)).ignoreElement();
   }
 
-  private Single<?> listen(int port, String host) {
-    return vertx.createHttpServer().requestHandler(this::answer).rxListen(port, host);
+  private Single<HttpServer> serve(RaftVerticle raft) {
+    node = RaftNode.newInstance(raft.node());
+    // A client retries through a failover, and its session applies each command only once.
+    client = node.client(new SessionOptions());
+    raft.node().advertise(RaftStatus.CONSOLE_URL, config().getString("url") + "/raft/");
+    RaftConsole console = RaftConsole.create(vertx.getDelegate(), raft.node());
+    Router router = Router.router(vertx);
+    router.route("/raft/*").subRouter(Router.newInstance(console.router()));
+    router.route().handler(routing -> answer(routing.request()));
+    HttpServer http = vertx.createHttpServer().requestHandler(router);
+    // On SIGTERM or Ctrl-C, transfers leadership and finishes the requests before the member stops.
+    stop = GracefulStop.install(vertx.getDelegate(), http.getDelegate());
+    return http.rxListen(config().getInteger("httpPort"), config().getString("httpHost"));
   }
 
   private void answer(HttpServerRequest request) {
     Flowable<String> lines;
-    if (request.method() == HttpMethod.POST) {
-      lines = add(lines(request.toFlowable()));
+    if (request.method() == HttpMethod.POST && request.getParam("amount") != null) {
+      lines = add(request.getParam("amount")).map(String::valueOf).toFlowable();
+    } else if (request.method() == HttpMethod.POST) {
+      lines = addAll(lines(request.toFlowable()));
     } else if (request.path().equals("/events")) {
+      stop.addStream(request.getDelegate());
       lines = node.events().toFlowable().map(event -> event.toJson().encode());
     } else {
       lines = total().map(String::valueOf).toFlowable();
@@ -114,7 +132,7 @@ public class RxCounterServer extends AbstractVerticle {
     if (cause instanceof NumberFormatException) {
       status = 400;
       line = "not an integer; the amounts before it were added: ";
-    } else if (request.method() != HttpMethod.POST) {
+    } else if (request.method() != HttpMethod.POST || cause instanceof RaftException.Rejected) {
       status = 503;
       line = "safe to retry: ";
     } else if (cause instanceof CommandStreamException stream
@@ -130,14 +148,25 @@ public class RxCounterServer extends AbstractVerticle {
     return line + cause.getMessage();
   }
 
+  /** {@code curl -X POST localhost:8101?amount=5} adds one amount. */
+  private Single<Long> add(String amount) {
+    return Single.fromCallable(() -> command(amount))
+        .flatMap(client::rxApply)
+        .map(total -> total.getLong(0));
+  }
+
+  private static Buffer command(String amount) {
+    return Buffer.buffer().appendInt(Integer.parseInt(amount.trim()));
+  }
+
   /**
    * {@code seq 100000 | curl -T - -X POST localhost:8101} adds them all, and gets each total. No
    * more amounts are read than the group can take, and no more applied than totals are read.
    */
-  private Flowable<String> add(Flowable<String> amounts) {
+  private Flowable<String> addAll(Flowable<String> amounts) {
     return amounts
-        .map(line -> Buffer.buffer().appendInt(Integer.parseInt(line.trim())))
-        .compose(RaftFlowables.apply(node.getDelegate(), total -> total.getLong(0)))
+        .map(RxCounterServer::command)
+        .compose(RaftFlowables.apply(client.getDelegate(), total -> total.getLong(0)))
         .map(String::valueOf);
   }
 
@@ -158,11 +187,6 @@ public class RxCounterServer extends AbstractVerticle {
 
   /** {@code curl localhost:8102} */
   private Single<Long> total() {
-    return node.rxRead(Consistency.LINEARIZABLE, Buffer.buffer()).map(total -> total.getLong(0));
-  }
-
-  @Override
-  public Completable rxStop() {
-    return Completable.fromCompletionStage(storage.close().toCompletionStage());
+    return client.rxRead(Consistency.LINEARIZABLE, Buffer.buffer()).map(total -> total.getLong(0));
   }
 }

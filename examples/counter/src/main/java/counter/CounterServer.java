@@ -6,14 +6,21 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
+import io.vertxraft.GracefulStop;
+import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException;
+import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.RaftVerticle;
+import io.vertxraft.SessionOptions;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.console.RaftConsole;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -21,8 +28,7 @@ import java.util.List;
 
 /** A counter that is replicated on three servers and tolerates the failure of one. */
 public class CounterServer extends VerticleBase {
-  private LevelDbStorage storage;
-  private RaftVerticle raft;
+  private RaftClient client;
 
   /** The shared state: every member applies the same commands in the same order. */
   static class Counter implements StateMachine {
@@ -63,18 +69,29 @@ public class CounterServer extends VerticleBase {
     Launcher.launch(new CounterServer(), args);
   }
 
+  /** Deploys the member. What a verticle creates is closed with it, so there is no stop method. */
   @Override
   public Future<?> start() {
     String id = config().getString("nodeId");
     RaftOptions options = new RaftOptions(config().getJsonObject("raft")).setNodeId(id);
-    String directory = config().getString("directory");
-    storage = LevelDbStorage.create(new LevelDbOptions().setDirectory(directory));
-    raft = new RaftVerticle(options, Counter::new, storage, GrpcTransport.create(vertx));
-    HttpServer http = vertx.createHttpServer().requestHandler(this::answer);
-    return vertx
-        .deployVerticle(raft)
-        .compose(
-            done -> http.listen(config().getInteger("httpPort"), config().getString("httpHost")));
+    LevelDbStorage storage =
+        LevelDbStorage.create(new LevelDbOptions().setDirectory(config().getString("directory")));
+    RaftVerticle raft =
+        new RaftVerticle(options, Counter::new, storage, GrpcTransport.create(vertx));
+    return vertx.deployVerticle(raft).compose(deployed -> serve(raft.node()));
+  }
+
+  private Future<?> serve(RaftNode node) {
+    // A client retries through a failover, and its session applies each command only once.
+    client = node.client(new SessionOptions());
+    node.advertise(RaftStatus.CONSOLE_URL, config().getString("url") + "/raft/");
+    Router router = Router.router(vertx);
+    router.route("/raft/*").subRouter(RaftConsole.create(vertx, node).router());
+    router.route().handler(routing -> answer(routing.request()));
+    HttpServer http = vertx.createHttpServer().requestHandler(router);
+    // On SIGTERM or Ctrl-C, transfers leadership and finishes the requests before the member stops.
+    GracefulStop.install(vertx, http);
+    return http.listen(config().getInteger("httpPort"), config().getString("httpHost"));
   }
 
   /** {@code curl -d 5 localhost:8101} adds 5, {@code curl localhost:8102} returns the total. */
@@ -84,8 +101,8 @@ public class CounterServer extends VerticleBase {
             ? request
                 .body()
                 .map(body -> Buffer.buffer().appendInt(Integer.parseInt(body.toString().trim())))
-                .compose(raft.node()::apply)
-            : raft.node().read(Consistency.LINEARIZABLE, Buffer.buffer());
+                .compose(client::apply)
+            : client.read(Consistency.LINEARIZABLE, Buffer.buffer());
     total
         .onSuccess(bytes -> request.response().end(bytes.getLong(0) + "\n"))
         .onFailure(cause -> fail(request, cause));
@@ -101,10 +118,5 @@ public class CounterServer extends VerticleBase {
     } else {
       request.response().setStatusCode(504).end("outcome unknown, a retry may add twice: " + why);
     }
-  }
-
-  @Override
-  public Future<?> stop() {
-    return storage == null ? Future.succeededFuture() : storage.close();
   }
 }

@@ -9,10 +9,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.FileNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
-/** Runs a server as a process: reads its options, reports a failed start, and stops it cleanly. */
+/** Runs a server as a process: reads its options, and reports a failed start. */
 final class Launcher {
   private Launcher() {}
 
@@ -25,16 +23,11 @@ final class Launcher {
       // Without class path resolving, Vert.x needs no writable temporary directory.
       FileSystemOptions files = new FileSystemOptions().setClassPathResolvingEnabled(false);
       Vertx vertx = Vertx.vertx(new VertxOptions().setFileSystemOptions(files));
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, id)));
       vertx.deployVerticle(server, new DeploymentOptions().setConfig(config)).await();
+      System.out.println(id + " has its data in " + config.getString("directory"));
+      String url = config.getString("url");
       System.out.println(
-          id
-              + " is listening on http://"
-              + config.getString("httpHost")
-              + ":"
-              + config.getInteger("httpPort")
-              + ", with its data in "
-              + config.getString("directory"));
+          id + " is listening on " + url + ", with its console at " + url + "/raft/");
     } catch (Exception e) {
       System.err.println(id + " cannot start: " + e.getMessage());
       System.exit(1);
@@ -59,23 +52,12 @@ final class Launcher {
     }
     // Relative to the file, so that a node finds its data from any working directory.
     Path directory = file.resolveSibling(config.getString("data")).resolve(id);
+    String host = config.getString("httpHost", "127.0.0.1");
     return config
         .put("nodeId", id)
-        .put("httpHost", config.getString("httpHost", "127.0.0.1"))
+        .put("httpHost", host)
         .put("httpPort", ports.getInteger(id))
+        .put("url", "http://" + host + ":" + ports.getInteger(id))
         .put("directory", directory.toString());
-  }
-
-  /** Undeploys the server: a leader transfers leadership, and then the storage closes. */
-  private static void stop(Vertx vertx, String id) {
-    boolean started = !vertx.deploymentIDs().isEmpty();
-    try {
-      vertx.close().await(20, TimeUnit.SECONDS);
-      if (started) {
-        System.out.println(id + " has stopped");
-      }
-    } catch (TimeoutException e) {
-      System.err.println(id + " did not stop within 20 s");
-    }
   }
 }

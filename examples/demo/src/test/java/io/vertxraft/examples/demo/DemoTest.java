@@ -18,8 +18,11 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,18 @@ class DemoTest {
         .containsPattern("fail-over took [\\d,]+ ms: ")
         .containsPattern("acknowledged writes lost: 0 of [\\d,]+, checked on n\\d, n\\d\\R")
         .containsPattern("acknowledged [\\d,]+, lost 0, fail-overs 1 \\(\\d+ ms\\)");
+  }
+
+  @Test
+  void theKeysOfTheReadmeNeverTakeTwoMembersAway() throws Exception {
+    String keys =
+        Pattern.compile("`(.)` to")
+            .matcher(Files.readString(Path.of("../../README.md")))
+            .results()
+            .map(key -> key.group(1))
+            .collect(Collectors.joining());
+
+    assertThat(keys).as("each fault is followed by its remedy").matches("(kr|ch|a){3,}");
   }
 
   @Test

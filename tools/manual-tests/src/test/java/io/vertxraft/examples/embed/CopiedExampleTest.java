@@ -3,6 +3,7 @@ package io.vertxraft.examples.embed;
 import static io.vertxraft.examples.embed.InstalledLibrary.copy;
 import static io.vertxraft.examples.embed.InstalledLibrary.found;
 import static io.vertxraft.examples.embed.InstalledLibrary.root;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
@@ -10,6 +11,9 @@ import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +53,10 @@ class CopiedExampleTest {
   void theExamplesBuildAndRunAgainstTheInstalledLibrary() throws Exception {
     InstalledLibrary library = new InstalledLibrary(directory);
 
+    Path bank = copy(root().resolve("examples/bank"), directory.resolve("bank"));
+    library.maven(bank, "-q", "package");
+    deposit(bank);
+
     Path counter = copy(root().resolve("examples/counter"), directory.resolve("counter"));
     library.maven(counter, "-q", "package");
     count(counter, ONE, "-jar", "target/counter.jar");
@@ -67,6 +76,23 @@ class CopiedExampleTest {
         "target/counter.jar:target/lib",
         "-m",
         "com.example.counter/counter.CounterServer");
+  }
+
+  /** {@link ReadmeTest} runs three members; this shows that the project's jar runs. */
+  private void deposit(Path bank) throws Exception {
+    int port = FreePorts.next();
+    try (ManagedProcess member =
+        Launcher.jar(bank.resolve("target/bank.jar"), Launcher.LIGHT_JVM)
+            .arguments(String.valueOf(port))
+            .environment(
+                Map.of(
+                    "RAFT_NODE_ID", "n1",
+                    "RAFT_MEMBERS", "n1=127.0.0.1:" + FreePorts.next(),
+                    "RAFT_DATA", "data"))
+            .directory(bank)
+            .start(bank.resolve("n1.log"))) {
+      assertThat(answer(member, port + "/ada/5", "")).isEqualTo(5);
+    }
   }
 
   /**
@@ -90,13 +116,15 @@ class CopiedExampleTest {
       assertThat(rejected.statusCode()).isEqualTo(503);
       assertThat(rejected.body()).startsWith("safe to retry");
 
+      HttpRequest console = HttpRequest.newBuilder(URI.create(url + "/raft/")).build();
+      assertThat(http.send(console, HttpResponse.BodyHandlers.ofString()).body()).contains("<html");
+
       Launcher.Result second = n1.run(timeout);
       assertThat(second.exitCode()).isEqualTo(1);
       assertThat(second.output()).contains("n1 cannot start: ");
 
       server.terminate();
       server.awaitExit(timeout);
-      assertThat(server.output()).contains("n1 has stopped");
     }
   }
 
@@ -149,19 +177,45 @@ class CopiedExampleTest {
                 .start(example.resolve("n" + i + ".log")));
       }
       for (int i = 1; i <= 3; i++) {
-        assertThat(answer(servers.get(i - 1), ports.get(i - 1), amounts))
+        assertThat(answer(servers.get(i - 1), ports.get(i - 1) + "/", amounts))
             .isEqualTo((long) AMOUNT * i);
       }
-      assertThat(answer(servers.get(2), ports.get(2), null)).isEqualTo(3L * AMOUNT);
+      assertThat(answer(servers.get(2), ports.get(2) + "/", null)).isEqualTo(3L * AMOUNT);
+      stopDuringARequest(servers.get(0), ports.get(0));
+      assertThat(answer(servers.get(1), ports.get(1) + "/?amount=2", "2"))
+          .isEqualTo(3L * AMOUNT + 3);
     } finally {
       servers.forEach(ManagedProcess::close);
     }
   }
 
+  /** Adds 1 with a request whose body arrives only after SIGTERM has reached the server. */
+  private static void stopDuringARequest(ManagedProcess server, int port) throws Exception {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      OutputStream out = socket.getOutputStream();
+      out.write("POST / HTTP/1.1\r\nHost: n1\r\nContent-Length: 1\r\n\r\n".getBytes(US_ASCII));
+      server.terminate();
+      server.await("the port to close", Duration.ofMinutes(1), () -> !isListening(port));
+      out.write('1');
+      assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+          .startsWith("HTTP/1.1 200")
+          .contains(String.valueOf(3 * AMOUNT + 1));
+    }
+    server.awaitExit(Duration.ofMinutes(1));
+  }
+
+  private static boolean isListening(int port) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return socket.isConnected();
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
   /** The last total. Asks until the group serves: a leader that is missing takes no command. */
-  private long answer(ManagedProcess server, int port, String amounts) throws Exception {
+  private long answer(ManagedProcess server, String portAndPath, String amounts) throws Exception {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + portAndPath))
             .timeout(Duration.ofMinutes(1));
     if (amounts != null) {
       request.POST(HttpRequest.BodyPublishers.ofString(amounts));

@@ -46,13 +46,7 @@ class ReadmeTest {
       Pattern.compile(
           "testkit|manual-tests|harness|junit|assertj|apiguardian|byte-buddy|rx|surefire");
 
-  /** What an editor adds to the README's code. */
-  private static final String IMPORTS =
-      """
-      import io.vertx.core.Vertx;
-      import io.vertx.ext.web.Router;
-      import io.vertxraft.app.*;
-      """;
+  private static final Path BANK = Path.of("../../examples/bank/src/main/java/Bank.java");
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, String> ports = new HashMap<>();
@@ -78,7 +72,7 @@ class ReadmeTest {
 
   private void compile(String header, String... options) throws IOException {
     Path source = directory.resolve("Bank.java");
-    Files.writeString(source, header + IMPORTS + shown("README.md", "public class Bank"));
+    Files.writeString(source, header + Files.readString(BANK));
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.addAll(
         List.of("-proc:none", "-d", directory.resolve("classes").toString(), source.toString()));
@@ -94,6 +88,8 @@ class ReadmeTest {
     assertThat(shown("README.md", "public class Bank").lines())
         .hasSizeLessThanOrEqualTo(20)
         .allMatch(line -> line.length() <= 120);
+    assertThat(Files.readString(BANK))
+        .containsIgnoringWhitespaces(shown("README.md", "public class Bank"));
     compile("", "-cp", CLASS_PATH);
   }
 
@@ -104,8 +100,8 @@ class ReadmeTest {
     List<String> lines = withFreePorts(shown("README.md", "RAFT_MEMBERS")).lines().toList();
     List<Launcher> members = new ArrayList<>();
     String shared = lines.stream().filter(line -> line.startsWith("export")).findFirst().get();
-    for (String line : lines.stream().filter(each -> each.contains("Bank.java")).toList()) {
-      String port = line.replaceAll(".*Bank.java (\\d+).*", "$1");
+    for (String line : lines.stream().filter(each -> each.contains("bank.jar")).toList()) {
+      String port = line.replaceAll(".*bank.jar (\\d+).*", "$1");
       members.add(
           java("-cp", CLASS_PATH + File.pathSeparator + "classes", "Bank", port)
               .environment(variables(shared + " " + line + " RAFT_SNAPSHOTS_ENTRIES=3")));
