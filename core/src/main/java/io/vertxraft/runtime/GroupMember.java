@@ -197,7 +197,9 @@ final class GroupMember {
             () -> applier.sessions().isReadOnly(),
             logTime::isAwaited);
     this.hosted = new HostedMember(parts, health, replicas, views);
-    this.turns = new TurnSequence(identity, effects);
+    this.turns =
+        new TurnSequence(
+            identity, effects, handshake, router, finalizer, calls.memberPolls(), hosted);
     WritePath path = new WritePath(proposals, applier, snapshots);
     this.receiver =
         new MessageReceiver(parts, path, handshake, identity, health, status, failureSink);
@@ -207,8 +209,6 @@ final class GroupMember {
   /** Adds the links that lead back to earlier stages, which no constructor can be given. */
   private void connectStages(WritePath path) {
     host.connect(turns::endTurn);
-    turns.observe(
-        identity::turnEnded, handshake::turnEnded, router::turnEnded, finalizer::turnEnded);
     host.watch(List.of(() -> isLeaseAskedFor = false, health::check, views::refresh));
     logWriter.connect(effects::send, router::release);
     applier.connect(
@@ -311,13 +311,7 @@ final class GroupMember {
     bootstrap = new BootstrapCalls(parts, peers.calls());
     router.start(endpoint, peers.calls());
     notices.start(peers.calls());
-    effects.start(endpoint, peers.reads());
-    turns.observe(
-        peers.membership()::turnEnded,
-        peers.removal()::turnEnded,
-        calls.memberPolls()::turnEnded,
-        hosted::turnEnded,
-        room::turnEnded);
+    turns.start(peers, room);
     receiver.start(peers, calls.admin(), hosted);
     replicas.start(peers.calls());
     identity.start(endpoint);

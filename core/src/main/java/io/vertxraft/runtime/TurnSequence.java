@@ -1,38 +1,67 @@
 package io.vertxraft.runtime;
 
 import io.vertxraft.consensus.Effects;
+import io.vertxraft.runtime.command.ProposalRouter;
+import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.identity.MemberIdentity;
-import java.util.ArrayList;
-import java.util.List;
+import io.vertxraft.runtime.identity.StartupHandshake;
+import io.vertxraft.runtime.membership.MemberPolls;
 
 /**
  * Ends a turn of the consensus core: executes its effects, and then notifies the components that
  * follow the core's state, in a fixed order. Confined to the node's context.
- *
- * <p>The components are in a list so that the JIT compiler compiles each of them once. It would
- * inline direct calls into one huge method, and repeat that for each caller.
  */
 final class TurnSequence {
   private final MemberIdentity identity;
   private final EffectExecutor effects;
-  private final List<Runnable> observers = new ArrayList<>();
+  private final StartupHandshake handshake;
+  private final ProposalRouter router;
+  private final UpgradeFinalizer finalizer;
+  private final MemberPolls memberPolls;
+  private final HostedMember hosted;
 
-  TurnSequence(MemberIdentity identity, EffectExecutor effects) {
+  /** Null until the member starts, like the next field. */
+  private PeerServices peers;
+
+  private LogRoom room;
+
+  TurnSequence(
+      MemberIdentity identity,
+      EffectExecutor effects,
+      StartupHandshake handshake,
+      ProposalRouter router,
+      UpgradeFinalizer finalizer,
+      MemberPolls memberPolls,
+      HostedMember hosted) {
+    this.hosted = hosted;
     this.identity = identity;
     this.effects = effects;
+    this.handshake = handshake;
+    this.router = router;
+    this.finalizer = finalizer;
+    this.memberPolls = memberPolls;
   }
 
-  /** Adds components that are notified at the end of each turn, after those added before. */
-  void observe(Runnable... more) {
-    observers.addAll(List.of(more));
+  void start(PeerServices newPeers, LogRoom newRoom) {
+    room = newRoom;
+    peers = newPeers;
+    effects.start(newPeers.endpoint(), newPeers.reads());
   }
 
   void endTurn(Effects decided) {
     // Update the transport first, so that messages to new members can be routed.
     identity.followMembers();
     effects.execute(decided);
-    for (int i = 0; i < observers.size(); i++) {
-      observers.get(i).run();
+    identity.turnEnded();
+    handshake.turnEnded();
+    router.turnEnded();
+    finalizer.turnEnded();
+    if (peers != null) {
+      peers.membership().turnEnded();
+      peers.removal().turnEnded();
+      memberPolls.turnEnded();
+      hosted.turnEnded();
+      room.turnEnded();
     }
   }
 }
