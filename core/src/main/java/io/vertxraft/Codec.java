@@ -111,7 +111,7 @@ public interface Codec<T> {
    * number: NaN, an infinity, or a decimal with more digits than a {@code double} has.
    */
   static Codec<JsonObject> json() {
-    return of(JsonTrees::encode, Buffer::toJsonObject);
+    return of(JsonTrees::encode, JsonTrees::decode);
   }
 
   /**

@@ -241,7 +241,7 @@ class JsonCodecTest {
     bean.hidden = 1;
     assertRefused(codec, bean, "$.hidden would arrive with another value");
     assertRefused(codec, new SubBean(), "SubBean and would arrive as");
-    assertRefused(codec, new WiderBean(), "Unrecognized field \"more\"");
+    assertRefused(codec, new WiderBean(), "has no property 'more'");
   }
 
   public static class Parent {

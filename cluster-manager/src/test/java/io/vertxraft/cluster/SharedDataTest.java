@@ -187,7 +187,7 @@ class SharedDataTest extends ClusterTestBase {
     AsyncMap<String, byte[]> map = await(node().vertx.sharedData().getAsyncMap("prices"));
 
     assertThatThrownBy(() -> await(map.put("tea", new byte[3 << 20])))
-        .hasMessage("value of 3145729 bytes for '\"tea' in map 'prices' exceeds 1048576");
+        .hasMessage("value of 3145729 bytes in map 'prices' exceeds 1048576");
   }
 
   @Test

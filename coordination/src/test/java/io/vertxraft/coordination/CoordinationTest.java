@@ -21,6 +21,8 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.examples.harness.Await;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -263,7 +265,8 @@ class CoordinationTest {
 
     assertThat(
             failure(map.put("tea", "2", new PutOptions().setIfVersion(0)), Reason.VERSION_CONFLICT))
-        .contains("'tea' in map 'prices' has version " + first + ", not 0");
+        .contains("the entry in map 'prices' has version " + first + ", not 0")
+        .doesNotContain("tea");
     long second = result(map.put("tea", "2", new PutOptions().setIfVersion(first)));
     result(map.put("milk", "3"));
     assertThat(result(map.getEntry("tea")).version()).isEqualTo(second).isGreaterThan(first);
@@ -289,12 +292,30 @@ class CoordinationTest {
     assertThat(failure(map(a).get("k".repeat(65_537)), Reason.TOO_LARGE))
         .isEqualTo("key of 65537 bytes in map 'prices' exceeds 65536");
     assertThat(failure(map(a).put("tea", "v".repeat(3 << 20)), Reason.TOO_LARGE))
-        .isEqualTo("value of 3145728 bytes for 'tea' in map 'prices' exceeds 1048576");
+        .isEqualTo("value of 3145728 bytes in map 'prices' exceeds 1048576");
     failure(a.election("é".repeat(513)).campaign(), Reason.TOO_LARGE);
     failure(a.counter("\ud800").get(), Reason.INVALID);
     failure(map(a).put("\ud800", "v"), Reason.INVALID);
     failure(map(a).put("k", "v", new PutOptions().setTtlMs(-1)), Reason.INVALID);
     result(a.lock("x".repeat(1_024), 60_000));
+  }
+
+  @Test
+  void failuresOfMapsQuoteNoKeyOrValue() {
+    result(map(a).put("SECRET", "{\"SECRET\":SECRET}"));
+
+    for (Future<?> call :
+        List.<Future<?>>of(
+            map(a).put("SECRET", "SECRET", new PutOptions().setIfVersion(0)),
+            map(a).put("SECRET", "x".repeat(2 << 20)),
+            a.map("prices", Codec.string(), Codec.json()).get("SECRET"),
+            a.map("prices", Codec.string(), Codec.json()).entries(),
+            a.map("prices", Codec.json(), Codec.string()).keys())) {
+      until(call::isComplete);
+      StringWriter trace = new StringWriter();
+      call.cause().printStackTrace(new PrintWriter(trace));
+      assertThat(trace.toString()).contains("map 'prices'").doesNotContain("SECRET");
+    }
   }
 
   @Test

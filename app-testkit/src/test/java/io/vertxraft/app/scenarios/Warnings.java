@@ -12,6 +12,7 @@ import java.util.logging.SimpleFormatter;
 public final class Warnings extends Handler implements AutoCloseable {
   private final Logger logger = Logger.getLogger("io.vertxraft");
   private final List<String> messages = new CopyOnWriteArrayList<>();
+  private final List<String> traces = new CopyOnWriteArrayList<>();
 
   public Warnings() {
     logger.addHandler(this);
@@ -21,10 +22,16 @@ public final class Warnings extends Handler implements AutoCloseable {
     return messages.stream().filter(message -> message.contains(text)).toList();
   }
 
+  /** Returns the warnings with their stack traces. */
+  public String text() {
+    return String.join("", traces);
+  }
+
   @Override
   public void publish(LogRecord entry) {
     if (entry.getLevel().intValue() >= Level.WARNING.intValue()) {
       messages.add(new SimpleFormatter().formatMessage(entry));
+      traces.add(new SimpleFormatter().format(entry));
     }
   }
 

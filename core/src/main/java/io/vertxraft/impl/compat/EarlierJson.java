@@ -2,6 +2,7 @@ package io.vertxraft.impl.compat;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.Redaction;
 import io.vertxraft.impl.release.Since;
 
 /** The JSON mapping of earlier releases, which knew only objects. */
@@ -10,11 +11,19 @@ public final class EarlierJson {
   private EarlierJson() {}
 
   public static Buffer encode(Object value) {
-    return JsonObject.mapFrom(value).toBuffer();
+    try {
+      return JsonObject.mapFrom(value).toBuffer();
+    } catch (RuntimeException e) {
+      throw Redaction.of(e, value == null ? Object.class : value.getClass());
+    }
   }
 
   public static <T> T decode(Buffer bytes, Class<T> type) {
-    return bytes.toJsonObject().mapTo(type);
+    try {
+      return bytes.toJsonObject().mapTo(type);
+    } catch (RuntimeException e) {
+      throw Redaction.of(e, type);
+    }
   }
 
   /**
@@ -28,7 +37,7 @@ public final class EarlierJson {
         return bytes;
       }
     } catch (RuntimeException e) {
-      refusal.addSuppressed(e);
+      refusal.addSuppressed(Redaction.of(e, JsonObject.class));
     }
     throw refusal;
   }

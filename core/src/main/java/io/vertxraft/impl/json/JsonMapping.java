@@ -74,13 +74,29 @@ public final class JsonMapping<T> {
   public Buffer encode(T value) throws IOException {
     Mappers current = mappers.get();
     try {
-      return checked(current, value, write(current.extended(), value));
+      return checked(current, value, writeRedacted(current.extended(), value));
     } catch (IOException | RuntimeException first) {
       try {
         return checked(current, value, current.original().writeValueAsBytes(value));
       } catch (IOException | RuntimeException second) {
         throw first;
       }
+    }
+  }
+
+  /**
+   * Returns whether a failure to encode has the form of a failed round-trip check. A model puts
+   * that message into its reply, which members of all releases compare, so it must never change.
+   */
+  public static boolean isReplicated(Exception failure) {
+    return failure.getMessage() != null && failure.getMessage().startsWith("$");
+  }
+
+  private byte[] writeRedacted(ObjectMapper mapper, T value) throws IOException {
+    try {
+      return write(mapper, value);
+    } catch (IOException e) {
+      throw isReplicated(e) ? e : Redaction.of(e, type.getRawClass());
     }
   }
 
@@ -97,8 +113,10 @@ public final class JsonMapping<T> {
     try {
       received = decode(current, bytes);
     } catch (IOException | RuntimeException e) {
+      Exception cause = Redaction.of(e, type.getRawClass(), true);
       throw new IllegalArgumentException(
-          format("its JSON cannot be decoded as %s: %s", type.toCanonical(), e.getMessage()), e);
+          format("its JSON cannot be decoded as %s: %s", type.toCanonical(), cause.getMessage()),
+          cause);
     }
     String difference = new RoundTrip(current).difference(type.getRawClass(), value, received);
     if (difference != null) {
@@ -113,7 +131,13 @@ public final class JsonMapping<T> {
    * @throws IOException or a runtime exception if the bytes are not a value of the type
    */
   public T decode(Buffer bytes) throws IOException {
-    return decode(mappers.get(), bytes);
+    try {
+      return decode(mappers.get(), bytes);
+    } catch (IOException e) {
+      throw Redaction.of(e, type.getRawClass());
+    } catch (RuntimeException e) {
+      throw Redaction.of(e, type.getRawClass());
+    }
   }
 
   private T decode(Mappers current, Buffer bytes) throws IOException {

@@ -23,11 +23,20 @@ public final class JsonTrees {
    */
   public static Buffer encode(JsonObject object) {
     Buffer bytes = object.toBuffer();
-    String difference = difference(object, bytes.toJsonObject());
+    String difference = difference(object, decode(bytes));
     if (difference != null) {
       throw new IllegalArgumentException("$" + difference);
     }
     return bytes;
+  }
+
+  /** Decodes an object; a failure does not quote the bytes. */
+  public static JsonObject decode(Buffer bytes) {
+    try {
+      return bytes.toJsonObject();
+    } catch (RuntimeException e) {
+      throw Redaction.of(e, JsonObject.class);
+    }
   }
 
   /** Returns the path to the first difference and its description, or null if there is none. */

@@ -15,7 +15,7 @@ final class CommandValidation {
   /** The result for an entry without commands, or if there is no validator. */
   static final int UNVALIDATED = -1;
 
-  /** Parsers quote their input, which may be large. */
+  /** The application's validator or codec may quote its input, which may be large. */
   private static final int CAUSE_CHARS_MAX = 1_000;
 
   private final String nodeId;

@@ -55,7 +55,7 @@ class CompatArchitectureTest {
           "server.impl.StartTrouble", "the JDK reports a foreign address only in words",
           "server.impl.HeapWatch", "the JDK reports an exhausted heap only in words",
           "leveldb.impl.directory.SystemErrors", "the JDK reports an errno only in words",
-          "app.impl.model.Replies", "a message that is a path is part of the format of replies",
+          "impl.json.JsonMapping", "a message that is a path is part of the format of replies",
           "impl.quorum.MemberJudge", "it matches two texts of one status, whatever their wording");
 
   @Test

@@ -49,6 +49,7 @@ import io.vertxraft.app.impl.json.values.KotlinData;
 import io.vertxraft.app.impl.json.values.Shapes;
 import io.vertxraft.app.impl.json.values.Singletons;
 import io.vertxraft.impl.json.JsonMapping;
+import io.vertxraft.impl.json.Redaction;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -229,12 +230,23 @@ public final class JsonFormat {
    */
   public Codec<Object> inputCodec(JavaType type, String what) {
     Codec<Object> plain = codec(inputs, type, what, UnaryOperator.identity());
+    Codec.Step<Buffer, Object> sorting =
+        redacted(type, bytes -> SortedInputs.read(sortingReader().forType(type), bytes.getBytes()));
     return Codec.of(
         plain::encode,
-        bytes ->
-            SortedInputs.hasMarks(bytes)
-                ? SortedInputs.read(sortingReader().forType(type), bytes.getBytes())
-                : plain.decode(bytes));
+        bytes -> SortedInputs.hasMarks(bytes) ? sorting.apply(bytes) : plain.decode(bytes));
+  }
+
+  /** Removes values and map keys from the failures of a decoder. */
+  private static Codec.Step<Buffer, Object> redacted(
+      JavaType type, Codec.Step<Buffer, Object> decoder) {
+    return bytes -> {
+      try {
+        return decoder.apply(bytes);
+      } catch (IOException | RuntimeException e) {
+        throw Redaction.of(e, type.getRawClass());
+      }
+    };
   }
 
   private synchronized ObjectReader sortingReader() {
@@ -258,7 +270,7 @@ public final class JsonFormat {
       // The most common reply, which every member encodes: the same bytes without a generator.
       return Codec.of(
           value -> Buffer.buffer(value.toString().getBytes(US_ASCII)),
-          bytes -> Long.valueOf(bytes.toString(US_ASCII)));
+          redacted(type, bytes -> Long.valueOf(bytes.toString(US_ASCII))));
     }
     // Members compare the encoded replies, so only a caller's decoding looks at the order.
     ObjectMapper receiver =
@@ -352,7 +364,7 @@ public final class JsonFormat {
     ObjectReader reader =
         adjust.apply(mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS));
     Codec.Step<Buffer, Object> decoder =
-        bytes -> SurrogateReader.readValue(reader, bytes.getBytes());
+        redacted(type, bytes -> SurrogateReader.readValue(reader, bytes.getBytes()));
     if (LOSSLESS.contains(type.getRawClass())) {
       ObjectWriter writer = mapper.writerFor(type);
       return Codec.of(value -> Buffer.buffer(writer.writeValueAsBytes(value)), decoder);
@@ -370,7 +382,7 @@ public final class JsonFormat {
     }
   }
 
-  /** Returns an exception's message without the input that Jackson quotes. */
+  /** Returns an exception's message without the location and path that Jackson appends. */
   public static String reason(Exception e) {
     return e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
   }

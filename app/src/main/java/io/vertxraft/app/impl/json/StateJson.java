@@ -34,6 +34,8 @@ import io.vertxraft.app.impl.json.values.JsonText;
 import io.vertxraft.app.impl.json.values.Shapes;
 import io.vertxraft.app.impl.json.values.Sharing;
 import io.vertxraft.impl.json.JsonMapping;
+import io.vertxraft.impl.json.MappingFailures;
+import io.vertxraft.impl.json.Redaction;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -52,7 +54,6 @@ import java.util.stream.Stream;
  */
 public final class StateJson<S> {
   private static final Description UNKNOWN = new Description(new TreeMap<>(), new TreeMap<>());
-  private static final int PATH_CHARS_MAX = 200;
 
   /** Shared objects are linked if their repetition would give the JSON more values. */
   private static final long REPEATED_VALUES_MAX = 2_000_000;
@@ -302,7 +303,7 @@ public final class StateJson<S> {
     } catch (Fingerprint.Rejection e) {
       throw new IOException(name(path) + e.getMessage(), e);
     } catch (JsonMappingException e) {
-      throw new IOException(describe(e, path), e);
+      throw new IOException(describe(e, path), redact(e));
     }
   }
 
@@ -379,6 +380,8 @@ public final class StateJson<S> {
           : "the state cannot be read back from its JSON: "
               + describe(e, path)
               + (e instanceof InvalidDefinitionException ? TypeCheck.IF_OF_LIBRARY : "");
+    } catch (IOException e) {
+      throw redact(e);
     }
   }
 
@@ -498,19 +501,15 @@ public final class StateJson<S> {
     return type.getRawClass().getSimpleName() + path;
   }
 
-  /** Describes a failure with its path, but without the keys of maps, which are data. */
+  /** Describes a failure with its path, but without values and the keys of maps. */
   public String describe(JsonMappingException failure, String base) {
-    StringBuilder path = new StringBuilder(name(base));
-    for (JsonMappingException.Reference step : failure.getPath()) {
-      boolean isElement = step.getFieldName() == null || step.getFrom() instanceof Map;
-      if (path.length() < PATH_CHARS_MAX) {
-        path.append(isElement ? "[*]" : "." + step.getFieldName());
-      }
-    }
-    return failure instanceof UnrecognizedPropertyException unknown
-        ? format(
-            "%s has no property '%s' (at %s)",
-            unknown.getReferringClass().getName(), unknown.getPropertyName(), path)
-        : format("%s (at %s)", failure.getOriginalMessage(), path);
+    return format(
+        "%s (at %s)",
+        MappingFailures.problem(failure, true), name(base) + MappingFailures.path(failure, true));
+  }
+
+  /** Returns a failure to read or write the state without values and the keys of maps. */
+  public IOException redact(IOException failure) {
+    return Redaction.of(failure, type.getRawClass(), true);
   }
 }

@@ -60,9 +60,23 @@ final class RecordType implements ValueType {
         throw new IllegalArgumentException(format("%s has no component %s", components, name));
       }
       in.nextToken();
-      values[component.position()] = component.type().readOrAbsent(in);
+      values[component.position()] = read(component, in);
     }
     return components.create(values);
+  }
+
+  /** Names the field of a scalar that does not fit, because the message does not quote it. */
+  private Object read(Component component, JsonParser in) throws IOException {
+    try {
+      return component.type().readOrAbsent(in);
+    } catch (IllegalArgumentException e) {
+      if (!(component.type() instanceof Scalar)) {
+        throw e;
+      }
+      String field = components.name(component.position());
+      throw new IllegalArgumentException(
+          format("%s (field %s of %s)", e.getMessage(), field, components), e);
+    }
   }
 
   @Override

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -98,7 +97,16 @@ record Scalar(
   }
 
   private static <T> void add(
-      Class<T> type, boolean isText, Function<T, String> format, Function<String, T> parser) {
+      Class<T> type, boolean isText, Function<T, String> format, Function<String, T> quoting) {
+    Function<String, T> parser =
+        text -> {
+          try {
+            return quoting.apply(text);
+          } catch (RuntimeException e) {
+            // No cause, because it quotes the text.
+            throw new IllegalArgumentException("it has no valid " + type.getSimpleName());
+          }
+        };
     Function<Object, String> untyped = value -> format.apply(type.cast(value));
     Comparator<Object> order = Comparable.class.isAssignableFrom(type) ? Scalar::naturally : null;
     KNOWN.put(
@@ -120,8 +128,7 @@ record Scalar(
 
   private static String languageTag(Locale locale) {
     if (!Locale.forLanguageTag(locale.toLanguageTag()).equals(locale)) {
-      throw new IllegalArgumentException(
-          Text.format("the locale %s is ill-formed: use Locale.forLanguageTag", locale));
+      throw new IllegalArgumentException("a locale is ill-formed: use Locale.forLanguageTag");
     }
     return locale.toLanguageTag();
   }
@@ -199,10 +206,6 @@ record Scalar(
     if (in.currentToken() == null || !in.currentToken().isScalarValue()) {
       throw new IllegalArgumentException("it has " + in.currentToken() + " instead of a " + kind);
     }
-    try {
-      return parse(in.getText());
-    } catch (DateTimeException | IndexOutOfBoundsException | ArithmeticException e) {
-      throw new IllegalArgumentException("it has no valid " + kind, e);
-    }
+    return parse(in.getText());
   }
 }

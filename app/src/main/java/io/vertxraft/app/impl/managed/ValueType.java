@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.vertxraft.impl.json.Redaction;
 import java.io.IOException;
 import java.util.Map;
 
@@ -91,7 +92,7 @@ interface ValueType {
       expect(in.nextToken(), null);
       return value;
     } catch (IOException e) {
-      throw new IllegalArgumentException("it is not valid JSON", e);
+      throw new IllegalArgumentException("it is not valid JSON", Redaction.of(e, Object.class));
     }
   }
 

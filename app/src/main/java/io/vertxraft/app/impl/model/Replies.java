@@ -9,6 +9,7 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Revised;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.impl.json.JsonMapping;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 
@@ -36,7 +37,7 @@ public final class Replies {
     } catch (Exception e) {
       LOG.log(Logger.Level.WARNING, format("the reply of %s cannot be encoded", request), e);
       // Replies must be equal on all members, which only the path of a round-trip check is.
-      boolean isPath = e.getMessage() != null && e.getMessage().startsWith("$");
+      boolean isPath = JsonMapping.isReplicated(e);
       return Buffer.buffer()
           .appendByte(NOT_ENCODED)
           .appendString(isPath ? e.getMessage() : "see the member's log for the cause");

@@ -236,7 +236,9 @@ final class SnapshotFiles {
           ? json.readNewer(file, details.marks(), details.state(), lost)
           : json.read(file, details.marks(), lost);
     } catch (JsonMappingException e) {
-      throw misfit(model, writtenBy, json.describe(e, ""), e);
+      throw misfit(model, writtenBy, json.describe(e, ""), json.redact(e));
+    } catch (IOException e) {
+      throw json.redact(e);
     }
   }
 

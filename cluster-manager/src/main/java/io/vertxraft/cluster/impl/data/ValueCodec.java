@@ -11,6 +11,7 @@ import io.vertx.core.shareddata.ClusterSerializable;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.impl.json.Redaction;
 import java.io.IOException;
 import java.util.List;
 
@@ -164,7 +165,9 @@ public final class ValueCodec {
     } catch (CoordinationException e) {
       throw e;
     } catch (IOException | ReflectiveOperationException | RuntimeException e) {
-      throw new CoordinationException(Reason.INVALID, "cannot decode a key or value: " + e, e);
+      Exception cause = Redaction.of(e, Object.class);
+      throw new CoordinationException(
+          Reason.INVALID, "cannot decode a key or value: " + cause, cause);
     }
   }
 

@@ -2,13 +2,16 @@ package io.vertxraft.cluster.impl.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import java.io.ObjectInputStream;
+import java.io.PrintWriter;
 import java.io.Serializable;
+import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Instant;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class ValueCodecTest {
@@ -110,6 +114,20 @@ class ValueCodecTest {
     }
     assertThatThrownBy(() -> codec.encode(new Box(new Object())))
         .hasMessageContaining("NotSerializableException");
+  }
+
+  @Test
+  void failuresQuoteNoKeyOrValue() {
+    for (ThrowingCallable call :
+        List.<ThrowingCallable>of(
+            () -> codec.decode(Bytes.of("o{\"a\":SECRET}")),
+            () -> codec.decode(Bytes.of("a[SECRET]")))) {
+      StringWriter trace = new StringWriter();
+      catchThrowable(call).printStackTrace(new PrintWriter(trace));
+      assertThat(trace.toString())
+          .contains("CoordinationException: cannot")
+          .doesNotContain("SECRET");
+    }
   }
 
   @Test

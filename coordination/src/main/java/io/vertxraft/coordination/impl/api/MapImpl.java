@@ -145,8 +145,8 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
       throw new CoordinationException(
           Reason.VERSION_CONFLICT,
           format(
-              "'%s' in map '%s' has version %d, not %d: read it again",
-              op.key(), name, reply.previous(), op.condition().version()));
+              "the entry in map '%s' has version %d, not %d: read it again",
+              name, reply.previous(), op.condition().version()));
     }
     return reply.value();
   }

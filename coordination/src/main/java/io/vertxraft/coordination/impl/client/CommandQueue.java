@@ -117,7 +117,7 @@ final class CommandQueue {
   Call submit(Op op) {
     Call call = new Call(op, scheduler.nanoTime() + MILLISECONDS.toNanos(timeoutMs));
     try {
-      op.check();
+      Protocol.checkBeforeSending(op);
     } catch (CoordinationException e) {
       call.reply.fail(e);
       return call;

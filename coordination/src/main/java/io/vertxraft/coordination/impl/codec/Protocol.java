@@ -121,8 +121,38 @@ public final class Protocol {
     }
   }
 
+  /**
+   * Checks an operation on the client like {@link Op#check}, but names no key. So the message of
+   * {@link #checkValue} reaches only a client that skips this check.
+   */
+  public static void checkBeforeSending(Op op) {
+    Op change = op instanceof Op.Bound bound ? bound.change() : op;
+    if (change instanceof Op.Put put) {
+      checkEntry(put.map(), put.key(), put.value(), put.condition().value());
+    } else if (change instanceof Op.Remove remove) {
+      checkEntry(remove.map(), remove.key(), remove.condition().value());
+    }
+    op.check();
+  }
+
+  private static void checkEntry(String map, Bytes key, Bytes... values) {
+    checkKey(map, key);
+    for (Bytes value : values) {
+      if (isTooLarge(value)) {
+        throw tooLarge(
+            format(
+                "value of %d bytes in map '%s' exceeds %d", value.length(), map, VALUE_BYTES_MAX));
+      }
+    }
+  }
+
+  private static boolean isTooLarge(Bytes value) {
+    return value != null && value.length() > VALUE_BYTES_MAX;
+  }
+
+  /** The message is part of a reply that voters of all releases compare, so it must not change. */
   static void checkValue(String map, Bytes key, Bytes value) {
-    if (value != null && value.length() > VALUE_BYTES_MAX) {
+    if (isTooLarge(value)) {
       throw tooLarge(
           format(
               "value of %d bytes for '%s' in map '%s' exceeds %d",

@@ -151,7 +151,9 @@ class StateMachineTest {
 
   @Test
   void votersCheckSizesAndRangesThemselves() {
-    refusal(1, put("k", Protocol.VALUE_BYTES_MAX + 1), Reason.TOO_LARGE);
+    // Voters of earlier releases compare this text.
+    assertThat(refusal(1, put("k", Protocol.VALUE_BYTES_MAX + 1), Reason.TOO_LARGE))
+        .startsWith("value of 1048577 bytes for 'k' in map '");
     refusal(1, put("k".repeat(Protocol.KEY_BYTES_MAX + 1), 0), Reason.TOO_LARGE);
     refusal(1, new Op.Add("n".repeat(1_025), 1), Reason.TOO_LARGE);
     refusal(1, lock(1, Long.MAX_VALUE), Reason.INVALID);

@@ -128,8 +128,7 @@ final class KvSnapshotLoad {
     int keyEnd = position + 2 + rest.getUnsignedShort(position);
     KvKey key = KvKey.ofUtf8(rest.getBytes(position + 2, keyEnd));
     if (key.compareTo(lastKey) <= 0) {
-      throw new IllegalArgumentException(
-          String.format(Locale.ROOT, "the key '%s' comes after '%s'", key, lastKey));
+      throw new IllegalArgumentException("a key comes after an equal or greater one");
     }
     int valueAt = keyEnd + 20;
     Buffer value = rest.slice(valueAt, valueAt + rest.getInt(keyEnd + 16));

@@ -240,7 +240,7 @@ class KvSnapshotTest {
     assertRefused(
         snapshot -> snapshot.content.put("more", snapshot.content.get("entries-000000").copy()),
         "'more'",
-        "comes after");
+        ": a key comes after an equal or greater one");
   }
 
   private static int keyBytes(MemorySnapshot snapshot) {

@@ -254,8 +254,10 @@ public final class ValueKeys extends SimpleModule {
         }
         return constructor.newInstance(component == UUID.class ? UUID.fromString(text) : text);
       } catch (ReflectiveOperationException | IllegalArgumentException e) {
+        // The JDK's parsers quote the key.
+        Throwable cause = e instanceof ReflectiveOperationException ? e : null;
         throw JsonMappingException.from(
-            context, format("a key is no valid %s", type.getRawClass().getName()), e);
+            context, format("a key is no valid %s", type.getRawClass().getName()), cause);
       }
     }
   }

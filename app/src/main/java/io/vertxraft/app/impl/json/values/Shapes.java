@@ -16,6 +16,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonMapping;
+import io.vertxraft.impl.json.Redaction;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -167,7 +168,8 @@ public final class Shapes {
     try {
       return mapping.extendedMapper().writeValueAsString(value);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e.getOriginalMessage(), e);
+      JsonProcessingException cause = Redaction.of(e, value.getClass());
+      throw new IllegalArgumentException(cause.getOriginalMessage(), cause);
     }
   }
 
