@@ -143,7 +143,7 @@ class PayloadsInErrorsTest {
       assertRedacted(catchThrowable(() -> machine.changes(bytes, 1, 1)), expected);
       assertRedacted(catchThrowable(() -> group.node.typed(codec, codec).decode(bytes)), expected);
       // A command that was not validated is skipped with a warning.
-      catchThrowable(() -> machine.apply(List.of(Command.of(1, bytes))));
+      Throwable unused = catchThrowable(() -> machine.apply(List.of(Command.of(1, bytes))));
     }
   }
 

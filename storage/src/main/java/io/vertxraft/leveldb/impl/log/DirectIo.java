@@ -12,7 +12,8 @@ final class DirectIo {
   /**
    * Returns the option.
    *
-   * @throws IOException if this runtime has none that works; callers then write through the page cache
+   * @throws IOException if this runtime has none that works; callers then write through the page
+   *     cache
    */
   static OpenOption option() throws IOException {
     if (DataDirectory.isWindows()) {
