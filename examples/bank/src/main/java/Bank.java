@@ -32,7 +32,7 @@ public class Bank {
     http.get("/:id").respond(r -> bank.read(new Balance(r.pathParam("id"))));
     http.route().failureHandler(HttpFailures::respond);
     var server = vertx.createHttpServer().requestHandler(http);
-    GracefulStop.install(vertx, server); // SIGTERM loses no call
+    GracefulStop.install(vertx, server); // finishes requests on SIGTERM
     vertx
         .deployVerticle(bank)
         .compose(id -> server.listen(Integer.parseInt(args[0]), "127.0.0.1"))

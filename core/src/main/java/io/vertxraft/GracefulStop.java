@@ -26,8 +26,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Stops a process without losing a call, on SIGTERM, SIGINT or {@code System.exit}, or from a
- * framework's lifecycle. If a launcher closes Vert.x, the sequence covers what belongs to
+ * Stops a process after finishing its requests, on SIGTERM, SIGINT or {@code System.exit}, or from
+ * a framework's lifecycle. If a launcher closes Vert.x, the sequence covers what belongs to
  * verticles.
  *
  * <pre>{@code

@@ -167,6 +167,8 @@ public class RxCounterServer extends AbstractVerticle {
     return amounts
         .map(RxCounterServer::command)
         .compose(RaftFlowables.apply(client.getDelegate(), total -> total.getLong(0)))
+        // The response requests only a few lines at a time, which would limit the commands too.
+        .rebatchRequests(RaftFlowables.DEFAULT_WINDOW)
         .map(String::valueOf);
   }
 

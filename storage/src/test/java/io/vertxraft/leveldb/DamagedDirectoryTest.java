@@ -16,7 +16,9 @@ import io.vertxraft.spi.RecoveredLog.Health;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.spi.StorageWrite;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -358,6 +360,17 @@ class DamagedDirectoryTest {
 
     Files.move(directory.resolve("db"), directory.resolve("db.rebuilt"));
     assertThat(openAndCheck(directory)).containsOnly(Map.entry("g1", Outcome.DAMAGED), quietOk());
+  }
+
+  /** Windows deletes no file while such a stream is open. */
+  @Test
+  void aLeftoverThatAnotherProgramReadsFailsNoStart() throws Exception {
+    Path directory = copyOfHealthy();
+    Path leftover = Files.createDirectories(directory.resolve("db.scratch")).resolve("CURRENT");
+    try (InputStream reader = new FileInputStream(Files.writeString(leftover, "x").toFile())) {
+      assertThat(openAndCheck(directory)).contains(quietOk());
+      assertThat(reader).hasContent("x");
+    }
   }
 
   @Test

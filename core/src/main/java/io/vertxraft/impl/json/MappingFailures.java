@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.PropertyBindingException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import java.util.Map;
 
 /** The part of {@link Redaction} that needs Jackson Databind. */
@@ -25,8 +27,22 @@ public final class MappingFailures {
     String problem = problem(failure, isOwnJson) + Redaction.position(failure);
     String message = format("%s of %s: %s", place, type.getSimpleName(), problem);
     Throwable cause = Redaction.parserProblem(json.getCause()) == null ? json.getCause() : null;
-    if (failure instanceof MismatchedInputException mismatch) {
+    return copy(failure, message, cause);
+  }
+
+  /** Keeps the class that callers catch, and the fields that its message does not print. */
+  private static Exception copy(JsonMappingException failure, String message, Throwable cause) {
+    if (failure instanceof InvalidFormatException bad) {
+      return new InvalidFormatException(null, message, bad.getValue(), bad.getTargetType());
+    } else if (failure instanceof InvalidTypeIdException id) {
+      return new InvalidTypeIdException(null, message, id.getBaseType(), id.getTypeId());
+    } else if (failure instanceof UnrecognizedPropertyException unknown) {
+      return new UnrecognizedPropertyException(
+          null, message, null, unknown.getReferringClass(), unknown.getPropertyName(), null);
+    } else if (failure instanceof MismatchedInputException mismatch) {
       return MismatchedInputException.from(null, mismatch.getTargetType(), message);
+    } else if (failure instanceof ValueInstantiationException creation) {
+      return ValueInstantiationException.from(null, message, creation.getType(), cause);
     } else if (failure instanceof InvalidDefinitionException bad) {
       return InvalidDefinitionException.from((JsonParser) null, message, bad.getType())
           .withCause(cause);

@@ -9,8 +9,10 @@ import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import com.fasterxml.jackson.core.exc.StreamWriteException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.vertx.core.json.DecodeException;
 import java.time.DateTimeException;
+import java.time.format.DateTimeParseException;
 
 /** Replaces the exceptions of parsers, which quote their input. Works without Jackson Databind. */
 public final class Redaction {
@@ -22,7 +24,7 @@ public final class Redaction {
   }
 
   /**
-   * Returns the failure without data. Callers must not expect a specific subclass.
+   * Returns the failure without data in its text. A rare subclass becomes its superclass.
    *
    * @param isOwnJson whether the application's classes wrote the JSON, so that an unknown property,
    *     subtype or enum constant is no data
@@ -32,11 +34,15 @@ public final class Redaction {
     if (failure instanceof StreamConstraintsException || failure instanceof StreamWriteException) {
       return failure;
     } else if (failure instanceof StreamReadException read) {
-      return (E) new JsonParseException(null, parserProblem(read) + position(read));
+      return (E) copy(read, parserProblem(read) + position(read));
     } else if (failure instanceof JsonProcessingException json) {
       return (E) MappingFailures.replace(json, type, isOwnJson);
     } else if (failure instanceof NumberFormatException) {
       return (E) new NumberFormatException(parserProblem(failure));
+    } else if (failure instanceof DateTimeParseException time) {
+      return (E)
+          new DateTimeParseException(
+              parserProblem(time), time.getParsedString(), time.getErrorIndex());
     } else if (failure instanceof DateTimeException) {
       return (E) new DateTimeException(parserProblem(failure));
     } else if (failure.getCause() instanceof JsonProcessingException json) {
@@ -49,6 +55,15 @@ public final class Redaction {
       }
     }
     return failure;
+  }
+
+  private static Exception copy(StreamReadException failure, String message) {
+    if (failure instanceof InputCoercionException range) {
+      return new InputCoercionException(null, message, range.getInputType(), range.getTargetType());
+    }
+    return failure instanceof JsonEOFException end
+        ? new JsonEOFException(null, end.getTokenBeingDecoded(), message)
+        : new JsonParseException(null, message);
   }
 
   /** Returns the text that replaces a parser's message; null for any other exception. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No value or map key of a payload appears in an error, in its causes or in the log. */
 class PayloadsInErrorsTest {
@@ -147,6 +148,24 @@ class PayloadsInErrorsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'amount':'x'}",
+        "{'amount':[]}",
+        "{'other':1}",
+        "{'iban':{'text':'x'}}",
+        "{'amount':x}",
+        "{'amount"
+      })
+  void aFailureKeepsTheClassThatJacksonThrows(String text) {
+    Buffer bytes = json(text);
+    Throwable original =
+        catchThrowable(() -> new ObjectMapper().readValue(bytes.getBytes(), Deposit.class));
+
+    assertThat(catchThrowable(() -> OWN_MAPPER.decode(bytes))).hasSameClassAs(original);
+  }
+
   @Test
   void aValueThatCannotBeEncodedIsDescribed() {
     Codec<Untyped> codec = Codec.json(Untyped.class);
@@ -173,10 +192,10 @@ class PayloadsInErrorsTest {
     Buffer mismatch = json("{'amount':'SECRET'}");
 
     assertThatThrownBy(() -> OWN_MAPPER.decode(mismatch))
-        .isExactlyInstanceOf(MismatchedInputException.class);
+        .isExactlyInstanceOf(InvalidFormatException.class);
     assertThatThrownBy(() -> VERTX.decode(mismatch))
         .isExactlyInstanceOf(IllegalArgumentException.class)
-        .hasCauseExactlyInstanceOf(MismatchedInputException.class);
+        .hasCauseExactlyInstanceOf(InvalidFormatException.class);
     assertThatThrownBy(() -> VERTX.decode(json("{SECRET"))).isInstanceOf(DecodeException.class);
   }
 

@@ -54,6 +54,7 @@ class QuotationsTest {
           "coAwait",
           "getHazelcastInstance",
           "podManagementPolicy",
+          "rebatchRequests",
           "rxNode",
           "serialFilter");
 

@@ -335,7 +335,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Completes or rolls back a rebuild that a crash interrupted. */
   public void settleRebuilding() throws IOException {
-    deleteTree(scratch());
+    discardScratch();
     if (!Presence.exists(rebuilt())) {
       return;
     }
@@ -356,7 +356,16 @@ public final class DataDirectory implements AutoCloseable {
     }
     Renames.atomically(rebuilt(), database());
     sync(home);
-    deleteTree(scratch());
+    discardScratch();
+  }
+
+  /** Only frees space, so a failure is left to the next start. */
+  private void discardScratch() {
+    try {
+      deleteTree(scratch());
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.WARNING, "cannot delete '" + scratch() + "'", e);
+    }
   }
 
   /** Deletes a directory recursively, without following links. */

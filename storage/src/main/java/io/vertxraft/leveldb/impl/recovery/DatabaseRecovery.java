@@ -160,6 +160,7 @@ public final class DatabaseRecovery implements AutoCloseable {
     if (!tail.damage().isLog()) {
       return rebuild(null, entries, nature);
     }
+    DataDirectory.deleteTree(directory.scratch());
     DatabaseCopy.make(directory.database(), tail, directory.scratch());
     String refusal = tryToOpen(directory.scratch(), tail.sequence());
     if (refusal != null) {
