@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /**
  * Deploys and undeploys the verticles that run while the member leads. Confined to the node's
- * context, except for {@link #add}.
+ * context, except where noted.
  */
 final class LeaderTasks {
   private static final Logger LOG = Logs.of(LeaderTasks.class);
@@ -41,6 +41,7 @@ final class LeaderTasks {
   private final Readiness readiness;
   private final Set<Task> tasks = new LinkedHashSet<>();
   private boolean closed;
+  private volatile boolean hasTasks;
 
   LeaderTasks(RaftOptions options, RaftScheduler scheduler, Readiness readiness) {
     this.options = options;
@@ -68,6 +69,7 @@ final class LeaderTasks {
     scheduler.execute(
         () -> {
           tasks.add(task);
+          hasTasks = true;
           if (closed) {
             task.end();
           }
@@ -75,6 +77,11 @@ final class LeaderTasks {
         });
     CloseHook.addToCallingVerticle(() -> scheduler.execute(task::end), task.ended.future());
     return task;
+  }
+
+  /** Returns whether a task has not ended; on any thread. */
+  boolean hasTasks() {
+    return hasTasks;
   }
 
   /** Ends all tasks. Completes immediately if no verticle is deployed. */
@@ -179,6 +186,7 @@ final class LeaderTasks {
         deploy(wanted);
       } else if (ending) {
         tasks.remove(this);
+        hasTasks = !tasks.isEmpty();
         ended.tryComplete();
       }
     }

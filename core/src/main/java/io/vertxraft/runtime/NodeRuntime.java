@@ -654,6 +654,14 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
     return onContext(scheduler, () -> leaderTasks.close().compose(stopped -> life.close()));
   }
 
+  /**
+   * Returns whether a stop may transfer the leadership early. With a leader task it must wait for
+   * {@link #close}, so that the task's verticle stops before its successor starts.
+   */
+  public boolean mayTransferEarly() {
+    return !leaderTasks.hasTasks();
+  }
+
   /** Completes when the node is closed. */
   Future<Void> closed() {
     return life.closed();

@@ -140,7 +140,13 @@ public final class RaftNodes {
     stop.keep(owner(vertx, context), node.closed());
     stop.add(Phase.WITHDRAW, limitMs -> announceStop(node::advertise), node.closed());
     // The member stays eligible, because its group may need it until it closes.
-    stop.add(Phase.TRANSFER, limitMs -> node.transferLeadership().otherwiseEmpty(), node.closed());
+    stop.add(
+        Phase.TRANSFER,
+        limitMs ->
+            node.mayTransferEarly()
+                ? node.transferLeadership().otherwiseEmpty()
+                : Future.succeededFuture(),
+        node.closed());
     BootstrapNotice.watch(node);
     return node;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -161,6 +162,34 @@ class StartAndStopTest {
     assertThat(get(health)).contains("DOWN", id + " is shutting down");
     Await.until("a successor", () -> app.node().status().await().getTerm() > term);
     assertThat(app.apply(new Add("a", 1)).await()).isEqualTo(1);
+  }
+
+  @Test
+  void aLeaderWithATaskKeepsItsLeadershipUntilThatHasStopped() throws Exception {
+    startAll();
+    String id = Await.value("a leader", () -> apps.get("n1").node().status().await().getLeaderId());
+    RaftNode leader = apps.get(id).node();
+    Promise<Void> started = Promise.promise();
+    Promise<String> leaderAtStop = Promise.promise();
+    apps.get(id)
+        .whileLeader(
+            term ->
+                new VerticleBase() {
+                  @Override
+                  public Future<?> start() {
+                    return Future.succeededFuture(started.tryComplete());
+                  }
+
+                  @Override
+                  public Future<?> stop() {
+                    return leader.status().map(now -> leaderAtStop.tryComplete(now.getLeaderId()));
+                  }
+                });
+    started.future().await();
+
+    GracefulStop.of(instances.get(id)).setDelayMs(0).stop().await();
+
+    assertThat(leaderAtStop.future().await()).isEqualTo(id);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Step;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
@@ -73,10 +74,9 @@ final class LeaderDrain {
     if (isWanted() && !isBusy && parts.liveness().leaders() > 0) {
       Map<String, ArrayDeque<Replica>> byTarget = new TreeMap<>();
       for (Step step : plan()) {
-        if (step.to() != null) {
-          byTarget
-              .computeIfAbsent(step.to(), id -> new ArrayDeque<>())
-              .add(parts.replicas().get(step.groupId()));
+        Replica replica = parts.replicas().get(step.groupId());
+        if (step.to() != null && (isOn || mayTransferEarly(replica.node()))) {
+          byTarget.computeIfAbsent(step.to(), id -> new ArrayDeque<>()).add(replica);
         }
       }
       failures
@@ -85,6 +85,10 @@ final class LeaderDrain {
               id -> parts.replicas().get(id) == null || !parts.replicas().get(id).view().leads());
       next(byTarget);
     }
+  }
+
+  private static boolean mayTransferEarly(NodeRuntime node) {
+    return node == null || node.mayTransferEarly();
   }
 
   private void next(Map<String, ArrayDeque<Replica>> byTarget) {
