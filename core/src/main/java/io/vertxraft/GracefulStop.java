@@ -36,11 +36,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <ol>
  *   <li>The node withdraws. It reports that it is not ready, removes its event bus registrations
- *       and ephemeral entries, passes on its leaderships and singletons, and starts no more jobs.
- *       It keeps serving for the {@linkplain #setDelayMs delay}.
+ *       and ephemeral entries, passes on the leaderships that have no leader task, and starts no
+ *       more jobs. It keeps serving for the {@linkplain #setDelayMs delay}.
  *   <li>The given HTTP servers and the event bus finish their requests, and {@linkplain
  *       #addStream(HttpServerRequest) streams} end.
- *   <li>Job runs and lock actions finish. The node keeps their claims and locks until then.
+ *   <li>Job runs and lock actions finish, and then singletons stop. The node keeps their claims and
+ *       locks until then.
  *   <li>The application's verticles are undeployed. Those that contain a member stop after it.
  *   <li>Clients finish their calls, members stop, sessions end, and Vert.x closes.
  * </ol>
@@ -129,7 +130,7 @@ public final class GracefulStop {
 
   /**
    * Sets the time limit for all steps after the delay. Requests get 40% of it. Job runs, singletons
-   * and lock actions get all but the last 16%, or the last 4 s if that is less.
+   * and lock actions get all but the last 16%.
    *
    * @throws IllegalArgumentException if it is less than a second or more than a day
    */

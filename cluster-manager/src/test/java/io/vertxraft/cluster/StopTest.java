@@ -18,9 +18,11 @@ import io.vertxraft.coordination.Singleton;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.StopSequence;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The event bus of a node that stops. */
@@ -43,6 +45,30 @@ class StopTest extends ClusterTestBase {
     public Future<?> stop() {
       return Future.succeededFuture(events.add("undeployed"));
     }
+  }
+
+  private final Promise<Void> testEnded = Promise.promise();
+
+  @AfterEach
+  void letTheStopEnd() {
+    testEnded.complete();
+  }
+
+  /** Stops the node, and makes it accept a request just before its singletons end. */
+  private Future<Message<Object>> stopWithALateRequestOf(TestNode sender) {
+    Promise<Void> acting = Promise.promise();
+    Coordination.of(leaving.vertx)
+        .withLock(
+            "l",
+            0,
+            lock -> Future.succeededFuture(acting.tryComplete()).compose(x -> accepted.future()));
+    await(acting.future());
+    Promise<Void> working = Promise.promise();
+    StopSequence.of(leaving.vertx)
+        .add(StopSequence.Phase.WORK, limitMs -> Future.succeededFuture(working.tryComplete()));
+    stop.onDrained(testEnded::future).stop();
+    await(working.future());
+    return sender.vertx.eventBus().request("slow", "");
   }
 
   private void answer(Future<Message<Object>> request) {
@@ -106,10 +132,8 @@ class StopTest extends ClusterTestBase {
             Future.all(staying.consume("slow").completion(), staying.consume("store").completion());
     Singleton second = await(next.singleton("s", () -> successor));
     await(next.counter("after the offer").incrementAndGet());
-    Future<Message<Object>> request = leaving.vertx.eventBus().request("slow", "");
-    await(accepted.future());
 
-    await(stop.withdraw());
+    Future<Message<Object>> request = stopWithALateRequestOf(leaving);
     until("the move", () -> consumersInGroup("slow").equals(List.of(Long.MAX_VALUE)));
     awaitOtherStop();
     List<Future<Message<Object>>> meanwhile =
@@ -132,9 +156,7 @@ class StopTest extends ClusterTestBase {
     Coordination next = Coordination.of(staying.vertx);
     Singleton second = await(next.singleton("s", Slow::new));
     await(next.counter("after the offer").incrementAndGet());
-    Future<Message<Object>> request = staying.vertx.eventBus().request("slow", "");
-    await(accepted.future());
-    await(stop.withdraw());
+    Future<Message<Object>> request = stopWithALateRequestOf(staying);
     until("the move", () -> consumersInGroup("slow").equals(List.of(Long.MAX_VALUE)));
     Future<Message<Object>> waiting = staying.vertx.eventBus().request("slow", "");
 

@@ -424,21 +424,18 @@ class CoordinationTest {
   }
 
   @Test
-  void anIdleLockDoesNotDelayClosingVertxButBlockingCodeUnderItDoes() {
+  void closingVertxWaitsForTheWorkUnderALock() {
     Vertx other = Vertx.vertx();
     Coordination leaving = nodeWithStopTimeout(other, 300_000);
-    result(leaving.lock("idle", 60_000));
     Promise<Void> working = Promise.promise();
     leaving
         .lock("l", 60_000)
         .compose(
             lock ->
-                other.executeBlocking(
-                    () -> {
-                      working.complete();
-                      result(vertx.timer(200));
-                      return events.add("valid: " + lock.isValid());
-                    }));
+                Future.succeededFuture(working.tryComplete())
+                    .compose(begun -> vertx.timer(200))
+                    .map(done -> events.add("valid: " + lock.isValid()))
+                    .eventually(lock::release));
     result(working.future());
 
     result(other.close());

@@ -69,12 +69,7 @@ enum InjectedBug {
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
   SESSION_CLOSES_UNDER_A_LOCK(
-      Rule.STOP,
-      20,
-      edit(
-          "coordination.impl.client.Locks",
-          "holders.put(work, new Held(holder, client.isWithdrawn()));",
-          "")),
+      Rule.STOP, 20, edit("coordination.impl.client.Locks", "holders.put(work, holder);", "")),
 
   STOP_IN_ORDER_HAS_THE_STOP_TIMEOUT(
       Rule.EXCLUSION,

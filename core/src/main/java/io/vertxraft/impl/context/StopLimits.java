@@ -28,8 +28,7 @@ public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
     } else if (!isGraceful && !EnumSet.of(Phase.WORK, Phase.LOCKS, Phase.DRAINED).contains(phase)) {
       return PLAIN_MS;
     }
-    // The reserve does not grow with the timeout, so all additional time goes to the work.
-    long reservedMs = Math.min(timeoutMs, DEFAULT_TIMEOUT_MS) * phase.reservedPercent() / 100;
+    long reservedMs = timeoutMs * phase.reservedPercent() / 100;
     long leftMs = timeoutMs - reservedMs - elapsedMs;
     return Math.max(1, Math.min(leftMs, timeoutMs * phase.percentMax() / 100));
   }

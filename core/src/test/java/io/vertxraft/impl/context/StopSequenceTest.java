@@ -95,15 +95,15 @@ class StopSequenceTest {
   }
 
   @Test
-  void theWorkGetsAllOfALongTimeoutButFourSeconds() {
+  void aLongTimeoutAlsoLeavesTheVerticlesMoreTime() {
     addSteps(Future.succeededFuture());
     hang(Phase.WORK);
-    limit(1_000, 660_000);
+    limit(1_000, 720_000);
     sequence.run();
 
     advanceTo(700_000);
 
-    assertThat(begun).containsEntry(Phase.VERTICLES, 657_000L);
+    assertThat(begun).containsEntry(Phase.VERTICLES, 605_800L);
   }
 
   @Test

@@ -4,10 +4,8 @@ import io.vertx.core.Future;
 
 /** A campaign, job or watch, which a client stops before it closes its session. */
 public interface Activity {
-  /** Takes no more grants, and begins to pass on what another node can take over. */
-  default Future<Void> withdraw() {
-    return Future.succeededFuture();
-  }
+  /** Takes no more grants. */
+  default void withdraw() {}
 
   /**
    * Takes no more grants, and keeps the current one until its work has ended or the limit has

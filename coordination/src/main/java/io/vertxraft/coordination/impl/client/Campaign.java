@@ -214,23 +214,25 @@ public final class Campaign implements ClientListener, Activity {
     closed.tryComplete();
   }
 
-  /** A term that no other node waits for lasts until the requests of this one are finished. */
+  /** A running term continues, because the node's requests and jobs may need it. */
   @Override
-  public Future<Void> withdraw() {
-    if (run == null) {
-      finish(Work.UNLIMITED);
+  public void withdraw() {
+    step();
+  }
+
+  /** Only a node that stops lets messages wait for a successor. */
+  private Future<Void> findSuccessor() {
+    if (!client.isWithdrawn()) {
       return Future.succeededFuture();
     }
-    return client
-        .readAll(Consistency.LINEARIZABLE, new Query.Holders(client.settings().cluster(), name))
-        .onSuccess(
-            page -> {
-              if (page.items().stream().anyMatch(one -> one.kind() == kind && one.waiting() > 0)) {
-                hasSuccessor = true;
-                finish(Work.UNLIMITED);
-              }
-            })
-        .mapEmpty();
+    return client.whileConnected(
+        client
+            .readAll(Consistency.LINEARIZABLE, new Query.Holders(client.settings().cluster(), name))
+            .onSuccess(
+                page ->
+                    hasSuccessor =
+                        page.items().stream()
+                            .anyMatch(one -> one.kind() == kind && one.waiting() > 0)));
   }
 
   @Override
@@ -239,7 +241,11 @@ public final class Campaign implements ClientListener, Activity {
       closing = true;
     } else if (finishing == null) {
       finishing = new Work(client, kind.word(), name);
-      Future.any(candidate.drain(hasSuccessor).otherwiseEmpty(), finishing.over())
+      Future<Void> drain =
+          findSuccessor()
+              .transform(
+                  known -> run == null ? Future.succeededFuture() : candidate.drain(hasSuccessor));
+      Future.any(drain.otherwiseEmpty(), finishing.over())
           .onComplete(
               drained -> {
                 closing = true;

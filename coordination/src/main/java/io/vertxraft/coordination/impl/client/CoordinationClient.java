@@ -2,6 +2,7 @@ package io.vertxraft.coordination.impl.client;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -314,15 +315,16 @@ public final class CoordinationClient {
   }
 
   /**
-   * Takes no more jobs or terms, passes on the terms that another node waits for, and removes the
-   * ephemeral entries. Locks are still granted, because accepted work may need them.
+   * Takes no more jobs or terms, and removes the ephemeral entries. Locks are still granted,
+   * because accepted work may need them.
    */
   public Future<Void> withdraw() {
     if (withdrawn) {
       return Future.succeededFuture();
     }
     withdrawn = true;
-    return whileConnected(Future.join(all(Activity::withdraw), ephemeral.withdraw()));
+    List.copyOf(activities).forEach(Activity::withdraw);
+    return whileConnected(ephemeral.withdraw());
   }
 
   /** Succeeds with the group's answer to a withdrawal, or when the node loses contact. */
@@ -337,9 +339,33 @@ public final class CoordinationClient {
   /**
    * Ends all campaigns and jobs, and completes when their work and the lock actions that run now
    * have ended. Their grants are kept until then, or until the limit. Nothing waits for the group.
+   *
+   * <p>Jobs and actions may run in a singleton or call one, so terms end after them, or when only
+   * the stop timeout is left.
    */
   public Future<Void> finishWork(long limitMs) {
-    return Future.join(all(each -> each.finish(limitMs)), locks.finishActions(limitMs)).mapEmpty();
+    long begunNanos = scheduler.nanoTime();
+    Future<?> work =
+        Future.join(
+            all(each -> each instanceof Campaign ? Future.succeededFuture() : each.finish(limitMs)),
+            locks.finishActions(limitMs));
+    Promise<Void> termsMayEnd = Promise.promise();
+    RaftScheduler.Timer timer =
+        after(Math.max(0, limitMs - settings.stopTimeoutMs()), termsMayEnd::tryComplete);
+    work.onComplete(done -> termsMayEnd.tryComplete());
+    return termsMayEnd
+        .future()
+        .compose(
+            now -> {
+              timer.cancel();
+              long leftMs = limitMs - NANOSECONDS.toMillis(scheduler.nanoTime() - begunNanos);
+              return all(
+                  each ->
+                      each instanceof Campaign
+                          ? each.finish(Math.max(1, leftMs))
+                          : Future.succeededFuture());
+            })
+        .eventually(() -> work);
   }
 
   /** Grants no more locks, waits for the work under them, and ends the watches. */

@@ -16,12 +16,16 @@ import java.util.Set;
 /**
  * Removes the ephemeral entries of a node that is about to stop, before its session ends. Voters of
  * an earlier release cannot list them, and remove them with the session.
+ *
+ * <p>A conditional write excludes other nodes, as with a worker id, and the node still serves. Its
+ * entries in a map with such a write therefore stay.
  */
 final class EphemeralEntries {
   private record Key(String map, Bytes key) {}
 
   private final CoordinationClient client;
   private final Set<Key> withdrawn = new HashSet<>();
+  private final Set<String> mapsWithClaims = new HashSet<>();
   private Future<?> lastWrite;
 
   EphemeralEntries(CoordinationClient client) {
@@ -32,6 +36,9 @@ final class EphemeralEntries {
   void submitted(Op op, Future<Reply> reply) {
     if (op instanceof Op.Bound bound && bound.ephemeral() && bound.change() instanceof Op.Put put) {
       lastWrite = reply;
+      if (!put.condition().equals(Condition.ALWAYS)) {
+        mapsWithClaims.add(put.map());
+      }
       reply.onSuccess(
           written -> {
             if (written.isOk() && withdrawn.contains(new Key(put.map(), put.key()))) {
@@ -60,8 +67,10 @@ final class EphemeralEntries {
             page -> {
               List<Future<Reply>> removals = new ArrayList<>();
               for (Views.Ephemeral entry : page.items()) {
-                withdrawn.add(new Key(entry.map(), entry.key()));
-                removals.add(remove(entry.map(), entry.key(), entry.version()));
+                if (!mapsWithClaims.contains(entry.map())) {
+                  withdrawn.add(new Key(entry.map(), entry.key()));
+                  removals.add(remove(entry.map(), entry.key(), entry.version()));
+                }
               }
               return Future.all(removals)
                   .map(done -> removals.stream().allMatch(removal -> removal.result().isOk()));

@@ -251,9 +251,8 @@ public final class JobRunner implements ClientListener, Activity {
   }
 
   @Override
-  public Future<Void> withdraw() {
+  public void withdraw() {
     finish(Work.UNLIMITED);
-    return Future.succeededFuture();
   }
 
   @Override

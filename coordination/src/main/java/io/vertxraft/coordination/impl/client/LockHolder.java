@@ -1,7 +1,5 @@
 package io.vertxraft.coordination.impl.client;
 
-import io.vertx.core.Future;
-
 /** What a stop needs to know about the code that has requested a lock. */
 public interface LockHolder {
   /** A holder of which nothing is known. */
@@ -15,15 +13,5 @@ public interface LockHolder {
   /** Returns whether it belongs to a verticle that has not begun to stop. */
   default boolean isDeployed() {
     return false;
-  }
-
-  /** Returns whether the process is stopping and has closed the holder's context. */
-  default boolean isGone() {
-    return false;
-  }
-
-  /** Completes, on the client's context, after the blocking code that the holder has queued. */
-  default Future<?> blockingCodeEnded() {
-    return Future.succeededFuture();
   }
 }

@@ -10,8 +10,6 @@ import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
-import io.vertxraft.spi.RaftScheduler;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +21,9 @@ import java.util.function.Predicate;
 final class Locks implements ClientListener {
   private static final long RETRY_MS = 500;
 
-  /** A lock that is held; {@code isLate} if it was granted after the node had withdrawn. */
-  private record Held(LockHolder holder, boolean isLate) {}
-
   private final CoordinationClient client;
   private final Map<Long, LockRequest> requests = new LinkedHashMap<>();
-  private final Map<Work, Held> holders = new LinkedHashMap<>();
+  private final Map<Work, LockHolder> holders = new LinkedHashMap<>();
   private long lastRequest;
 
   /** Identifies the latest resync, so that only its query is retried. */
@@ -67,57 +62,41 @@ final class Locks implements ClientListener {
 
   private void held(String name, Grant grant, LockHolder holder) {
     Work work = new Work(client, "the holder of lock", name);
-    holders.put(work, new Held(holder, client.isWithdrawn()));
+    holders.put(work, holder);
     work.over().onComplete(done -> holders.remove(work));
     grant.onRelease(work::finished);
   }
 
   /** Completes when the locks that are held now are released, or the stop timeout is over. */
   Future<Void> stopHolders() {
-    return forHolders(held -> held.holder().isAction() || !held.holder().isGone(), Work::stop);
+    return forHolders(any -> true, Work::stop);
   }
 
   /** Completes when the actions that run now have ended, or the limit has passed. */
   Future<Void> finishActions(long limitMs) {
-    return forHolders(held -> held.holder().isAction(), work -> work.finishWithin(limitMs));
+    return forHolders(LockHolder::isAction, work -> work.finishWithin(limitMs));
   }
 
   /**
    * Refuses new requests, waits for the work under locks, and then fails the requests that still
-   * wait. Without an action, only blocking code and a grant during the stop indicate work: any
-   * other lock may be held until its verticle stops. Afterwards it refuses only the verticles that
-   * would be undeployed under their locks, because those that stop may need one, on any thread.
+   * wait. Without an action, nothing shows whether work is in progress, so such a lock gets the
+   * stop timeout. Afterwards it refuses only the verticles that would be undeployed under their
+   * locks, because those that stop may need one, on any thread.
    */
   Future<Void> drain(long limitMs) {
     drained = Promise.promise();
-    Promise<Void> timedOut = Promise.promise();
-    RaftScheduler.Timer timer = client.after(client.settings().stopTimeoutMs(), timedOut::complete);
-    List<Future<?>> blocking = new ArrayList<>();
-    holders.forEach(
-        (work, held) -> {
-          if (!isWork(held)) {
-            blocking.add(
-                Future.any(work.over(), held.holder().blockingCodeEnded(), timedOut.future()));
-          }
-        });
-    Future.join(blocking).onComplete(done -> awaitWork(limitMs));
-    return drained.future().andThen(done -> timer.cancel());
-  }
-
-  private static boolean isWork(Held held) {
-    return held.holder().isAction() || held.isLate();
+    awaitWork(limitMs);
+    return drained.future();
   }
 
   /** A request that was waiting, such as that of a nested lock, may be granted meanwhile. */
   private void awaitWork(long limitMs) {
-    if (holders.values().stream().noneMatch(Locks::isWork)) {
+    if (holders.isEmpty()) {
       abandonAll(stopping());
       drained.tryComplete();
       return;
     }
-    Future.join(
-            finishActions(limitMs),
-            forHolders(held -> held.isLate() && !held.holder().isAction(), Work::stop))
+    Future.join(finishActions(limitMs), forHolders(holder -> !holder.isAction(), Work::stop))
         .onComplete(done -> awaitWork(limitMs));
   }
 
@@ -125,7 +104,8 @@ final class Locks implements ClientListener {
     return new CoordinationException(Reason.CLOSED, "this node is stopping: use another one");
   }
 
-  private Future<Void> forHolders(Predicate<Held> which, Function<Work, Future<Void>> action) {
+  private Future<Void> forHolders(
+      Predicate<LockHolder> which, Function<Work, Future<Void>> action) {
     return Future.join(
             holders.keySet().stream()
                 .filter(work -> which.test(holders.get(work)))

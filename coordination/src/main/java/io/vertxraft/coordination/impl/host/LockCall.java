@@ -13,7 +13,6 @@ import io.vertxraft.coordination.impl.client.LockHolder;
 import io.vertxraft.coordination.impl.client.LockRequest;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Deployments;
-import io.vertxraft.impl.context.StopSequence;
 
 /**
  * An application's request for a lock. It is withdrawn if the calling verticle is undeployed before
@@ -61,17 +60,6 @@ public final class LockCall implements LockHolder {
   @Override
   public boolean isDeployed() {
     return caller.deploymentID() != null && !Deployments.isUndeploying(caller);
-  }
-
-  @Override
-  public boolean isGone() {
-    return StopSequence.of(caller.owner()).isStarted() && Callers.isClosing(caller);
-  }
-
-  @Override
-  public Future<?> blockingCodeEnded() {
-    return host.adopt(Callers.run(caller, () -> caller.executeBlocking(() -> null)))
-        .otherwiseEmpty();
   }
 
   private Future<Grant> start(long timeoutMs, long lockDelayMs) {

@@ -144,15 +144,41 @@ class CampaignsTest {
     assertThat(group.until(() -> second.running)).isBetween(2_800L, 3_200L);
   }
 
+  private Grant beginAction() {
+    LockHolder action =
+        new LockHolder() {
+          @Override
+          public boolean isAction() {
+            return true;
+          }
+        };
+    return group.await(first.node.on(client -> client.lock("l", 0, 0, action).result()));
+  }
+
   @Test
-  void aWithdrawnNodeStopsItAtOnceAndKeepsTheTermUntilItHasStopped() {
+  void aStoppingNodeEndsItAfterItsActionsAndKeepsTheTermUntilItHasStopped() {
     forbidOverlap();
     first.stopMs = 60_000;
-
+    Grant action = beginAction();
     first.node.on(CoordinationClient::withdraw);
+    first.node.on(client -> client.finishWork(600_000));
+    group.run(100_000);
+    assertThat(first.stopRequestedMs).isZero();
+
+    first.node.on(client -> action.release());
 
     assertThat(group.until(() -> first.stopRequestedMs > 0)).isLessThan(100);
     assertThat(group.until(() -> second.running)).isBetween(60_000L, 60_200L);
+  }
+
+  @Test
+  void anActionThatNeverEndsLeavesItTheStopTimeout() {
+    forbidOverlap();
+    Grant unused = beginAction();
+
+    first.node.on(client -> client.finishWork(21_000));
+
+    assertThat(group.until(() -> second.running)).isBetween(20_900L, 21_100L);
   }
 
   @Test
@@ -173,7 +199,7 @@ class CampaignsTest {
   void itIsStoppedOnlyAfterItsRequestsUnlessItsNodeIsCutOff() {
     forbidOverlap();
     first.drained = Promise.<Void>promise().future();
-    first.node.on(CoordinationClient::withdraw);
+    first.node.on(client -> client.finishWork(600_000));
     group.run(30_000);
     assertThat(first.stopRequestedMs).isZero();
 

@@ -3,7 +3,6 @@ package io.vertxraft.coordination.impl.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Bytes;
@@ -90,30 +89,17 @@ class WithdrawalTest {
   }
 
   @Test
-  void aLockWithoutAnActionDelaysTheStopOnlyByItsBlockingCode() {
-    Promise<Void> blocking = Promise.promise();
-    LockHolder holder =
-        new LockHolder() {
-          @Override
-          public boolean isGone() {
-            return true;
-          }
-
-          @Override
-          public Future<?> blockingCodeEnded() {
-            return blocking.future();
-          }
-        };
-    group.await(lock("l", holder));
+  void aLockWithoutAnActionIsKeptUntilItIsReleased() {
+    Grant grant = group.await(lock("l", LockHolder.UNKNOWN));
+    Future<Grant> successor = other.lock("l", LockRequest.FOREVER);
     assertThat(node.on(client -> client.finishWork(21_000)).isComplete()).isTrue();
-    Future<Void> closed =
-        node.on(client -> client.drainLocks(21_000).compose(drained -> client.close()));
-    group.run(1_000);
-    assertThat(closed.isComplete()).isFalse();
+    Future<Void> drained = node.on(client -> client.drainLocks(21_000));
+    group.run(2_500);
+    assertThat(List.of(drained.isComplete(), successor.isComplete())).containsOnly(false);
 
-    node.on(client -> blocking.tryComplete());
+    release(grant);
 
-    assertThat(group.until(closed::isComplete)).isLessThan(100);
+    assertThat(group.until(drained::isComplete)).isLessThan(100);
   }
 
   @Test
@@ -151,6 +137,19 @@ class WithdrawalTest {
     assertThat(group.until(node.on(CoordinationClient::withdraw)::isComplete)).isGreaterThan(1_900);
     group.await(lost);
     assertThat(other.client.isSuspended()).isFalse();
+  }
+
+  @Test
+  void anEphemeralEntryThatWasClaimedStaysUntilTheSessionEnds() {
+    Bytes id = Bytes.of(Buffer.buffer("7"));
+    Op.Put claim = new Op.Put("m", id, id, 0, Condition.ABSENT, false);
+    group.await(node.submit(new Op.Bound(true, null, LockKind.LOCK, 0, claim)));
+
+    group.await(node.on(CoordinationClient::withdraw));
+
+    assertThat(keys()).containsExactly("7");
+    group.await(node.on(CoordinationClient::close));
+    assertThat(keys()).isEmpty();
   }
 
   @Test
