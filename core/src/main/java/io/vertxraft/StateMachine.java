@@ -218,6 +218,10 @@ public interface StateMachine {
    * then convert its state at that log index, even if no command follows, and the member takes a
    * snapshot afterwards. The result must be a constant; any thread may ask for it.
    *
+   * <p>The entry records the leader's result, and a member with another one stops applying. Later
+   * code may return false once the oldest kept snapshot of every member follows that entry, because
+   * the log is then compacted beyond it.
+   *
    * @return false by default
    */
   default boolean wantsWakeUpAt(int applicationVersion) {

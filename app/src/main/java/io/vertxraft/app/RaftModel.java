@@ -151,7 +151,8 @@ public interface RaftModel<S> {
    *
    * <p>This model must register every write of the earlier one, and {@link #onSessionEnd} if that
    * has it. Its other writes are rejected until the switch. The call can be removed once every
-   * member has taken two snapshots after the switch.
+   * member keeps only snapshots from after the switch; a member that would have to replay the
+   * switch without it stops.
    *
    * @param earlier the model that the group runs, with a lower version
    * @param convert fills the empty new state from the old one, on a worker thread. It must be

@@ -140,7 +140,6 @@ public final class Applier {
 
   private boolean reading;
 
-  private long convertedIndex;
   private ReplyChecksum replyChecksum;
   private final ReplayCheck replay;
 
@@ -186,9 +185,9 @@ public final class Applier {
     return wakeAtMs;
   }
 
-  /** Returns the last applied entry that has woken the state machine for a version, or 0. */
-  public long convertedIndex() {
-    return convertedIndex;
+  /** Returns the last entry up to an applied index that has converted the state, or 0. */
+  public long convertedIndex(long upTo) {
+    return sessions.versions().convertedIndex(upTo);
   }
 
   /** Returns whether the state machine is notified when a session ends. */
@@ -642,7 +641,6 @@ public final class Applier {
       return;
     }
     appliedIndex = batch.lastIndex();
-    convertedIndex = Math.max(convertedIndex, batch.convertedIndex());
     batchBytes = 0;
     long now = scheduler.nanoTime();
     meter.left(now - batchSince, now);

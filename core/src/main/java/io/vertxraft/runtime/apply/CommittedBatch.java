@@ -15,7 +15,6 @@ import io.vertxraft.runtime.command.CommandBodies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Passes a batch of committed entries through the session table, and matches the state machine's
@@ -65,7 +64,6 @@ final class CommittedBatch {
   private final List<Long> withoutEffect = new ArrayList<>(0);
 
   private long bytes;
-  private long convertedIndex;
 
   /**
    * Creates a batch by admitting the entries to the session table. It ends with a replica check, so
@@ -146,11 +144,6 @@ final class CommittedBatch {
     return last;
   }
 
-  /** Returns the last entry that wakes the state machine for a version, or 0. */
-  long convertedIndex() {
-    return convertedIndex;
-  }
-
   long bytes() {
     return bytes;
   }
@@ -163,7 +156,6 @@ final class CommittedBatch {
   private void admit(LogEntry entry) {
     listPlainOnes();
     Envelope envelope = envelope(entry);
-    int versionBefore = sessions.versions().effective();
     SessionTable.Admission admission = sessions.admit(entry.index(), envelope);
     boolean skipped = skips.skips(entry.index());
     // If the entry has no new command, a notification is what stopped the state machine.
@@ -185,8 +177,7 @@ final class CommittedBatch {
         ends = admission.ended().size();
         admission.ended().forEach(id -> add(Command.sessionEnded(entry, id)));
       }
-      boolean converts = wakesAbove(versionBefore);
-      convertedIndex = converts ? entry.index() : convertedIndex;
+      boolean converts = sessions.versions().convertsAt(entry.index(), wakesAtVersion);
       if ((envelope.wakesUp() || converts) && !skipsEnds) {
         ends++;
         add(Command.wakeUp(entry));
@@ -200,12 +191,6 @@ final class CommittedBatch {
       }
     }
     items.add(new Item(entry.index(), entry.term(), ends, own, envelope.several(), admission));
-  }
-
-  /** Returns whether the group has just reached a version at which a wake-up is wanted. */
-  private boolean wakesAbove(int before) {
-    int now = sessions.versions().effective();
-    return now > before && IntStream.rangeClosed(before + 1, now).anyMatch(wakesAtVersion);
   }
 
   private void omit(LogEntry entry) {

@@ -243,7 +243,7 @@ public final class SessionTable {
         admission.answer = NO_BYTES;
       }
       case SKIP -> admission.answer = NO_BYTES;
-      case APPLICATION_VERSION -> versions.raise(index, (int) envelope.sequence());
+      case APPLICATION_VERSION -> versions.admit(index, envelope);
       case READ_ONLY -> {
         readOnly = envelope.sequence() != 0;
         admission.answer = NO_BYTES;

@@ -27,6 +27,9 @@ import java.util.function.LongSupplier;
  * only if the operator has finalized the upgrade, by a request or by the leader's options.
  */
 public final class VersionGate {
+  /** Marks a raise that converts the state, in the otherwise unused field {@code acknowledged}. */
+  private static final long CONVERTS = 1;
+
   private final MemberContext parts;
   private final RaftCore core;
   private final int supported;
@@ -145,13 +148,35 @@ public final class VersionGate {
 
   private void raise(int version, int formatVersion) {
     if (version > effective() || formatVersion > effectiveFormat()) {
-      appended = Math.max(version, effective());
+      int before = effective();
+      appended = Math.max(version, before);
       appendedFormat = Math.max(formatVersion, effectiveFormat());
-      byte[] entry =
-          Envelope.applicationVersion(appended | (appendedFormat << Envelope.FORMAT_VERSION_SHIFT));
-      Envelope.stamp(entry, logTimeMs.getAsLong());
-      parts.host().step(raft -> raft.propose(List.of(entry)));
+      List<byte[]> entries = new ArrayList<>();
+      for (int step = Math.min(before + 1, appended); step <= appended; step++) {
+        // Each conversion has its own entry, which records it for the members that replay the log.
+        boolean converts = step > before && parts.stateMachine().wantsWakeUpAt(step);
+        if (converts || step == appended) {
+          entries.add(entry(step, converts));
+        }
+      }
+      parts.host().step(raft -> raft.propose(entries));
     }
+  }
+
+  private byte[] entry(int version, boolean converts) {
+    int pair = version | (appendedFormat << Envelope.FORMAT_VERSION_SHIFT);
+    byte[] entry =
+        converts
+            ? Envelope.allocate(
+                Envelope.Kind.APPLICATION_VERSION, false, false, 0, pair, CONVERTS, 0)
+            : Envelope.applicationVersion(pair);
+    Envelope.stamp(entry, logTimeMs.getAsLong());
+    return entry;
+  }
+
+  /** Returns whether the group converts its state at an entry that raises its version. */
+  public static boolean converts(Envelope raise) {
+    return raise.acknowledged() == CONVERTS;
   }
 
   /** Appends a raise of the format version, unless this leader's log already has one. */

@@ -46,8 +46,10 @@ final class LogCompactor {
     }
     // A snapshot may include committed entries that are not yet durable in the local log.
     long end = Math.min(oldest, Math.min(parts.core().appliedIndex(), log.durableIndex()));
-    long first = withMargin(end + 1);
-    long forFollowers = forFollowers(first);
+    // Later code may lack a conversion, so a member that is behind one gets a snapshot instead.
+    long afterConversion = applier.convertedIndex(end) + 1;
+    long first = Math.max(withMargin(end + 1), afterConversion);
+    long forFollowers = forFollowers(first, afterConversion);
     if (forFollowers < first) {
       lookAgain();
       first = forFollowers;
@@ -64,9 +66,9 @@ final class LogCompactor {
     return Math.max(byCount, byBytes);
   }
 
-  private long forFollowers(long first) {
+  private long forFollowers(long first, long neededMin) {
     long now = parts.scheduler().nanoTime();
-    long needed = parts.core().snapshots().retainFrom(now);
+    long needed = Math.max(parts.core().snapshots().retainFrom(now), neededMin);
     if (needed < first) {
       long byBytes =
           applier.sizes().firstWithin(first - 1, options.getRetainForFollowersBytesMax());

@@ -261,8 +261,8 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (core.snapshots().gapEnd() > 0 && applier.appliedIndex() >= core.log().lastIndex()) {
       return "the group continues after a forced recovery";
     }
-    if (catalog.newestIndex() < applier.convertedIndex()) {
-      // The log does not record the conversion, so later code could replay it differently.
+    if (catalog.newestIndex() < applier.convertedIndex(applier.appliedIndex())) {
+      // Later code may lack the conversion, and then cannot replay the log.
       return "the state was converted";
     }
     if (catalog.newestIndex() < safeIndex) {

@@ -129,6 +129,8 @@ class ManagedClusterTest {
             "a snapshot after the conversion",
             () -> cluster.member(id).node().status().await().getSnapshots().getLastIndex() > saved);
         assertThat(cluster.restart(id, TEXTS.version(1)).read(new Length(1)).await()).isEqualTo(5);
+        // The log still holds the switch, so a new member needs the conversion.
+        cluster.restart(id, next);
       }
       assertThat(cluster.addMember().apply(new Put(3, 1)).await()).isEqualTo(3);
     }

@@ -1,0 +1,111 @@
+package io.vertxraft.app.scenarios.managed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.app.Query;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateValue;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.testkit.AppSimulation;
+import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.examples.harness.Await;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Conversions that keep the classes, so that only a recorded fact shows whether they have run. */
+class ConversionTest {
+  record Deposit(long amount) implements Write<Void> {}
+
+  record Total() implements Query<Long> {}
+
+  record Till(StateValue<Long> total) {
+    long sum() {
+      Long sum = total.get();
+      return sum == null ? 0 : sum;
+    }
+  }
+
+  private static final RaftModel<Till> PLAIN =
+      RaftModel.managed(Till.class)
+          .writeVoid("deposit", Deposit.class, (s, w, ctx) -> s.total().set(s.sum() + w.amount()))
+          .query("total", Total.class, (s, q) -> s.sum());
+
+  private static final RaftModel<Till> CENTS = scaled(1, PLAIN);
+
+  private static RaftModel<Till> scaled(int version, RaftModel<Till> earlier) {
+    return PLAIN.version(version).after(earlier, (old, s) -> s.total().set(old.sum() * 100));
+  }
+
+  @Test
+  void aChainOfConversionsSurvivesFaults() {
+    AppSimulation.of(scaled(2, CENTS).version(3))
+        .writes(random -> new Deposit(1))
+        .seeds(1, 3)
+        .seconds(5)
+        .run();
+  }
+
+  @Nested
+  class InAGroup {
+    @RegisterExtension final TestCluster cluster = TestCluster.of(3, PLAIN);
+
+    private void upgrade(RaftModel<?> model) {
+      cluster.nodeIds().forEach(id -> cluster.restart(id, model));
+      cluster.awaitVersion();
+    }
+
+    private String failureOf(RaftApp<?> member) {
+      return Await.value(
+          "the failure of the member", () -> member.node().status().await().getFailure());
+    }
+
+    @Test
+    void aNewMemberNeedsNoConversionAfterTwoSnapshots() {
+      cluster.client().apply(new Deposit(5)).await();
+      upgrade(CENTS);
+      for (int round = 0; round < 2; round++) {
+        cluster.client().apply(new Deposit(1)).await();
+        long index = cluster.leader().node().status().await().getCommitIndex();
+        for (String id : cluster.nodeIds()) {
+          RaftApp<?> member = cluster.member(id);
+          Await.until(
+              "a snapshot of " + id,
+              () -> {
+                member.node().snapshot().await();
+                return member.node().status().await().getSnapshots().getLastIndex() >= index;
+              });
+        }
+      }
+      upgrade(PLAIN.version(1));
+
+      assertThat(cluster.addMember().read(new Total()).await()).isEqualTo(502);
+    }
+
+    @Test
+    void aMemberWithoutTheConversionStopsAtTheSwitch() {
+      cluster.client().apply(new Deposit(5)).await();
+      cluster.restart("n1", CENTS);
+      cluster.restart("n2", CENTS);
+      cluster.kill("n3");
+      cluster.client().apply(new Deposit(1)).await();
+
+      // It lacks a write, so it cannot lead.
+      RaftApp<?> lacking = cluster.restart("n3", PLAIN.version(1));
+
+      assertThat(failureOf(lacking))
+          .contains("has converted its state to application version 1", "RaftModel.after");
+      assertThat(cluster.restart("n3", CENTS).read(new Total()).await()).isEqualTo(600);
+    }
+
+    @Test
+    void aMemberWithAConversionThatTheGroupHasPassedStops() {
+      cluster.client().apply(new Deposit(5)).await();
+      upgrade(PLAIN.version(1));
+
+      assertThat(failureOf(cluster.restart("n3", CENTS)))
+          .contains("without a conversion: convert at version 2");
+    }
+  }
+}
