@@ -1,5 +1,6 @@
 package io.vertxraft.app.scenarios.managed;
 
+import io.vertxraft.app.testkit.TestModel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.app.Query;
@@ -45,6 +46,29 @@ class ConversionTest {
         .seeds(1, 3)
         .seconds(5)
         .run();
+  }
+
+  static final class JsonTill {
+    long total;
+  }
+
+  @Test
+  void theSnapshotOfAVersionThatTheGroupHasNotReachedIsConverted() {
+    RaftModel<JsonTill> json =
+        RaftModel.json(JsonTill.class, JsonTill::new)
+            .writeVoid("deposit", Deposit.class, (s, w, ctx) -> s.total += w.amount());
+    RaftModel<Till> fromJson =
+        PLAIN.version(1).after(json, (old, s) -> s.total().set(old.total * 100));
+
+    assertThat(canaryOf(PLAIN).upgradeTo(CENTS).read(new Total())).isEqualTo(500);
+    assertThat(canaryOf(json).upgradeTo(fromJson).read(new Total())).isEqualTo(500);
+    assertThat(canaryOf(PLAIN).upgradeTo(CENTS).restart().read(new Total())).isEqualTo(500);
+  }
+
+  private static <S> TestModel<S> canaryOf(RaftModel<S> model) {
+    TestModel<S> canary = TestModel.of(model.version(1)).version(0);
+    canary.apply(new Deposit(5));
+    return canary;
   }
 
   @Nested

@@ -481,6 +481,14 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   /**
+   * Returns a group's version, limited to those at which this model runs. They differ only if the
+   * switch was skipped, or if a test has lowered the version.
+   */
+  int nearestOwn(int groupVersion) {
+    return Math.min(version, Math.max(groupVersion, conversion == null ? 0 : conversion.version()));
+  }
+
+  /**
    * Returns the tags of the events of a type.
    *
    * @throws IllegalArgumentException if there are none

@@ -39,7 +39,7 @@ record ModelSnapshots(Worker worker) {
                       + " cannot read the converted state: run version %d on all members",
                   writer.applicationVersion(), model.version())));
     }
-    Details details = Details.of(replica);
+    Details details = Details.of(replica, writer.applicationVersion());
     if (model.isManaged()) {
       Head head = Head.of(replica);
       return new RowSnapshots(worker)
@@ -101,7 +101,8 @@ record ModelSnapshots(Worker worker) {
   }
 
   /**
-   * Loads a replica of a model, or of the predecessor that has written the snapshot.
+   * Loads a replica of a model, or of the predecessor that runs at the snapshot's group version.
+   * The writer's own version may be higher, and may have been rolled back since.
    *
    * @param lost is told what the load of a JSON state has not restored
    */
@@ -116,14 +117,26 @@ record ModelSnapshots(Worker worker) {
     return collect(reader, SnapshotFiles.HEAD_FILE)
         .compose(file -> worker.run(() -> SnapshotFiles.readHead(file)))
         .compose(
-            head -> {
-              Model<?> writer = model.at(head.version());
-              Future<?> rehearsed =
-                  writer == model
-                      ? Future.succeededFuture()
-                      : load(writer, head, reader, lost).compose(old -> rehearse(model, old));
-              return rehearsed.compose(done -> load(writer, head, reader, lost));
-            });
+            head ->
+                readDetails(reader)
+                    .compose(details -> rehearseAndLoad(model, head, details, reader, lost)));
+  }
+
+  private Future<Details> readDetails(SnapshotReader reader) {
+    return reader.files().contains(SnapshotFiles.MODEL_FILE)
+        ? collect(reader, SnapshotFiles.MODEL_FILE)
+            .compose(file -> worker.run(() -> Details.read(file)))
+        : Future.succeededFuture(Details.NONE);
+  }
+
+  private Future<Replica<?>> rehearseAndLoad(
+      Model<?> model, Head head, Details details, SnapshotReader reader, Consumer<String> lost) {
+    Model<?> running = model.at(details.groupVersion());
+    Future<?> rehearsed =
+        running == model
+            ? Future.succeededFuture()
+            : load(running, head, details, reader, lost).compose(old -> rehearse(model, old));
+    return rehearsed.compose(done -> load(running, head, details, reader, lost));
   }
 
   /**
@@ -140,23 +153,16 @@ record ModelSnapshots(Worker worker) {
   }
 
   private <S> Future<Replica<?>> load(
-      Model<S> model, Head head, SnapshotReader reader, Consumer<String> lost) {
-    Future<Details> read =
-        reader.files().contains(SnapshotFiles.MODEL_FILE)
-            ? collect(reader, SnapshotFiles.MODEL_FILE)
-                .compose(file -> worker.run(() -> Details.read(file)))
-            : Future.succeededFuture(Details.NONE);
+      Model<S> model, Head head, Details details, SnapshotReader reader, Consumer<String> lost) {
     List<Timer> timers = new ArrayList<>(head.timers());
-    return read.compose(
-        details ->
-            loadState(model, head.version(), details, reader, timers::add, lost)
-                .compose(
-                    state ->
-                        worker.run(
-                            () -> {
-                              SnapshotFiles.requireTimers(model, timers);
-                              return SnapshotFiles.restore(state, head, details, timers);
-                            })));
+    return loadState(model, head.version(), details, reader, timers::add, lost)
+        .compose(
+            state ->
+                worker.run(
+                    () -> {
+                      SnapshotFiles.requireTimers(model, timers);
+                      return SnapshotFiles.restore(state, head, details, timers);
+                    }));
   }
 
   /** Chooses by the files, so that a model can move from JSON to its own snapshots. */

@@ -83,6 +83,8 @@ final class SnapshotFiles {
   /**
    * The content of {@link #MODEL_FILE}.
    *
+   * @param groupVersion the group's application version, which determines the conversions that a
+   *     managed state has been through; 0 for any other state, which has been through none
    * @param state the structure of the state's JSON; null for a state in the model's own format
    * @param containers the kinds of the state's maps and collections
    * @param graph the identities and classes of its values; see {@link Marks}
@@ -95,20 +97,22 @@ final class SnapshotFiles {
       int formatVersion,
       long lastCall,
       long lastTimer,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int groupVersion,
       Description state,
       byte[] containers,
       byte[] graph,
       boolean writableArguments,
       List<String> separated,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nullKeys) {
-    static final Details NONE = new Details(0, 0, 0, null, null, null, false, null, false);
+    static final Details NONE = new Details(0, 0, 0, 0, null, null, null, false, null, false);
 
-    static Details of(Replica<?> replica) {
+    static Details of(Replica<?> replica, int groupVersion) {
       Revisions revisions = replica.revisions();
       return new Details(
           revisions.formatVersion(),
           revisions.lastCall(),
           revisions.lastTimer(),
+          replica.model().isManaged() ? replica.model().nearestOwn(groupVersion) : 0,
           replica.model().stateDescription(),
           null,
           null,
@@ -122,6 +126,7 @@ final class SnapshotFiles {
           formatVersion,
           lastCall,
           lastTimer,
+          groupVersion,
           state,
           marks.kinds(),
           marks.graph(),
