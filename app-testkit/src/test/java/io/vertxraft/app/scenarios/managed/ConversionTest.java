@@ -1,6 +1,5 @@
 package io.vertxraft.app.scenarios.managed;
 
-import io.vertxraft.app.testkit.TestModel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.app.Query;
@@ -10,6 +9,7 @@ import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.examples.harness.Await;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -121,6 +121,20 @@ class ConversionTest {
       assertThat(failureOf(lacking))
           .contains("has converted its state to application version 1", "RaftModel.after");
       assertThat(cluster.restart("n3", CENTS).read(new Total()).await()).isEqualTo(600);
+    }
+
+    @Test
+    void aConversionThatFailsAtTheSwitchIsRepairedByCorrectedCode() {
+      RaftModel<Till> faulty =
+          PLAIN.version(1).after(PLAIN, (old, s) -> s.total().set(1 / (old.sum() - 5)));
+      cluster.client().apply(new Deposit(5)).await();
+      cluster.nodeIds().forEach(id -> cluster.restart(id, faulty));
+
+      assertThat(failureOf(cluster.member("n1")))
+          .contains("correct the function that was passed to after")
+          .doesNotContain("skip");
+      upgrade(CENTS);
+      assertThat(cluster.client().read(new Total()).await()).isEqualTo(500);
     }
 
     @Test

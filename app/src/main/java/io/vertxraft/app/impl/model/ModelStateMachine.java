@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Changes;
+import io.vertxraft.CodecException;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandValidator;
@@ -143,7 +144,10 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState {
   private Future<List<Buffer>> applyRest(List<Command> batch, List<Buffer> replies) {
     for (Command command : batch.subList(replies.size(), batch.size())) {
       if (convertsAt(command.applicationVersion())) {
-        return convert(command.applicationVersion()).compose(done -> applyRest(batch, replies));
+        return convert(command.applicationVersion())
+            .compose(
+                done -> applyRest(batch, replies),
+                cause -> Future.failedFuture(failedConversion(command, cause)));
       }
       try {
         Reply reply = apply(command);
@@ -161,6 +165,12 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState {
       }
     }
     return Future.succeededFuture(replies);
+  }
+
+  /** Reports it like an undecodable command, which needs other code and must not be skipped. */
+  private static CommandFailedException failedConversion(Command command, Throwable cause) {
+    String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    return new CommandFailedException(command, new CodecException(reason, false, cause));
   }
 
   private Future<?> convert(int version) {
