@@ -253,7 +253,37 @@ class LossesTest {
 
     TestModel.of(model).apply(new Register("ada", null));
 
-    assertThat(alarmOf(model)).contains("Name.length", "Name.lookups", "transient");
+    assertThat(alarmOf(model)).contains("Name.length", "transient").doesNotContain("lookups");
+  }
+
+  static final class Cached implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    final ArrayList<String> names = new ArrayList<>();
+    @JsonIgnore String last;
+    transient String first;
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+      out.defaultWriteObject();
+    }
+  }
+
+  @Test
+  void aFieldThatIsDeclaredAsDerivedIsNoLoss() {
+    RaftModel<Cached> model =
+        RaftModel.json(Cached.class, Cached::new)
+            .writeVoid(
+                "register",
+                Register.class,
+                (s, w, ctx) -> {
+                  s.names.add(w.name());
+                  s.last = w.name();
+                  s.first = s.names.get(0);
+                });
+
+    TestModel.of(model).apply(new Register("ada", null));
+
+    assertThat(alarmOf(model)).isNull();
   }
 
   static final class Visits {

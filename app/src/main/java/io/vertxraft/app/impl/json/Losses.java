@@ -23,8 +23,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The fields of a type that its JSON omits, although they are not declared as derived. Neither the
- * verification nor the checksum covers them. Thread-safe once it is built.
+ * The fields of a type that its JSON omits, although they are not declared as derived: by {@code
+ * transient}, or by {@code JsonIgnore} on the field, as earlier releases have recommended. Neither
+ * the verification nor the checksum covers them. Thread-safe once it is built.
  */
 public final class Losses {
   /** For a value that has a codec of the application. */
@@ -64,9 +65,9 @@ public final class Losses {
   /** JSON has only the elements of a container, so a load gives it the default settings. */
   private void addSettings(Class<?> container) {
     for (Field field : Fields.fieldsOf(container).toList()) {
-      if (field.getType().isPrimitive()
-          && Modifier.isFinal(field.getModifiers())
-          && !Fields.isUnsaved(field)) {
+      if (isSetting(field)
+          && !Fields.isUnsaved(field)
+          && !field.isAnnotationPresent(JsonIgnore.class)) {
         omitted.put(
             field,
             format(
@@ -74,6 +75,10 @@ public final class Losses {
                 field.getDeclaringClass().getSimpleName(), field.getName()));
       }
     }
+  }
+
+  private static boolean isSetting(Field field) {
+    return field.getType().isPrimitive() && Modifier.isFinal(field.getModifiers());
   }
 
   /**
@@ -93,10 +98,12 @@ public final class Losses {
 
   private void inspect(Class<?> type) {
     List<Field> saved = shapes.fieldsOf(type);
+    // Beside saved content, a transient field is derived, even in a class that serializes itself.
+    boolean savesNoContent = saved.stream().allMatch(Losses::isSetting);
     for (Field field : Fields.fieldsOf(type).toList()) {
       String name = field.getDeclaringClass().getSimpleName() + "." + field.getName();
       if (Modifier.isTransient(field.getModifiers())) {
-        if (serializesItself(type, field.getDeclaringClass())) {
+        if (savesNoContent && serializesItself(type, field.getDeclaringClass())) {
           omitted.put(
               field,
               format(
@@ -105,6 +112,7 @@ public final class Losses {
         }
       } else if (!saved.contains(field)
           && !field.isSynthetic()
+          && !field.isAnnotationPresent(JsonIgnore.class)
           && !field.isAnnotationPresent(JsonBackReference.class)) {
         omitted.put(
             field,
@@ -130,8 +138,7 @@ public final class Losses {
 
   /**
    * Names a field whose content a value loses in a load, or returns null. It passes over a field
-   * that is itself annotated with {@code JsonIgnore}, which earlier releases have recommended for
-   * caches, and one that differs between any two loads, such as a lock.
+   * that differs between any two loads, such as a lock.
    */
   public String in(Object value, Loader copies) throws IOException {
     if (omitted.isEmpty()) {
@@ -165,8 +172,7 @@ public final class Losses {
         object ->
             content.forEach(
                 (field, hashes) -> {
-                  if (field.getDeclaringClass().isInstance(object)
-                      && !field.isAnnotationPresent(JsonIgnore.class)) {
+                  if (field.getDeclaringClass().isInstance(object)) {
                     hashes.add(hashOf(Fields.valueOf(field, object)));
                   }
                 });
