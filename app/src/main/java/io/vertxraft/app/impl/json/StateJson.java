@@ -23,7 +23,6 @@ import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.json.graph.Links;
 import io.vertxraft.app.impl.json.graph.MarkedTree;
 import io.vertxraft.app.impl.json.graph.Marks;
-import io.vertxraft.app.impl.json.graph.NullKeys;
 import io.vertxraft.app.impl.json.initializers.Aliases;
 import io.vertxraft.app.impl.json.values.Chunks;
 import io.vertxraft.app.impl.json.values.DeepStack;
@@ -102,7 +101,6 @@ public final class StateJson<S> {
   }
 
   private final ObjectMapper mapper;
-  private final JsonMapping<Object> mapping;
   private final JavaType type;
   private final Shapes shapes;
   private final Aliases aliases;
@@ -110,13 +108,9 @@ public final class StateJson<S> {
   private final boolean hasAliases;
   private final Losses losses;
 
-  /** Null until a state has a null key. Two threads may each create an equivalent one. */
-  private volatile ObjectMapper mapperOfNullKeys;
-
   /** Checks the initial state, and a new instance of every class that it can reach. */
   StateJson(JsonMapping<Object> mapping, JavaType type, S initial) {
     this.mapper = GraphReader.extend(mapping.extendedMapper());
-    this.mapping = mapping;
     this.type = type;
     this.shapes = new Shapes(mapping);
     this.aliases = new Aliases(shapes, this::sample);
@@ -190,7 +184,7 @@ public final class StateJson<S> {
   private Object reload(Object instance, JavaType bean) {
     try {
       Saved saved = save(instance, bean, "", true);
-      return parse(reader(bean, saved.marks), saved.json, saved.marks, new GraphReader(null, null));
+      return parse(mapper.readerFor(bean), saved.json, saved.marks, new GraphReader(null, null));
     } catch (IOException | RuntimeException incomplete) {
       return null;
     }
@@ -324,7 +318,7 @@ public final class StateJson<S> {
   private Saved verify(Saved saved, JavaType declared, String path) throws IOException {
     Fingerprint pieces = fingerprint(Mode.LOADED);
     GraphReader graph = new GraphReader(pieces, null);
-    ObjectReader reader = reader(declared, saved.marks);
+    ObjectReader reader = mapper.readerFor(declared);
     String problem = compare(saved, reader.withAttribute(Fingerprint.class, pieces), graph, path);
     if (problem != null && pieces.mayNeedDropped(saved.original)) {
       graph = verification();
@@ -344,14 +338,6 @@ public final class StateJson<S> {
             + (saved.marks.hasLinks()
                 ? "; if a constructor needs a complete cycle, refer to one of its objects by an id"
                 : ""));
-  }
-
-  private ObjectReader reader(JavaType declared, Marks marks) {
-    if (marks.hasNullKeys() && mapperOfNullKeys == null) {
-      mapperOfNullKeys =
-          GraphReader.extend(mapping.extendedMapper()).registerModule(NullKeys.module());
-    }
-    return (marks.hasNullKeys() ? mapperOfNullKeys : mapper).readerFor(declared);
   }
 
   private GraphReader verification() {
@@ -391,7 +377,7 @@ public final class StateJson<S> {
    * @param lost receives the text of anything that is not restored
    */
   public S read(Chunks json, Marks marks, Consumer<String> lost) throws IOException {
-    return read(reader(type, marks), json, marks, null, lost);
+    return read(mapper.readerFor(type), json, marks, null, lost);
   }
 
   /**
@@ -415,7 +401,7 @@ public final class StateJson<S> {
             return (newer == null ? UNKNOWN : newer).isInitial(name, parser);
           }
         };
-    return read(reader(type, marks).withHandler(dropsInitial), json, marks, null, lost);
+    return read(mapper.readerFor(type).withHandler(dropsInitial), json, marks, null, lost);
   }
 
   /** Reads a state after converting its JSON. */
@@ -437,7 +423,8 @@ public final class StateJson<S> {
               }
               try (Marks.Output out = output(converted, new Sharing(), marks.hasLinks())) {
                 tree.write(result, out);
-                return out.marks(marks.separated()).convertedFrom(marks);
+                return out.marks(marks.separated())
+                    .with(marks.arguments(), marks.hasWritableArguments());
               }
             });
     GraphReader graph = new GraphReader(null, null);
@@ -445,7 +432,11 @@ public final class StateJson<S> {
     graph.lost = lost;
     return DeepStack.call(
         () ->
-            load(reader(type, marks), converted, marks.kinds() == null ? marks : newMarks, graph));
+            load(
+                mapper.readerFor(type),
+                converted,
+                marks.kinds() == null ? marks : newMarks,
+                graph));
   }
 
   private S read(
@@ -466,7 +457,7 @@ public final class StateJson<S> {
     if (!saved.isVerified) {
       verify(saved);
     }
-    S copy = read(reader(type, saved.marks), saved.json.copy(), saved.marks, order, lost -> {});
+    S copy = read(mapper.readerFor(type), saved.json.copy(), saved.marks, order, lost -> {});
     if (order != null) {
       order.apply();
     }

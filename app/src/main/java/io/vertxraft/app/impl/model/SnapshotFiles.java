@@ -65,7 +65,7 @@ final class SnapshotFiles {
 
     /** Returns this head in the format that keeps out every release that would misread a state. */
     Head forState(StateJson.Saved saved, int groupFormat) {
-      int needed = HeadFormat.ofJson(saved.needsMarks(), saved.marks().hasNullKeys(), groupFormat);
+      int needed = HeadFormat.ofJson(saved.needsMarks(), groupFormat);
       return new Head(needed, version, revision, timers, lostEvent, events);
     }
 
@@ -90,7 +90,6 @@ final class SnapshotFiles {
    * @param graph the identities and classes of its values; see {@link Marks}
    * @param writableArguments see {@link Marks#hasWritableArguments}
    * @param separated see {@link Marks#separated}
-   * @param nullKeys see {@link Marks#hasNullKeys}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Details(
@@ -102,9 +101,8 @@ final class SnapshotFiles {
       byte[] containers,
       byte[] graph,
       boolean writableArguments,
-      List<String> separated,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nullKeys) {
-    static final Details NONE = new Details(0, 0, 0, 0, null, null, null, false, null, false);
+      List<String> separated) {
+    static final Details NONE = new Details(0, 0, 0, 0, null, null, null, false, null);
 
     static Details of(Replica<?> replica, int groupVersion) {
       Revisions revisions = replica.revisions();
@@ -117,8 +115,7 @@ final class SnapshotFiles {
           null,
           null,
           false,
-          null,
-          false);
+          null);
     }
 
     Details withMarks(Marks marks) {
@@ -131,12 +128,11 @@ final class SnapshotFiles {
           marks.kinds(),
           marks.graph(),
           marks.hasWritableArguments(),
-          marks.separated(),
-          marks.hasNullKeys());
+          marks.separated());
     }
 
     Marks marks() {
-      return new Marks(containers, graph, writableArguments, separated, nullKeys);
+      return new Marks(containers, graph, writableArguments, separated);
     }
 
     Chunks toFile() throws IOException {

@@ -159,12 +159,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     out.writeStartObject();
     mark(map, out);
     for (Map.Entry<?, ?> entry : entries) {
-      if (entry.getKey() == null && use == Use.STATE && out instanceof Marks.Output marks) {
-        marks.hasNullKeys = true;
-        out.writeFieldName(NullKeys.NAME);
-      } else {
-        keys.serialize(keyOf(entry, provider), out, provider);
-      }
+      keys.serialize(keyOf(entry, provider), out, provider);
       writeValue(entry.getValue(), out, provider);
     }
     out.writeEndObject();

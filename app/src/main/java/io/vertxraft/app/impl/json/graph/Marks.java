@@ -35,15 +35,10 @@ import java.util.Map;
  * @param hasWritableArguments whether constructors and setters need writable containers, because
  *     they change or probe one before they make it read-only
  * @param separated the names of the aliases that handlers have separated from the saved state
- * @param hasNullKeys whether {@link NullKeys#NAME} stands for a null key
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Marks(
-    byte[] kinds,
-    byte[] graph,
-    boolean hasWritableArguments,
-    List<String> separated,
-    boolean hasNullKeys) {
+    byte[] kinds, byte[] graph, boolean hasWritableArguments, List<String> separated) {
   private static final int KIND_BITS = 3;
   private static final int NAMES_MAX = 1_024;
   private static final ContainerKind[] KINDS = ContainerKind.values();
@@ -109,18 +104,12 @@ public record Marks(
     return Links.Arguments.values()[hasLinks() ? graph[1] : 0];
   }
 
-  private Marks with(Links.Arguments arguments, boolean areWritable) {
+  public Marks with(Links.Arguments arguments, boolean areWritable) {
     byte[] changed = hasLinks() ? graph.clone() : graph;
     if (hasLinks()) {
       changed[1] = (byte) arguments.ordinal();
     }
-    return new Marks(kinds, changed, areWritable, separated, hasNullKeys);
-  }
-
-  /** Returns these marks for JSON that was converted from JSON with other marks. */
-  public Marks convertedFrom(Marks source) {
-    return new Marks(kinds, graph, false, separated, source.hasNullKeys)
-        .with(source.arguments(), source.hasWritableArguments);
+    return new Marks(kinds, changed, areWritable, separated);
   }
 
   /** Returns these marks with the other arguments that may suit the constructors. */
@@ -169,8 +158,6 @@ public record Marks(
     private final Map<String, Integer> names = new HashMap<>();
 
     final GraphWriter writer;
-
-    boolean hasNullKeys;
 
     private Mark current;
     private long sinceKind;
@@ -288,7 +275,7 @@ public record Marks(
     }
 
     public Marks marks(List<String> separated) {
-      return new Marks(kinds.toByteArray(), graph.toByteArray(), false, separated, hasNullKeys);
+      return new Marks(kinds.toByteArray(), graph.toByteArray(), false, separated);
     }
 
     /** A generator calls its printer once per value, whichever method writes that. */
