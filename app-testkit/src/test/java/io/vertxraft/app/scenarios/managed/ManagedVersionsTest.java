@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +98,25 @@ class ManagedVersionsTest {
     assertMisfit(F.class, "from (bank, number) to (number, bank)");
     assertMisfit(G.class, "no component accounts for its 2 rows");
     assertMisfit(H.class, "from StateMap to StateValue");
+  }
+
+  @Test
+  void theComponentsOfASetsElementsMayBeReordered() {
+    record Line(String sku, long count) {}
+    record Swapped(long count, String sku) {}
+    record Before(StateValue<Set<Line>> lines) {}
+    record After(StateValue<Set<Swapped>> lines) {}
+    TestModel<Before> test =
+        TestModel.of(
+            RaftModel.managed(Before.class)
+                .writeVoid(
+                    "open",
+                    Open.class,
+                    (s, open, ctx) -> s.lines().set(Set.of(new Line("a", 2), new Line("b", 1)))));
+    test.apply(new Open("1", 0));
+
+    assertThat(test.upgradeTo(RaftModel.managed(After.class)).state().lines().get())
+        .containsExactly(new Swapped(1, "b"), new Swapped(2, "a"));
   }
 
   record Noted(long balance, Tier tier, String note) {}

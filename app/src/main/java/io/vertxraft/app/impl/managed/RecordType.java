@@ -18,7 +18,6 @@ final class RecordType implements ValueType {
   private final Components components;
   private final Map<String, Component> byName = new HashMap<>();
   private Component[] sorted;
-  private ValueType[] byPosition;
   private Object[] absent;
 
   RecordType(Components components) {
@@ -27,11 +26,9 @@ final class RecordType implements ValueType {
 
   /** Sets the types of the components, which may refer to this one. */
   void resolve(IntFunction<ValueType> typeAt) {
-    byPosition = new ValueType[components.size()];
     for (int i = 0; i < components.size(); i++) {
-      byPosition[i] = typeAt.apply(i);
       String label = new JsonText().quote(components.name(i)) + ":";
-      byName.put(components.name(i), new Component(i, label, byPosition[i]));
+      byName.put(components.name(i), new Component(i, label, typeAt.apply(i)));
     }
     sorted = new TreeMap<>(byName).values().toArray(Component[]::new);
     absent = new Object[sorted.length];
@@ -79,11 +76,13 @@ final class RecordType implements ValueType {
     }
   }
 
+  /** Compares in the order of the names, because the schema does not record positions. */
   @Override
   public int compare(Object one, Object other) {
     int order = 0;
-    for (int i = 0; order == 0 && i < byPosition.length; i++) {
-      order = byPosition[i].compareNullable(components.get(one, i), components.get(other, i));
+    for (int i = 0; order == 0 && i < sorted.length; i++) {
+      int at = sorted[i].position();
+      order = sorted[i].type().compareNullable(components.get(one, at), components.get(other, at));
     }
     return order;
   }
