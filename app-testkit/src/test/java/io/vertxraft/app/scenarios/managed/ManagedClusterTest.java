@@ -22,6 +22,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.rx.RxAppClient;
 import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.examples.harness.Await;
@@ -134,6 +135,21 @@ class ManagedClusterTest {
       }
       assertThat(cluster.addMember().apply(new Put(3, 1)).await()).isEqualTo(3);
     }
+  }
+
+  @Test
+  void aQueryCanReturnEntries() {
+    record All() implements Query<List<Map.Entry<Integer, String>>> {}
+    record First() implements Query<Map.Entry<Integer, String>> {}
+    TestModel<Texts> test =
+        TestModel.of(
+            TEXTS
+                .query("all", All.class, (state, query) -> state.texts().entries().toList())
+                .query("first", First.class, (state, query) -> state.texts().first()));
+    test.apply(new Put(1, 2));
+
+    assertThat(test.read(new All())).isEqualTo(List.of(Map.entry(1, "xx")));
+    assertThat(test.read(new First())).isEqualTo(Map.entry(1, "xx"));
   }
 
   private final Deque<Runnable> tasks = new ArrayDeque<>();

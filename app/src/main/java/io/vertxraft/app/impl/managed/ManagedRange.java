@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.managed;
 
 import io.vertxraft.app.StateRange;
+import java.util.AbstractMap;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
@@ -91,8 +92,10 @@ class ManagedRange<K, V> implements StateRange<K, V> {
         Spliterators.spliterator(tree().entrySet(), Spliterator.ORDERED), false);
   }
 
+  /** Returns the class as which an entry arrives, so that a reply can hold it. */
   private Map.Entry<K, V> decode(Map.Entry<byte[], byte[]> row) {
-    return Map.entry(rows.decodeKey(row.getKey()), rows.decodeValue(row.getKey(), row.getValue()));
+    return new AbstractMap.SimpleEntry<>(
+        rows.decodeKey(row.getKey()), rows.decodeValue(row.getKey(), row.getValue()));
   }
 
   @Override
