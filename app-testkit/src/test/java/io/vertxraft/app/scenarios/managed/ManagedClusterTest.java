@@ -22,6 +22,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.rx.RxAppClient;
 import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.examples.harness.Await;
@@ -129,9 +130,26 @@ class ManagedClusterTest {
             "a snapshot after the conversion",
             () -> cluster.member(id).node().status().await().getSnapshots().getLastIndex() > saved);
         assertThat(cluster.restart(id, TEXTS.version(1)).read(new Length(1)).await()).isEqualTo(5);
+        // The log still holds the switch, so a new member needs the conversion.
+        cluster.restart(id, next);
       }
       assertThat(cluster.addMember().apply(new Put(3, 1)).await()).isEqualTo(3);
     }
+  }
+
+  @Test
+  void aQueryCanReturnEntries() {
+    record All() implements Query<List<Map.Entry<Integer, String>>> {}
+    record First() implements Query<Map.Entry<Integer, String>> {}
+    TestModel<Texts> test =
+        TestModel.of(
+            TEXTS
+                .query("all", All.class, (state, query) -> state.texts().entries().toList())
+                .query("first", First.class, (state, query) -> state.texts().first()));
+    test.apply(new Put(1, 2));
+
+    assertThat(test.read(new All())).isEqualTo(List.of(Map.entry(1, "xx")));
+    assertThat(test.read(new First())).isEqualTo(Map.entry(1, "xx"));
   }
 
   private final Deque<Runnable> tasks = new ArrayDeque<>();

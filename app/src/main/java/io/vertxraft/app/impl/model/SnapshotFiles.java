@@ -65,7 +65,7 @@ final class SnapshotFiles {
 
     /** Returns this head in the format that keeps out every release that would misread a state. */
     Head forState(StateJson.Saved saved, int groupFormat) {
-      int needed = HeadFormat.ofJson(saved.needsMarks(), saved.marks().hasNullKeys(), groupFormat);
+      int needed = HeadFormat.ofJson(saved.needsMarks(), groupFormat);
       return new Head(needed, version, revision, timers, lostEvent, events);
     }
 
@@ -83,38 +83,39 @@ final class SnapshotFiles {
   /**
    * The content of {@link #MODEL_FILE}.
    *
+   * @param groupVersion the group's application version, which determines the conversions that a
+   *     managed state has been through; 0 for any other state, which has been through none
    * @param state the structure of the state's JSON; null for a state in the model's own format
    * @param containers the kinds of the state's maps and collections
    * @param graph the identities and classes of its values; see {@link Marks}
    * @param writableArguments see {@link Marks#hasWritableArguments}
    * @param separated see {@link Marks#separated}
-   * @param nullKeys see {@link Marks#hasNullKeys}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Details(
       int formatVersion,
       long lastCall,
       long lastTimer,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int groupVersion,
       Description state,
       byte[] containers,
       byte[] graph,
       boolean writableArguments,
-      List<String> separated,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nullKeys) {
-    static final Details NONE = new Details(0, 0, 0, null, null, null, false, null, false);
+      List<String> separated) {
+    static final Details NONE = new Details(0, 0, 0, 0, null, null, null, false, null);
 
-    static Details of(Replica<?> replica) {
+    static Details of(Replica<?> replica, int groupVersion) {
       Revisions revisions = replica.revisions();
       return new Details(
           revisions.formatVersion(),
           revisions.lastCall(),
           revisions.lastTimer(),
+          replica.model().isManaged() ? replica.model().nearestOwn(groupVersion) : 0,
           replica.model().stateDescription(),
           null,
           null,
           false,
-          null,
-          false);
+          null);
     }
 
     Details withMarks(Marks marks) {
@@ -122,16 +123,16 @@ final class SnapshotFiles {
           formatVersion,
           lastCall,
           lastTimer,
+          groupVersion,
           state,
           marks.kinds(),
           marks.graph(),
           marks.hasWritableArguments(),
-          marks.separated(),
-          marks.hasNullKeys());
+          marks.separated());
     }
 
     Marks marks() {
-      return new Marks(containers, graph, writableArguments, separated, nullKeys);
+      return new Marks(containers, graph, writableArguments, separated);
     }
 
     Chunks toFile() throws IOException {
