@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Keeps apart the histories that arise when volumes are restored from snapshots.
@@ -47,6 +48,9 @@ public final class Histories {
 
   /** The last reports of the members whose commit mark is beyond the local one. */
   private final Map<String, Report> ahead = new TreeMap<>();
+
+  /** The last report of each peer, until there is a leader. */
+  private final Map<String, LogHistory> reports = new TreeMap<>();
 
   /** Since when candidates that cannot be compared have been refused; null if none has. */
   private Long doubtedSince;
@@ -127,6 +131,43 @@ public final class Histories {
         state.becomeFollower(state.term(), null, from + " has committed more entries", now);
       }
     }
+    if (theirs.isKnown()) {
+      reports.put(from, theirs);
+    }
+    // A learner cannot be elected, so it would be awaited for ever. It keeps its entries, and
+    // stops.
+    ahead
+        .entrySet()
+        .removeIf(
+            peer ->
+                !state.configuration().isVoter(peer.getKey())
+                    && isLackedBy(any -> true, peer.getValue().history()));
+  }
+
+  /** Returns whether all voters have reported, and the selected ones lack committed entries. */
+  private boolean isLackedBy(Predicate<String> selected, LogHistory committed) {
+    for (String voter : state.configuration().voters()) {
+      LogHistory history = voter.equals(state.nodeId()) ? own() : reports.get(voter);
+      if (history == null || (selected.test(voter) && history.containsMarkOf(committed))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the voters of priority 0 that must lead, because only they have awaited entries. */
+  public List<String> neededToLead() {
+    Priorities priorities = state.eligibility().priorities();
+    return awaited().stream()
+        .map(peer -> ahead.get(peer).history())
+        .filter(committed -> isLackedBy(voter -> priorities.of(voter) > 0, committed))
+        .flatMap(
+            committed ->
+                reports.keySet().stream()
+                    .filter(state.configuration()::isVoter)
+                    .filter(voter -> reports.get(voter).containsMarkOf(committed)))
+        .distinct()
+        .toList();
   }
 
   /** Compares the report in a request, which does not say whether its sender leads. */
@@ -268,8 +309,9 @@ public final class Histories {
     if (!ahead.isEmpty()) {
       ahead.values().removeIf(report -> report.history().markIndex() <= markIndex());
     }
-    if (doubtedSince != null && state.leaderId() != null) {
+    if ((doubtedSince != null || !reports.isEmpty()) && state.leaderId() != null) {
       doubtedSince = null;
+      reports.clear();
     }
   }
 }

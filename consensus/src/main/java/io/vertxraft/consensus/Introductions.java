@@ -125,7 +125,8 @@ public final class Introductions {
         List.of(),
         state.histories().own(),
         strict.minTerm(),
-        !strict.isPending() && strict.awaited().contains(peer));
+        (!strict.isPending() && strict.awaited().contains(peer))
+            || state.histories().neededToLead().contains(peer));
   }
 
   /** Processes a peer's request. */

@@ -107,9 +107,18 @@ final class BootstrapCalls {
     return parts.options().getMembers().stream().map(Member::getNodeId).sorted().toList();
   }
 
+  /** Returns the ids and roles, on which all initial members must agree. */
+  private static String describeMembers(MemberContext parts) {
+    return parts.options().getMembers().stream()
+        .map(member -> member.getNodeId() + (member.isWitness() ? "/witness" : ""))
+        .sorted()
+        .toList()
+        .toString();
+  }
+
   private void poll() {
     List<String> members = initialMembers(parts);
-    JsonObject request = JsonObject.of(AdminRequests.CALL, CALL, MEMBERS, members.toString());
+    JsonObject request = JsonObject.of(AdminRequests.CALL, CALL, MEMBERS, describeMembers(parts));
     if (permit != null) {
       request.put(DIRECTORIES, JsonLists.object(permit.directories())).put(TERM, permit.term());
     }
@@ -229,7 +238,7 @@ final class BootstrapCalls {
     if (parts.shared().isHosted() || !core.bootstrap().isUnused()) {
       return Future.succeededFuture(JsonObject.of(OBSTACLE, whyUsed(parts)));
     }
-    String members = initialMembers(parts).toString();
+    String members = describeMembers(parts);
     if (!members.equals(request.getString(MEMBERS))) {
       return Future.failedFuture(
           refused(

@@ -180,16 +180,18 @@ public final class StartupHandshake {
             .filter(id -> !id.equals(core.nodeId()))
             .filter(id -> !areOver || (needsLatePeers && !core.introductions().hasAnswered(id)))
             .toList();
-    boolean isStrict = core.introductions().strict().isWaiting();
-    if (stopped || (areOver && late.isEmpty() && !isStrict)) {
+    List<String> needed = core.histories().neededToLead();
+    boolean waits = core.introductions().strict().isWaiting() || !needed.isEmpty();
+    if (stopped || (areOver && late.isEmpty() && !waits)) {
       return;
     }
     parts.host().step(raft -> raft.introductions().lookAround(now));
     Set<String> asked = new TreeSet<>(areOver && waitsForLatePeers() ? List.of() : late);
-    if (areOver && asked.isEmpty() && !isStrict) {
+    if (areOver && asked.isEmpty() && !waits) {
       return;
     }
     asked.addAll(awaitedMembers());
+    asked.addAll(needed);
     asked.forEach(member -> ask(member, now));
     boolean polls =
         core.introductions().isOver(now)

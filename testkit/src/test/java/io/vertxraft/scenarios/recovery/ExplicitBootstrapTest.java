@@ -383,6 +383,21 @@ class ExplicitBootstrapTest {
     assertThat(status(3).getAttributes()).isEmpty();
   }
 
+  @Test
+  void nodesThatDisagreeAboutAWitnessCreateNoGroup() {
+    create(1, 3, 3, Bootstrap.NEVER);
+    RaftOptions other = n(2).nextOptions();
+    other.setMembers(
+        other.getMembers().stream()
+            .map(member -> member.getNodeId().equals("n3") ? member.asWitness() : member)
+            .toList());
+    cluster.bootAll();
+    cluster.run(2 * T);
+
+    assertRejected(bootstrap(1), Rejected.Reason.MEMBERSHIP_REFUSED, "[n1, n2, n3/witness] on n2");
+    assertStaysEmpty(n(1), n(2), n(3));
+  }
+
   private RaftStatus status(int number) {
     return outcome(n(number).runtime().status()).result();
   }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -164,6 +165,47 @@ class VolumeSnapshotsTest {
 
     cluster.network().healAll();
     assertThat(read()).isEqualTo(20);
+  }
+
+  /** Rolls all members back. Only the last one, which starts first, keeps the value 20. */
+  private void rollBackAllBut(String newest, String... older) {
+    cluster.run(SETTLE_MS);
+    List<SimDisk.Copy> copies = Stream.of(older).map(this::copy).toList();
+    put(20);
+    cluster.run(SETTLE_MS);
+    allowSeveralHistories();
+    kill(newest);
+    for (int i = 0; i < older.length; i++) {
+      restore(older[i], copies.get(i));
+    }
+    boot(newest);
+    cluster.run(2 * T);
+    boot(older);
+  }
+
+  @Test
+  void aLearnerWithTheNewestVolumeKeepsItsEntriesAndBlocksNoElection() {
+    begin(4, 3);
+    boot("n4");
+    MembershipChange change = new MembershipChange().addLearner(cluster.member("n4"));
+    until(readyLeader().runtime().changeMembership(change)::succeeded, "n4 is a learner");
+
+    rollBackAllBut("n4", "n1", "n2", "n3");
+
+    assertThat(read()).isEqualTo(1);
+    assertThat(status(node("n4")).getState()).isEqualTo(NodeState.FAILED);
+  }
+
+  @Test
+  void aVoterOfPriorityZeroWithTheNewestVolumePassesOnItsEntries() {
+    cluster = new SimCluster(90, List.of(1, 1, 0), options);
+    cluster.bootAll();
+    put(1);
+
+    rollBackAllBut("n3", "n1", "n2");
+
+    assertThat(read()).isEqualTo(20);
+    assertThat(readyLeader()).isNotSameAs(node("n3"));
   }
 
   @ParameterizedTest(name = "with compaction: {0}")
