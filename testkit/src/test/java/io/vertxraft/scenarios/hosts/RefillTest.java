@@ -85,6 +85,20 @@ class RefillTest {
   }
 
   @Test
+  void aHostWhoseNewReplicaFailsIsNotReady() {
+    SimHosts hosts = withGroups(1).tolerate(IllegalStateException.class::isInstance);
+    hosts.stateMachines(
+        (nodeId, groupId) -> {
+          throw new IllegalStateException("the new image has no configuration");
+        });
+
+    replace(hosts, "n3");
+    hosts.run(20_000);
+
+    assertThat(reason(hosts, "n3")).endsWith("does not count yet in 4 groups, such as 'a'");
+  }
+
+  @Test
   void aRefilledHostIsReadyAtOnceAfterARestart() {
     SimHosts hosts = withGroups(1);
     replace(hosts, "n3");

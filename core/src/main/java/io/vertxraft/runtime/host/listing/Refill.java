@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupInfo;
-import io.vertxraft.NodeState;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.logging.Logs;
@@ -161,7 +160,7 @@ public final class Refill {
         || (wanted.contains(parts.nodeId()) && group.voters().size() < wanted.size());
   }
 
-  /** A replica that has failed or is stopped needs an operator, and does not hold up the host. */
+  /** A new replica that has failed or is stopped does not count, so a rollout must wait for it. */
   private boolean counts(String groupId) {
     Replica replica = parts.replicas().get(groupId);
     if (replica == null) {
@@ -170,8 +169,6 @@ public final class Refill {
     ReplicaView view = replica.view();
     MembershipEntry committed = view.committed();
     return replica.record().stage() != ReplicaRecord.Stage.JOINER
-        || view.failure() != null
-        || view.state() == NodeState.STOPPED
         || (committed.isKnown()
             && committed.counts(parts.nodeId(), view.incarnation())
             && committed.configuration().outgoing().isEmpty());
