@@ -22,7 +22,7 @@ public final class MappingFailures {
     if (!(json instanceof JsonMappingException failure)) {
       return json;
     }
-    String path = path(failure, isOwnJson);
+    String path = path(failure);
     String place = path.startsWith(".") ? "field " + path.substring(1) : "value" + path;
     String problem = problem(failure, isOwnJson) + Redaction.position(failure);
     String message = format("%s of %s: %s", place, type.getSimpleName(), problem);
@@ -51,11 +51,9 @@ public final class MappingFailures {
   }
 
   /** Returns a path such as {@code .tags[*].name}, with {@code [*]} for map keys and indexes. */
-  public static String path(JsonMappingException failure, boolean isOwnJson) {
-    // The last step is the unknown property, which may be a key of a map.
-    int hidden = failure instanceof PropertyBindingException && !isOwnJson ? 1 : 0;
+  public static String path(JsonMappingException failure) {
     StringBuilder path = new StringBuilder();
-    for (int i = 0; i < failure.getPath().size() - hidden && path.length() < 200; i++) {
+    for (int i = 0; i < failure.getPath().size() && path.length() < 200; i++) {
       JsonMappingException.Reference step = failure.getPath().get(i);
       Object from = step.getFrom();
       boolean isKey =
@@ -68,10 +66,10 @@ public final class MappingFailures {
   /** Returns the kind of mismatch, or the text of the class, constructor or codec that failed. */
   public static String problem(JsonMappingException failure, boolean isOwnJson) {
     if (failure instanceof PropertyBindingException unknown) {
-      String owner = unknown.getReferringClass().getName();
-      return isOwnJson
-          ? format("%s has no property '%s'", owner, unknown.getPropertyName())
-          : format("unknown property of %s; expected %s", owner, unknown.getKnownPropertyIds());
+      // The name tells an operator which release has written the JSON.
+      return format(
+          "%s has no property '%s'",
+          unknown.getReferringClass().getName(), unknown.getPropertyName());
     } else if (failure instanceof InvalidTypeIdException id) {
       return isOwnJson || id.getTypeId() == null
           ? id.getOriginalMessage()

@@ -26,8 +26,8 @@ public final class Redaction {
   /**
    * Returns the failure without data in its text. A rare subclass becomes its superclass.
    *
-   * @param isOwnJson whether the application's classes wrote the JSON, so that an unknown property,
-   *     subtype or enum constant is no data
+   * @param isOwnJson whether the application's classes wrote the JSON, so that an unknown subtype
+   *     or enum constant is no data
    */
   @SuppressWarnings("unchecked") // a replacement is checked only if the failure is
   public static <E extends Exception> E of(E failure, Class<?> type, boolean isOwnJson) {

@@ -121,7 +121,7 @@ class PayloadsInErrorsTest {
           {'parts':[{},'SECRET']}                  | field parts[*] of Deposit: expected Cash
           {'byOwner':{'SECRET':{'notes':'SECRET'}}}| field byOwner[*].notes of Deposit: expected int
           {'byNumber':{'SECRET':''}}               | field byNumber of Deposit: expected Integer
-          {'parts':[{'SECRET':1}]}                 | Cash; expected [notes]
+          {'parts':[{'memo':'SECRET'}]}            | Cash has no property 'memo'
           {'amount':SECRET}                        | malformed JSON (line 1, column
           {'SECRET':'SECRET                        | malformed JSON
           {} SECRET                                | malformed JSON

@@ -496,7 +496,7 @@ public final class StateJson<S> {
   public String describe(JsonMappingException failure, String base) {
     return format(
         "%s (at %s)",
-        MappingFailures.problem(failure, true), name(base) + MappingFailures.path(failure, true));
+        MappingFailures.problem(failure, true), name(base) + MappingFailures.path(failure));
   }
 
   /** Returns a failure to read or write the state without values and the keys of maps. */
