@@ -12,6 +12,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.BootstrapGuard.Permit;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.options.OptionText;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.spi.RaftScheduler;
@@ -110,7 +111,7 @@ final class BootstrapCalls {
   /** Returns the ids and roles, on which all initial members must agree. */
   private static String describeMembers(MemberContext parts) {
     return parts.options().getMembers().stream()
-        .map(member -> member.getNodeId() + (member.isWitness() ? "/witness" : ""))
+        .map(member -> member.getNodeId() + (member.isWitness() ? OptionText.WITNESS : ""))
         .sorted()
         .toList()
         .toString();

@@ -18,10 +18,9 @@ import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.spi.RaftScheduler;
 import java.lang.System.Logger;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,9 +38,8 @@ final class LeaderTasks {
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final Readiness readiness;
-  private final Set<Task> tasks = new LinkedHashSet<>();
+  private final Set<Task> tasks = new CopyOnWriteArraySet<>();
   private boolean closed;
-  private volatile boolean hasTasks;
 
   LeaderTasks(RaftOptions options, RaftScheduler scheduler, Readiness readiness) {
     this.options = options;
@@ -69,7 +67,6 @@ final class LeaderTasks {
     scheduler.execute(
         () -> {
           tasks.add(task);
-          hasTasks = true;
           if (closed) {
             task.end();
           }
@@ -81,14 +78,14 @@ final class LeaderTasks {
 
   /** Returns whether a task has not ended; on any thread. */
   boolean hasTasks() {
-    return hasTasks;
+    return !tasks.isEmpty();
   }
 
   /** Ends all tasks. Completes immediately if no verticle is deployed. */
   Future<Void> close() {
     closed = true;
     Future<Void> all = Future.succeededFuture();
-    for (Task task : List.copyOf(tasks)) {
+    for (Task task : tasks) {
       task.end();
       all = all.compose(earlier -> task.ended.future());
     }
@@ -186,7 +183,6 @@ final class LeaderTasks {
         deploy(wanted);
       } else if (ending) {
         tasks.remove(this);
-        hasTasks = !tasks.isEmpty();
         ended.tryComplete();
       }
     }

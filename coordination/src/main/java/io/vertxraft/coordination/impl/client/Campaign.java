@@ -62,7 +62,6 @@ public final class Campaign implements ClientListener, Activity {
   private RaftScheduler.Timer backoff;
   private int failures;
   private boolean closing;
-  private boolean hasSuccessor;
 
   /** The time limit of a stop in order, from before the candidate drains; otherwise null. */
   private Work finishing;
@@ -221,18 +220,17 @@ public final class Campaign implements ClientListener, Activity {
   }
 
   /** Only a node that stops lets messages wait for a successor. */
-  private Future<Void> findSuccessor() {
+  private Future<Boolean> hasSuccessor() {
     if (!client.isWithdrawn()) {
-      return Future.succeededFuture();
+      return Future.succeededFuture(false);
     }
-    return client.whileConnected(
+    Future<Boolean> waits =
         client
             .readAll(Consistency.LINEARIZABLE, new Query.Holders(client.settings().cluster(), name))
-            .onSuccess(
+            .map(
                 page ->
-                    hasSuccessor =
-                        page.items().stream()
-                            .anyMatch(one -> one.kind() == kind && one.waiting() > 0)));
+                    page.items().stream().anyMatch(one -> one.kind() == kind && one.waiting() > 0));
+    return client.whileConnected(waits).map(done -> waits.succeeded() && waits.result());
   }
 
   @Override
@@ -242,9 +240,8 @@ public final class Campaign implements ClientListener, Activity {
     } else if (finishing == null) {
       finishing = new Work(client, kind.word(), name);
       Future<Void> drain =
-          findSuccessor()
-              .transform(
-                  known -> run == null ? Future.succeededFuture() : candidate.drain(hasSuccessor));
+          hasSuccessor()
+              .compose(found -> run == null ? Future.succeededFuture() : candidate.drain(found));
       Future.any(drain.otherwiseEmpty(), finishing.over())
           .onComplete(
               drained -> {

@@ -338,7 +338,7 @@ public final class CoordinationClient {
 
   /**
    * Ends all campaigns and jobs, and completes when their work and the lock actions that run now
-   * have ended. Their grants are kept until then, or until the limit. Nothing waits for the group.
+   * have ended. Their grants are kept until then, or until the limit.
    *
    * <p>Jobs and actions may run in a singleton or call one, so terms end after them, or when only
    * the stop timeout is left.
