@@ -157,7 +157,7 @@ public interface RaftModel<S> {
    * @param earlier the model that the group runs, with a lower version
    * @param convert fills the empty new state from the old one, on a worker thread. It must be
    *     deterministic, like a handler. An exception stops the member, so a member rehearses the
-   *     conversion on a copy whenever it loads a snapshot of the earlier model
+   *     conversion when it loads a snapshot of the earlier model, and after it has replayed its log
    */
   default <E> RaftModel<S> after(RaftModel<E> earlier, BiConsumer<E, S> convert) {
     throw new UnsupportedOperationException("this model does not support after");

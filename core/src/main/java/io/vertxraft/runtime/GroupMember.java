@@ -19,6 +19,7 @@ import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
@@ -169,7 +170,7 @@ final class GroupMember {
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
     SnapshotLoader loader = new SnapshotLoader(parts, opened.toLoad());
-    this.applier = new Applier(parts, opened.state(), loader);
+    this.applier = new Applier(parts, opened.state(), loader, ConvertingState.of(stateMachine));
     calls.feeds().attach(parts, applier, this::storageFailed);
     this.snapshots =
         new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);

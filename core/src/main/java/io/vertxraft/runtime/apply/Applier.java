@@ -14,6 +14,7 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
@@ -149,13 +150,22 @@ public final class Applier {
   /** Whether applying entries is suspended; snapshots are still loaded. */
   private boolean paused;
 
-  public Applier(MemberContext parts, StateAtStart start, Loader loader) {
+  /** The conversions to rehearse at {@link #replayEnd}; null if there are none, and afterwards. */
+  private ConvertingState unrehearsed;
+
+  private final long replayEnd;
+
+  /** Creates the applier of one member; {@code conversions} may be null. */
+  public Applier(
+      MemberContext parts, StateAtStart start, Loader loader, ConvertingState conversions) {
     this.scheduler = parts.scheduler();
     this.stateMachineContext = parts.stateMachineContext();
     this.stateMachine = parts.stateMachine();
     this.stored = new StoredEntries(parts.storage()::read);
     this.core = parts.core();
     this.log = core.log();
+    this.unrehearsed = conversions;
+    this.replayEnd = log.lastIndex();
     this.options = parts.options();
     this.probe = parts.probe();
     this.loader = loader;
@@ -575,14 +585,17 @@ public final class Applier {
     meter.batch((int) (givenIndex - appliedIndex));
     batchBytes = batch.bytes();
     batchSince = scheduler.nanoTime();
-    if (batch.commands().isEmpty()) {
+    boolean endsReplay = unrehearsed != null && givenIndex >= Math.min(replayEnd, log.lastIndex());
+    ConvertingState conversions = endsReplay ? unrehearsed : null;
+    unrehearsed = endsReplay ? null : unrehearsed;
+    if (batch.commands().isEmpty() && conversions == null) {
       // Complete asynchronously even so, because a turn is not reentrant.
       scheduler.execute(() -> guarded(() -> applied(batch, List.of())));
       return;
     }
     stateMachineContext.call(
         () ->
-            callStateMachine(batch.commands())
+            callStateMachine(batch.commands(), conversions)
                 .onComplete(
                     result ->
                         scheduler.execute(
@@ -604,6 +617,15 @@ public final class Applier {
       listener.applied(appliedIndex);
       next();
     }
+  }
+
+  private Future<List<Buffer>> callStateMachine(
+      List<Command> commands, ConvertingState conversions) {
+    Future<List<Buffer>> applied =
+        commands.isEmpty() ? Future.succeededFuture(List.of()) : callStateMachine(commands);
+    return conversions == null
+        ? applied
+        : applied.compose(replies -> conversions.rehearse().map(replies));
   }
 
   private Future<List<Buffer>> callStateMachine(List<Command> commands) {

@@ -6,6 +6,7 @@ import io.vertxraft.CodecException;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.impl.state.ConvertingState;
 import java.util.List;
 
 /**
@@ -22,6 +23,9 @@ public record StuckEntry(long index, long term, long bytes, String detail) {
 
   /** Identifies the command that failed in a non-empty batch. */
   static StuckEntry in(List<Command> batch, Throwable cause, String groupId) {
+    if (cause instanceof ConvertingState.ConversionFailure) {
+      return new StuckEntry(0, 0, 0, format("group '%s': %s", groupId, cause.getMessage()));
+    }
     Command first = batch.get(0);
     Command last = batch.get(batch.size() - 1);
     OutOfMemoryError exhausted = outOfMemory(cause);

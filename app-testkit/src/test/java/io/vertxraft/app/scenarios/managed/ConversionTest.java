@@ -123,16 +123,32 @@ class ConversionTest {
       assertThat(cluster.restart("n3", CENTS).read(new Total()).await()).isEqualTo(600);
     }
 
+    private static final RaftModel<Till> FAILS_AT_FIVE =
+        PLAIN.version(1).after(PLAIN, (old, s) -> s.total().set(1 / (old.sum() - 5)));
+
+    @Test
+    void aConversionThatFailsOnAWriteInTheLogIsFoundBeforeTheSwitch() {
+      cluster.client().apply(new Deposit(5)).await();
+      Await.until("n1 has the write", () -> cluster.member("n1").read(new Total()).await() == 5);
+
+      assertThat(failureOf(cluster.restart("n1", FAILS_AT_FIVE)))
+          .contains("correct the function that was passed to after");
+
+      assertThat(cluster.restart("n1", PLAIN).read(new Total()).await()).isEqualTo(5);
+    }
+
     @Test
     void aConversionThatFailsAtTheSwitchIsRepairedByCorrectedCode() {
-      RaftModel<Till> faulty =
-          PLAIN.version(1).after(PLAIN, (old, s) -> s.total().set(1 / (old.sum() - 5)));
-      cluster.client().apply(new Deposit(5)).await();
-      cluster.nodeIds().forEach(id -> cluster.restart(id, faulty));
+      cluster.client().apply(new Deposit(1)).await();
+      cluster.restart("n1", FAILS_AT_FIVE).read(new Total()).await();
+      cluster.restart("n2", FAILS_AT_FIVE).read(new Total()).await();
+      cluster.client().apply(new Deposit(4)).await();
+      cluster.restart("n3", CENTS);
 
       assertThat(failureOf(cluster.member("n1")))
           .contains("correct the function that was passed to after")
           .doesNotContain("skip");
+      assertThat(cluster.member("n1").node().status().await().getStuckIndex()).isZero();
       upgrade(CENTS);
       assertThat(cluster.client().read(new Total()).await()).isEqualTo(500);
     }

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Changes;
-import io.vertxraft.CodecException;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandValidator;
@@ -19,8 +18,11 @@ import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.ObservedState;
+import io.vertxraft.logging.Logs;
 import java.io.IOException;
+import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -36,7 +38,8 @@ import java.util.concurrent.Callable;
  *
  * @param <S> the type of the state
  */
-public final class ModelStateMachine<S> implements StateMachine, ObservedState {
+public final class ModelStateMachine<S> implements StateMachine, ObservedState, ConvertingState {
+  private static final Logger LOG = Logs.of(ModelStateMachine.class);
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
   private final Model<S> model;
@@ -145,9 +148,7 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState {
     for (Command command : batch.subList(replies.size(), batch.size())) {
       if (convertsAt(command.applicationVersion())) {
         return convert(command.applicationVersion())
-            .compose(
-                done -> applyRest(batch, replies),
-                cause -> Future.failedFuture(failedConversion(command, cause)));
+            .compose(done -> applyRest(batch, replies), ModelStateMachine::failedConversion);
       }
       try {
         Reply reply = apply(command);
@@ -167,10 +168,30 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState {
     return Future.succeededFuture(replies);
   }
 
-  /** Reports it like an undecodable command, which needs other code and must not be skipped. */
-  private static CommandFailedException failedConversion(Command command, Throwable cause) {
+  private static <T> Future<T> failedConversion(Throwable cause) {
     String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-    return new CommandFailedException(command, new CodecException(reason, false, cause));
+    return Future.failedFuture(new ConversionFailure(reason, cause));
+  }
+
+  /** A state in the model's own format cannot be copied, so only its snapshots are rehearsed. */
+  @Override
+  public Future<Void> rehearse() {
+    Model<?> running = running();
+    if (running == model || !(running.isManaged() || running.isJson())) {
+      return Future.succeededFuture();
+    }
+    return read(this::convertCopy).recover(ModelStateMachine::failedConversion);
+  }
+
+  /** The conversion may drain a JSON state, but cannot change a managed one. */
+  private Void convertCopy() {
+    try {
+      Conversion.to(model, running().isJson() ? copies().load(null).replica : replica);
+    } catch (IOException unsavable) {
+      // The conversion may be the way out of a state that cannot be saved.
+      LOG.log(Logger.Level.WARNING, "the conversion is not rehearsed: " + unsavable.getMessage());
+    }
+    return null;
   }
 
   private Future<?> convert(int version) {

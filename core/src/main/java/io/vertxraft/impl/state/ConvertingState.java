@@ -1,0 +1,30 @@
+package io.vertxraft.impl.state;
+
+import io.vertx.core.Future;
+import io.vertx.core.VertxException;
+
+/** Implemented by a state machine that converts its state at a later application version. */
+public interface ConvertingState {
+  /** A conversion has thrown. No command is at fault, so none may be skipped. */
+  final class ConversionFailure extends VertxException {
+    private static final long serialVersionUID = 1L;
+
+    public ConversionFailure(String message, Throwable cause) {
+      super(message, cause, true);
+    }
+  }
+
+  /** Returns the conversions of a state machine, also inside the library's own wrapper; or null. */
+  static ConvertingState of(Object stateMachine) {
+    Object subject =
+        stateMachine instanceof ObservedState.Wrapper wrapper ? wrapper.wrapped() : stateMachine;
+    return subject instanceof ConvertingState converting ? converting : null;
+  }
+
+  /**
+   * Tries the pending conversions without changing the state. Called between batches on the state
+   * machine's context, once the member has replayed the log that it had at its start. The member
+   * reports the end of its replay only afterwards, so a failure keeps the group from switching.
+   */
+  Future<Void> rehearse();
+}
