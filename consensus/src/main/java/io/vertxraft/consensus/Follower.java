@@ -217,7 +217,7 @@ final class Follower extends Role {
     heardLeader(from, now);
     if (!knowsLeaderCommit) {
       knowsLeaderCommit = true;
-      state.peerHasCommitted(message.leaderCommit());
+      state.peerHasCommitted(message.leaderCommit(), message.term());
     }
     LogView log = state.log();
     long prev = message.prevLogIndex();

@@ -47,6 +47,9 @@ final class MemberState {
   /** The highest index that a peer has named as committed at its first contact; or 0. */
   private long catchUpIndex;
 
+  /** The term in which the peer has named that index. */
+  private long catchUpTerm;
+
   /** The last index in the state machine's own durable state at the start; or 0. */
   private long keptIndex;
 
@@ -190,24 +193,31 @@ final class MemberState {
   boolean isRecovered() {
     return recoveryIndex > 0
         && !introductions.strict().isPending()
-        && appliedIndex >= Math.max(recoveryIndex, catchUpIndex)
+        && appliedIndex >= Math.max(recoveryIndex, keptIndex)
+        && hasCaughtUp()
         && snapshots.gapEnd() == 0;
+  }
+
+  /** An entry of a later term follows all earlier commits that have survived a rollback. */
+  private boolean hasCaughtUp() {
+    return appliedIndex >= catchUpIndex
+        || (log.contains(appliedIndex) && log.termAt(appliedIndex) > catchUpTerm);
   }
 
   /**
    * Records a peer's commit index, which unlike a heartbeat's may be beyond this log. Call only at
    * the first contact, because a member under steady load never reaches a target that moves.
    */
-  void peerHasCommitted(long index) {
-    if (!isRecovered()) {
-      catchUpIndex = Math.max(catchUpIndex, index);
+  void peerHasCommitted(long index, long peerTerm) {
+    if (!isRecovered() && index > catchUpIndex) {
+      catchUpIndex = index;
+      catchUpTerm = peerTerm;
     }
   }
 
   /** See {@link RaftCore#stateIncludes}. */
   void stateIncludes(long index) {
     keptIndex = index;
-    catchUpIndex = Math.max(catchUpIndex, index);
   }
 
   /** See {@link RaftCore#hasCommitted()}. */

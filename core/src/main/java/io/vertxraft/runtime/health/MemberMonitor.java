@@ -289,7 +289,7 @@ final class MemberMonitor {
   // --- leader -----------------------------------------------------------------------------------
 
   private void lookForLeader(long now) {
-    String leader = core.leaderId();
+    String leader = core.witnesses().servingLeader();
     if (CurrentMembers.state(options, core) != NodeState.RUNNING || core.eligibility().isFenced()) {
       // A joining or removed member expects no leader, and a fenced one has its own alarm.
       ledAt = now;
@@ -302,7 +302,13 @@ final class MemberMonitor {
           RaftAlarm.NO_LEADER,
           null,
           ledAt,
-          "no leader is known, so writes are unavailable on this node: " + whyNobodyLeads(now),
+          core.leaderId() == null
+              ? "no leader is known, so writes are unavailable on this node: " + whyNobodyLeads(now)
+              : format(
+                  "the witness %s leads, so writes are unavailable until a data member has caught up:"
+                      + " start the data members. If all volumes were rolled back, start %1$s with an"
+                      + " empty directory",
+                  core.leaderId()),
           now);
     }
   }

@@ -65,9 +65,12 @@ final class OperationBugs {
           List.of(
               consensus(
                   "Introductions",
-                  "state.peerHasCommitted(reply.commitIndex());",
-                  "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex());"),
-              consensus("Follower", "state.peerHasCommitted(message.leaderCommit());", "")),
+                  "state.peerHasCommitted(reply.commitIndex(), reply.term());",
+                  "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex(), reply.term());"),
+              consensus(
+                  "Follower",
+                  "state.peerHasCommitted(message.leaderCommit(), message.term());",
+                  "")),
           () ->
               play(
                   false,

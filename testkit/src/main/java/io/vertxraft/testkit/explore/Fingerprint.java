@@ -45,6 +45,7 @@ final class Fingerprint {
           "MemberState.electionsStarted",
           "MemberState.recoveryIndex",
           "MemberState.catchUpIndex",
+          "MemberState.catchUpTerm",
           "MemberState.keptIndex",
           "MemberState.commitTold",
           "MemberState.firstWonTerm",

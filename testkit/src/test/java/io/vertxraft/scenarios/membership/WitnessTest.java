@@ -22,6 +22,7 @@ import io.vertxraft.testkit.run.SimCluster;
 import io.vertxraft.testkit.run.SimNode;
 import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimCommand.Operation;
+import io.vertxraft.testkit.sim.SimDisk;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -133,6 +134,35 @@ class WitnessTest {
     start();
     cluster.node(lost).machine().crash();
     assertNothingIsLost();
+  }
+
+  @Test
+  void afterARollbackOfAllVolumesTheAlarmNamesAWitnessThatIsTooFarAhead() {
+    start();
+    List<SimNode> data = List.of(leader, follower);
+    List<SimDisk.Copy> copies = data.stream().map(node -> node.machine().disk().copy()).toList();
+    write(100);
+    cluster.run(20 * T);
+    // The invariants assume one history.
+    cluster.world().loop().onStep(owner -> {});
+    cluster.nodes().stream().limit(3).forEach(node -> node.machine().crash());
+    for (int i = 0; i < data.size(); i++) {
+      data.get(i).machine().disk().restore(copies.get(i));
+    }
+    cluster.nodes().stream().limit(3).forEach(cluster::boot);
+    cluster.run(50 * T);
+
+    assertThat(answer(follower.runtime().status()).result().getAlarms())
+        .anyMatch(alarm -> alarm.getText().endsWith("start n3 with an empty directory"));
+
+    witness.machine().kill();
+    witness.machine().disk().empty();
+    cluster.boot(witness);
+    awaitLeader();
+    cluster.run(30 * T);
+
+    assertThat(data).allMatch(node -> node.runtime().core().isRecovered());
+    assertThat(add(follower, 1).cause()).isNull();
   }
 
   @Test
