@@ -69,6 +69,8 @@ final class ViewPublisher {
         || view.readOnly() != isReadOnly.getAsBoolean()
         || view.isolated() != core.eligibility().isIsolated()
         || view.hasConflict() != core.histories().hasConflicts()
+        || ((view.hasForgotten() || core.introductions().isBehind())
+            && view.hasForgotten() != core.introductions().hasForgotten())
         || view.identity() != identity.origin().groupId();
   }
 
@@ -105,7 +107,8 @@ final class ViewPublisher {
             core.eligibility().isIsolated(),
             divergence,
             core.log().lineage(),
-            core.histories().hasConflicts());
+            core.histories().hasConflicts(),
+            core.introductions().hasForgotten());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

@@ -50,6 +50,16 @@ public interface HostEndpoint {
   boolean isOlder(String node);
 
   /**
+   * Returns whether a node may be running even if it does not answer. It is not if the last attempt
+   * to connect was refused, or its name does not exist. Thread-safe.
+   *
+   * @return false by default, for a transport that cannot tell
+   */
+  default boolean mayBePartitioned(String node) {
+    return false;
+  }
+
+  /**
    * Replaces the nodes that this host stays connected to. Their addresses take precedence over
    * those that groups list. A node may be listed with several addresses, the most likely first.
    */

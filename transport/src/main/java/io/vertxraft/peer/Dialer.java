@@ -43,7 +43,9 @@ public interface Dialer {
     BROKEN,
     /** The connection was refused: no process listens at the peer's address. */
     NOBODY_LISTENS,
-    /** The peer's host name cannot be resolved. */
+    /**
+     * The peer's host name does not exist. A name server that does not answer is {@link #BROKEN}.
+     */
     UNRESOLVED,
     /** One end rejected the other in the handshake. */
     REFUSED,

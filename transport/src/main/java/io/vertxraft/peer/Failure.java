@@ -1,6 +1,7 @@
 package io.vertxraft.peer;
 
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.resolver.dns.DnsNameResolverException;
 import io.vertxraft.peer.Dialer.Ending;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -35,7 +36,10 @@ public record Failure(String reason, Ending ending) {
     }
     for (Throwable cause : causes) {
       if (cause instanceof UnknownHostException) {
-        return new Failure("its name cannot be resolved: " + Reasons.of(cause), Ending.UNRESOLVED);
+        boolean isUnanswered = causes.stream().anyMatch(DnsNameResolverException.class::isInstance);
+        return new Failure(
+            "its name cannot be resolved: " + Reasons.of(cause),
+            isUnanswered ? Ending.BROKEN : Ending.UNRESOLVED);
       }
       if (cause instanceof CertificateExpiredException) {
         return refused("its certificate has expired: " + Reasons.of(cause));

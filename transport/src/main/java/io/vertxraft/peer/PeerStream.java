@@ -97,6 +97,7 @@ final class PeerStream {
   private volatile boolean connected;
   private volatile PeerProcess process;
   private volatile long connects;
+  private volatile boolean isAbsent;
   private volatile String lastError = "";
 
   /** The peer's message size limit; unlimited until its first handshake. */
@@ -272,6 +273,11 @@ final class PeerStream {
     return lost;
   }
 
+  /** Returns whether the last attempt has shown that no process runs at the peer's address. */
+  boolean isAbsent() {
+    return isAbsent;
+  }
+
   /** Returns why the peer is unreachable, or null. */
   String trouble() {
     return outage.reason();
@@ -404,6 +410,7 @@ final class PeerStream {
     connects++;
     lost.connected();
     connected = true;
+    isAbsent = false;
     saidUnknown = false;
     if (!process.isForeign()) {
       messageBytesMax = outlet.messageBytesMax();
@@ -459,6 +466,7 @@ final class PeerStream {
     attempt = null;
     boolean wasOpen = connected;
     missed = !wasOpen;
+    isAbsent = ending == Dialer.Ending.NOBODY_LISTENS || ending == Dialer.Ending.UNRESOLVED;
     if (wasOpen) {
       backoff.lasted(openMs());
       // The end of a process that may not be the member says nothing about the member.

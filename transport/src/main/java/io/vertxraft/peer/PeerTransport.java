@@ -559,6 +559,12 @@ public abstract class PeerTransport implements Transport {
     }
 
     @Override
+    public boolean mayBePartitioned(String node) {
+      PeerStream stream = peers.stream(node, StreamKind.CONTROL);
+      return stream == null || !stream.isAbsent();
+    }
+
+    @Override
     public void nodes(List<PeerAddress> nodes) {
       groups.nodes(host, nodes);
       home()

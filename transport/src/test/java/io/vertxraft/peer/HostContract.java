@@ -170,6 +170,16 @@ public abstract class HostContract extends ContractTest {
   }
 
   @Test
+  void aNodeThatRefusesConnectionsIsNotPartitioned() {
+    TestHost a = host("n1", n1, n2);
+    until(() -> !a.endpoint.mayBePartitioned("n2"));
+
+    a.reach(host("n2", n1, n2));
+
+    assertThat(a.endpoint.mayBePartitioned("n2")).isTrue();
+  }
+
+  @Test
   void aNodeIsOlderUntilItRunsAHost() {
     TestHost a = host("n1", n1, n2);
     assertThat(a.endpoint.isOlder("n2")).as("not connected").isFalse();

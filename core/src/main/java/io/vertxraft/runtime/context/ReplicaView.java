@@ -28,6 +28,7 @@ import java.util.List;
  * @param divergence how its state differs from that of other members, or null
  * @param lineage the last terms of its log
  * @param hasConflict whether a peer has another history
+ * @param hasForgotten whether it lacks entries that its group expects it to hold
  */
 public record ReplicaView(
     NodeState state,
@@ -50,7 +51,8 @@ public record ReplicaView(
     boolean isolated,
     String divergence,
     Lineage lineage,
-    boolean hasConflict) {
+    boolean hasConflict,
+    boolean hasForgotten) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -74,6 +76,7 @@ public record ReplicaView(
           false,
           null,
           Lineage.NONE,
+          false,
           false);
 
   /** Returns the view after the replica has stopped or failed. */
@@ -99,6 +102,7 @@ public record ReplicaView(
         isolated,
         null,
         lineage,
-        hasConflict);
+        hasConflict,
+        hasForgotten);
   }
 }

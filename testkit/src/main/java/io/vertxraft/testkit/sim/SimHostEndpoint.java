@@ -68,6 +68,11 @@ final class SimHostEndpoint implements HostEndpoint {
   }
 
   @Override
+  public boolean mayBePartitioned(String node) {
+    return !network.refuses(station, node);
+  }
+
+  @Override
   public void nodes(List<PeerAddress> nodes) {
     listed.clear();
     nodes.forEach(node -> listed.add(node.nodeId()));

@@ -416,6 +416,18 @@ public final class SimNetwork {
     return other != null && other.isPlain() && !stations.get(from).links.get(toIndex).isCut();
   }
 
+  /** Returns whether a node would learn from a refused connection that another one is down. */
+  boolean refuses(int from, String to) {
+    int toIndex = find(to);
+    if (toIndex < 0) {
+      return true;
+    }
+    Station other = stations.get(toIndex);
+    return (other.transport == null || !other.transport.isAlive())
+        && !other.links.get(from).isCut()
+        && !stations.get(from).links.get(toIndex).isCut();
+  }
+
   /** Puts a message on its link. */
   void dispatch(Packet packet) {
     stations.get(packet.from()).links.get(packet.to()).send(packet);

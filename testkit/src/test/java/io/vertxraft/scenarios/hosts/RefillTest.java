@@ -10,13 +10,15 @@ import io.vertx.core.Future;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.testkit.sim.SimDisk;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A host that starts empty is not ready until it counts in its groups. */
+/** A host that starts empty or from an older copy is not ready until it counts in its groups. */
 class RefillTest {
   private static final List<String> GROUPS = List.of("a", "b", "c", "d");
   private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -112,28 +114,89 @@ class RefillTest {
   }
 
   @Test
-  void nodesThatAnswerLateCanStillWithdrawTheReadiness() {
+  void nodesThatStartLateCanStillWithdrawTheReadiness() {
     SimHosts hosts = withGroups(1);
     hosts.traffic().drop(sent -> sent.to().equals("n3") && sent.groupId() != null);
-    Runnable heal = hosts.traffic().drop(sent -> sent.to().equals("n3"));
+    hosts.host("n1").kill();
+    hosts.host("n2").kill();
     replace(hosts, "n3");
     awaitReady(hosts, "n3");
 
-    heal.run();
+    hosts.await(hosts.host("n1").start());
+    hosts.await(hosts.host("n2").start());
     hosts.run(5_000);
 
     assertThat(reason(hosts, "n3")).endsWith("does not count yet in 4 groups, such as 'a'");
   }
 
   @Test
-  void withBootstrapNeverSilenceDoesNotMakeAHostReady() {
+  void aPartitionDoesNotMakeAHostReady() {
     SimHosts hosts = withGroups(1);
-    hosts.host("n3").options().getGroupDefaults().setBootstrap(Bootstrap.NEVER);
     Runnable heal = hosts.traffic().drop(sent -> sent.to().equals("n3"));
     replace(hosts, "n3");
     hosts.run(20_000);
 
+    assertThat(reason(hosts, "n3")).contains("waits for the groups of n1, n2");
+    heal.run();
+    awaitReady(hosts, "n3");
+  }
+
+  @Test
+  void aPartitionFromTheOtherVotersOfAGroupDoesNotMakeAHostReady() {
+    SimHosts hosts = started(1, 7);
+    hosts.await(hosts.api("n1").createGroup("g", on("n5", "n6", "n7")));
+    Runnable heal =
+        hosts
+            .traffic()
+            .drop(sent -> sent.to().equals("n7") && List.of("n5", "n6").contains(sent.from()));
+    replace(hosts, "n7");
+    hosts.run(60_000);
+
+    assertThat(reason(hosts, "n7")).contains("waits for the groups of n5, n6");
+    heal.run();
+    awaitReady(hosts, "n7");
+  }
+
+  @Test
+  void withBootstrapNeverAHostIsNotReadyAlone() {
+    SimHosts hosts = withGroups(1);
+    hosts.host("n3").options().getGroupDefaults().setBootstrap(Bootstrap.NEVER);
+    hosts.host("n1").kill();
+    hosts.host("n2").kill();
+    replace(hosts, "n3");
+    hosts.run(20_000);
+
     assertThat(reason(hosts, "n3")).contains("waits for its cluster");
+  }
+
+  @ParameterizedTest(name = "the copy lacks a whole group: {0}")
+  @ValueSource(booleans = {false, true})
+  void anOlderCopyIsNotReadyUntilItCounts(boolean lacksGroup) {
+    SimHosts hosts = withGroups(1);
+    hosts.run(20_000);
+    SimDisk disk = hosts.host("n3").machine().disk();
+    SimDisk.Copy copy = disk.copy();
+    String changed = lacksGroup ? "e" : "b";
+    if (lacksGroup) {
+      hosts.await(hosts.api("n1").createGroup(changed, on("n1", "n2", "n3")));
+    }
+    hosts.write("n1", changed);
+    hosts.run(5_000);
+    hosts.host("n3").crash();
+    disk.restore(copy);
+    Runnable heal =
+        hosts
+            .traffic()
+            .drop(
+                sent ->
+                    sent.to().equals("n3")
+                        && changed.equals(sent.groupId())
+                        && sent.message() instanceof AppendEntries);
+
+    hosts.await(hosts.host("n3").start());
+    hosts.run(20_000);
+
+    assertThat(reason(hosts, "n3")).endsWith("does not count yet in group '" + changed + "'");
     heal.run();
     awaitReady(hosts, "n3");
   }

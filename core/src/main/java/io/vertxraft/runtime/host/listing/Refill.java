@@ -23,13 +23,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps a host that has started with an empty directory from being ready until it counts in the
+ * Keeps a host whose directory is empty or an older copy from being ready until it counts in the
  * groups that list it as a voter, and in the registry. Only the other nodes know those groups, so
- * it asks them. The empty start is stored, and a restart does not end the wait. Confined to the
- * host's context.
+ * it asks them. The loss is stored, and a restart does not end the wait. Confined to the host's
+ * context.
  *
- * <p>A silent node delays readiness only briefly, because the first node of a new cluster may have
- * to be ready before the next is started. The check continues until all nodes have answered.
+ * <p>Nodes that are known to be down delay readiness only briefly, because the first node of a new
+ * cluster may have to be ready before the next is started. So does a single partitioned node,
+ * because every group that tolerates a failure has a further voter. The check continues until all
+ * nodes have answered.
  */
 public final class Refill {
   private static final Logger LOG = Logs.of(Refill.class);
@@ -43,7 +45,10 @@ public final class Refill {
   private final GroupCensus census;
   private final Attributes attributes;
   private long startedAt;
+
+  /** Null while no check is in progress. */
   private RaftScheduler.Timer timer;
+
   private boolean isClosed;
 
   /** The silent nodes, once nothing else is awaited. */
@@ -63,13 +68,27 @@ public final class Refill {
             && !parts.cluster().isRestored()
             && !parts.replicas().hasHistory()
             && !parts.liveness().peers().isEmpty();
-    boolean wasPending = parts.stored().get(SECTION).getBoolean(PENDING, false);
-    if (isEmpty && !wasPending) {
+    if (isEmpty || isPending()) {
+      begin();
+    }
+    parts.replicas().onLoss(this::begin);
+  }
+
+  private boolean isPending() {
+    return parts.stored().get(SECTION).getBoolean(PENDING, false);
+  }
+
+  private void begin() {
+    if (isClosed || (timer != null && silent.isEmpty())) {
+      return;
+    }
+    if (!isPending()) {
       store(true);
     }
-    if (isEmpty || wasPending) {
-      startedAt = parts.scheduler().nanoTime();
-      attributes.put(Observation.REFILLING, "it is asking the other nodes for its groups");
+    silent = List.of();
+    startedAt = parts.scheduler().nanoTime();
+    attributes.put(Observation.REFILLING, "it is asking the other nodes for its groups");
+    if (timer == null) {
       checkLater();
     }
   }
@@ -113,11 +132,12 @@ public final class Refill {
     }
     String reason = reason(all, opening);
     if (reason == null && isInRegistry && !counts(Roster.REGISTRY)) {
-      reason = "it has started empty, and does not count yet in the registry";
+      reason = "it lacks data, and does not count yet in the registry";
     }
     attributes.put(Observation.REFILLING, reason);
     silent = reason == null ? all.unreachable() : List.of();
     if (reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder)) {
+      timer = null;
       store(false);
     } else {
       checkLater();
@@ -130,7 +150,7 @@ public final class Refill {
         all.groups().stream().filter(group -> expects(group) && !counts(group.groupId())).toList();
     if (!owed.isEmpty()) {
       return format(
-          "it has started empty, and does not count yet in %s '%s'",
+          "it lacks data, and does not count yet in %s '%s'",
           owed.size() == 1 ? "group" : owed.size() + " groups, such as", owed.get(0).groupId());
     }
     boolean isEarly =
@@ -140,13 +160,25 @@ public final class Refill {
         .filter(id -> isEarly || parts.liveness().isUp(id))
         .forEach(awaited::add);
     if (!awaited.isEmpty()) {
-      return format("it has started empty, and waits for the groups of %s", awaited.get(0));
+      return format("it may lack data, and waits for the groups of %s", awaited.get(0));
+    }
+    List<String> partitioned = all.unreachable().stream().filter(this::mayBePartitioned).toList();
+    if (partitioned.size() > 1) {
+      return format(
+          "it may lack data, and waits for the groups of %s: start or connect these nodes, or decommission them",
+          String.join(", ", partitioned));
     }
     return parts.options().getGroupDefaults().getBootstrap() == Bootstrap.NEVER
             && !parts.roster().exists()
             && all.groups().isEmpty()
         ? "it is empty, and waits for its cluster or for `raftctl bootstrap`"
         : null;
+  }
+
+  private boolean mayBePartitioned(String nodeId) {
+    return parts.endpoint().mayBePartitioned(nodeId)
+        && !parts.endpoint().isOlder(nodeId)
+        && !parts.roster().excludes(nodeId);
   }
 
   /** The target of a move is not expected, because its group has all its voters meanwhile. */
@@ -163,7 +195,7 @@ public final class Refill {
   /** A new replica that has failed or is stopped does not count, so a rollout must wait for it. */
   private boolean counts(String groupId) {
     Replica replica = parts.replicas().get(groupId);
-    if (replica == null) {
+    if (replica == null || replica.view().hasForgotten()) {
       return false;
     }
     ReplicaView view = replica.view();

@@ -26,6 +26,7 @@ public final class Replica {
   private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
 
   private boolean hasForeignEnding;
+  private boolean hasReportedLoss;
 
   /** Whether {@code stopReplica} has stopped it, as opposed to a failure or a restart. */
   private boolean isStopped;
@@ -114,6 +115,17 @@ public final class Replica {
     isDormant = false;
     isReopening &= newView.state() == NodeState.STARTING;
     table.changed(groupId);
+    if (!hasReportedLoss && showsLoss()) {
+      hasReportedLoss = true;
+      table.lost(groupId);
+    }
+  }
+
+  /** A joiner knows its seat only from its admission on. */
+  private boolean showsLoss() {
+    return view.hasForgotten()
+        && (record.stage() != ReplicaRecord.Stage.JOINER
+            || view.committedIndex() >= record.admission());
   }
 
   /** Returns whether the replica has been neither opened nor stopped since the host started. */

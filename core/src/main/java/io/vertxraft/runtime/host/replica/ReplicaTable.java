@@ -38,6 +38,19 @@ public final class ReplicaTable {
 
   private Consumer<String> changes = groupId -> {};
   private BiConsumer<Replica, Need> needs = (replica, need) -> {};
+  private Runnable losses = () -> {};
+
+  /** Sets the listener for replicas which show that the host's directory has lost data. */
+  public void onLoss(Runnable listener) {
+    losses = listener;
+  }
+
+  /** A tombstone shows that only this replica was deleted. */
+  void lost(String groupId) {
+    if (tombstones(groupId).isEmpty()) {
+      losses.run();
+    }
+  }
 
   /** Sets the listener that opens dormant replicas. */
   public void onNeed(BiConsumer<Replica, Need> listener) {

@@ -88,6 +88,7 @@ class PingTest {
             false,
             null,
             Lineage.NONE,
+            false,
             false);
 
     assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);

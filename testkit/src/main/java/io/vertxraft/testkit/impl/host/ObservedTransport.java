@@ -108,6 +108,11 @@ final class ObservedTransport implements Transport {
     }
 
     @Override
+    public boolean mayBePartitioned(String node) {
+      return endpoint.mayBePartitioned(node);
+    }
+
+    @Override
     public void nodes(List<PeerAddress> nodes) {
       endpoint.nodes(nodes);
     }
