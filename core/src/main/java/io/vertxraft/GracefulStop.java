@@ -165,8 +165,8 @@ public final class GracefulStop {
   }
 
   /**
-   * Adds a step after all requests, jobs and lock actions, such as closing a connection pool. It
-   * runs like those of {@link #onWithdraw}.
+   * Adds a step after all requests, jobs and lock actions, such as closing a connection pool.
+   * Verticles and leader tasks stop later. It runs like those of {@link #onWithdraw}.
    */
   public GracefulStop onDrained(Callable<Future<?>> step) {
     return add(Phase.DRAINED, step);

@@ -5,6 +5,7 @@ import static io.vertxraft.examples.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,6 +22,7 @@ import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.context.StopSequence;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,11 +35,13 @@ class StopTest extends ClusterTestBase {
       GracefulStop.of(leaving.vertx).setDelayMs(0).setTimeoutMs(10 * Await.TIMEOUT_MS);
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final Promise<Message<Object>> accepted = Promise.promise();
+  private final Promise<Context> slowContext = Promise.promise();
 
   /** Accepts one request, which the test answers. */
   private final class Slow extends VerticleBase {
     @Override
     public Future<?> start() {
+      slowContext.tryComplete(context);
       return vertx.eventBus().consumer("slow", accepted::tryComplete).completion();
     }
 
@@ -57,11 +61,10 @@ class StopTest extends ClusterTestBase {
   /** Stops the node, and makes it accept a request just before its singletons end. */
   private Future<Message<Object>> stopWithALateRequestOf(TestNode sender) {
     Promise<Void> acting = Promise.promise();
-    Coordination.of(leaving.vertx)
-        .withLock(
-            "l",
-            0,
-            lock -> Future.succeededFuture(acting.tryComplete()).compose(x -> accepted.future()));
+    Function<Object, Future<Message<Object>>> untilAccepted =
+        lock -> Future.succeededFuture(acting.tryComplete()).compose(x -> accepted.future());
+    await(slowContext.future())
+        .runOnContext(now -> Coordination.of(leaving.vertx).withLock("l", 0, untilAccepted::apply));
     await(acting.future());
     Promise<Void> working = Promise.promise();
     StopSequence.of(leaving.vertx)

@@ -179,6 +179,11 @@ final class JobImpl implements ScheduledJob {
           }
 
           @Override
+          public String deploymentId() {
+            return context.deploymentID();
+          }
+
+          @Override
           public boolean isStopping() {
             // Vert.x may close the clients that a run uses before it calls the job's hook.
             return stop.isStarted() || Callers.isClosing(context);

@@ -12,6 +12,8 @@ import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Runs a candidate while this client holds a lock, and competes for the lock again after losing it.
@@ -35,6 +37,11 @@ public final class Campaign implements ClientListener, Activity {
     /** Stops; called once after each {@link #start}, possibly before that has completed. */
     Future<Void> stop();
 
+    /** Returns a test for the ids of the deployments that its stop ends; an id may be null. */
+    default Predicate<String> deployments() {
+      return any -> false;
+    }
+
     /**
      * Finishes the requests that it has accepted, before a stop that need not hurry.
      *
@@ -50,6 +57,7 @@ public final class Campaign implements ClientListener, Activity {
   private final String name;
   private final Candidate candidate;
   private final Promise<Void> closed = Promise.promise();
+  private final Promise<Void> mayStop = Promise.promise();
   private LockRequest request;
   private Grant grant;
 
@@ -235,19 +243,52 @@ public final class Campaign implements ClientListener, Activity {
 
   @Override
   public Future<Void> finish(long limitMs) {
+    return finish(limitMs, () -> hasSuccessor().compose(this::drain));
+  }
+
+  /**
+   * Finishes because the node stops. The term outlasts the candidate's own jobs and lock actions.
+   * If no other node can take over, it also outlasts the others, which may call the candidate.
+   */
+  Future<Void> leave(long limitMs) {
+    return finish(
+        limitMs,
+        () -> {
+          Predicate<String> own = candidate.deployments();
+          return hasSuccessor()
+              .compose(
+                  found ->
+                      client.workEnded(found ? own : any -> true).compose(over -> drain(found)))
+              .eventually(() -> client.drainLocks(own));
+        });
+  }
+
+  private Future<Void> drain(boolean hasSuccessor) {
+    return run == null ? Future.succeededFuture() : candidate.drain(hasSuccessor);
+  }
+
+  /** The preparation leaves the candidate the stop timeout, so that no successor overlaps it. */
+  private Future<Void> finish(long limitMs, Supplier<Future<?>> preparation) {
     if (run == null) {
       closing = true;
-    } else if (finishing == null) {
-      finishing = new Work(client, kind.word(), name);
-      Future<Void> drain =
-          hasSuccessor()
-              .compose(found -> run == null ? Future.succeededFuture() : candidate.drain(found));
-      Future.any(drain.otherwiseEmpty(), finishing.over())
-          .onComplete(
-              drained -> {
-                closing = true;
-                step();
-              });
+    } else {
+      if (finishing == null) {
+        finishing = new Work(client, kind.word(), name);
+        preparation.get().onComplete(done -> mayStop.tryComplete());
+        mayStop
+            .future()
+            .onComplete(
+                now -> {
+                  closing = true;
+                  step();
+                });
+      }
+      if (limitMs != Work.UNLIMITED) {
+        RaftScheduler.Timer timer =
+            client.after(
+                Math.max(0, limitMs - client.settings().stopTimeoutMs()), mayStop::tryComplete);
+        Future.any(mayStop.future(), closed.future()).onComplete(done -> timer.cancel());
+      }
     }
     if (finishing != null) {
       finishing.finishWithin(limitMs);

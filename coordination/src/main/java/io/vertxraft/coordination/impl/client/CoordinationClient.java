@@ -2,7 +2,6 @@ package io.vertxraft.coordination.impl.client;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -339,33 +339,28 @@ public final class CoordinationClient {
   /**
    * Ends all campaigns and jobs, and completes when their work and the lock actions that run now
    * have ended. Their grants are kept until then, or until the limit.
-   *
-   * <p>Jobs and actions may run in a singleton or call one, so terms end after them, or when only
-   * the stop timeout is left.
    */
   public Future<Void> finishWork(long limitMs) {
-    long begunNanos = scheduler.nanoTime();
-    Future<?> work =
-        Future.join(
-            all(each -> each instanceof Campaign ? Future.succeededFuture() : each.finish(limitMs)),
-            locks.finishActions(limitMs));
-    Promise<Void> termsMayEnd = Promise.promise();
-    RaftScheduler.Timer timer =
-        after(Math.max(0, limitMs - settings.stopTimeoutMs()), termsMayEnd::tryComplete);
-    work.onComplete(done -> termsMayEnd.tryComplete());
-    return termsMayEnd
-        .future()
-        .compose(
-            now -> {
-              timer.cancel();
-              long leftMs = limitMs - NANOSECONDS.toMillis(scheduler.nanoTime() - begunNanos);
-              return all(
-                  each ->
-                      each instanceof Campaign
-                          ? each.finish(Math.max(1, leftMs))
-                          : Future.succeededFuture());
-            })
-        .eventually(() -> work);
+    return Future.join(
+            all(each -> each instanceof Campaign term ? term.leave(limitMs) : each.finish(limitMs)),
+            locks.finishActions(limitMs))
+        .mapEmpty();
+  }
+
+  /** Completes when the jobs of some deployments and the actions that they run now have ended. */
+  Future<?> workEnded(Predicate<String> deployments) {
+    return Future.join(
+        all(
+            each ->
+                each instanceof JobRunner job && deployments.test(job.deploymentId())
+                    ? job.finish(Work.UNLIMITED)
+                    : Future.succeededFuture()),
+        locks.actionsEnded(deployments));
+  }
+
+  /** See {@link Locks#drain(Predicate)}. */
+  Future<Void> drainLocks(Predicate<String> deployments) {
+    return locks.drain(deployments);
   }
 
   /** Grants no more locks, waits for the work under them, and ends the watches. */

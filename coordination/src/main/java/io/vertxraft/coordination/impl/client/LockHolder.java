@@ -10,6 +10,11 @@ public interface LockHolder {
     return false;
   }
 
+  /** Returns the id of its verticle's deployment, or null. */
+  default String deploymentId() {
+    return null;
+  }
+
   /** Returns whether it belongs to a verticle that has not begun to stop. */
   default boolean isDeployed() {
     return false;

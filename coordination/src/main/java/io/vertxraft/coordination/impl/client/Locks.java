@@ -34,6 +34,9 @@ final class Locks implements ClientListener {
   /** Null until {@link #drain} is called. */
   private Promise<Void> drained;
 
+  /** The deployments that are about to be undeployed. */
+  private Predicate<String> ending = any -> false;
+
   Locks(CoordinationClient client) {
     this.client = client;
   }
@@ -45,7 +48,7 @@ final class Locks implements ClientListener {
     try {
       op.check();
       client.requireOpen();
-      if (drained != null && (!drained.future().isComplete() || holder.isDeployed())) {
+      if (isRefused(holder)) {
         throw stopping();
       }
     } catch (CoordinationException e) {
@@ -58,6 +61,13 @@ final class Locks implements ClientListener {
     }
     request.start(timeoutMs);
     return request;
+  }
+
+  private boolean isRefused(LockHolder holder) {
+    if (drained != null) {
+      return !drained.future().isComplete() || holder.isDeployed();
+    }
+    return ending.test(holder.deploymentId()) && holder.isDeployed();
   }
 
   private void held(String name, Grant grant, LockHolder holder) {
@@ -75,6 +85,23 @@ final class Locks implements ClientListener {
   /** Completes when the actions that run now have ended, or the limit has passed. */
   Future<Void> finishActions(long limitMs) {
     return forHolders(LockHolder::isAction, work -> work.finishWithin(limitMs));
+  }
+
+  /** Completes when the actions that some deployments run now have ended. */
+  Future<Void> actionsEnded(Predicate<String> deployments) {
+    return forHolders(
+        holder -> holder.isAction() && deployments.test(holder.deploymentId()), Work::over);
+  }
+
+  /** Refuses the requests of some deployments until they stop, and waits for their actions. */
+  Future<Void> drain(Predicate<String> deployments) {
+    ending = ending.or(deployments);
+    return lastActionEnded(deployments);
+  }
+
+  private Future<Void> lastActionEnded(Predicate<String> deployments) {
+    Future<Void> ended = actionsEnded(deployments);
+    return ended.isComplete() ? ended : ended.compose(some -> lastActionEnded(deployments));
   }
 
   /**

@@ -58,6 +58,11 @@ public final class LockCall implements LockHolder {
   }
 
   @Override
+  public String deploymentId() {
+    return caller.deploymentID();
+  }
+
+  @Override
   public boolean isDeployed() {
     return caller.deploymentID() != null && !Deployments.isUndeploying(caller);
   }

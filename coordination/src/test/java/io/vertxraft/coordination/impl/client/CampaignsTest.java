@@ -10,6 +10,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.spi.ClientReply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Singletons and leaders under faults, in virtual time. The stop timeout is 3 s. */
@@ -40,6 +41,11 @@ class CampaignsTest {
       running = true;
       tokens.add(grant.token());
       return Future.succeededFuture();
+    }
+
+    @Override
+    public Predicate<String> deployments() {
+      return "singleton"::equals;
     }
 
     @Override
@@ -144,15 +150,83 @@ class CampaignsTest {
     assertThat(group.until(() -> second.running)).isBetween(2_800L, 3_200L);
   }
 
-  private Grant beginAction() {
+  private Future<Grant> requestAction(String lock, String deploymentId) {
     LockHolder action =
         new LockHolder() {
           @Override
           public boolean isAction() {
             return true;
           }
+
+          @Override
+          public String deploymentId() {
+            return deploymentId;
+          }
+
+          @Override
+          public boolean isDeployed() {
+            return true;
+          }
         };
-    return group.await(first.node.on(client -> client.lock("l", 0, 0, action).result()));
+    return first.node.on(client -> client.lock(lock, 0, 0, action).result());
+  }
+
+  private Grant beginAction() {
+    return group.await(requestAction("l", "singleton"));
+  }
+
+  @Test
+  void unrelatedWorkDoesNotDelayItsSuccessor() {
+    forbidOverlap();
+    Grant unused = group.await(requestAction("l", "other"));
+    first.node.on(CoordinationClient::withdraw);
+
+    Future<Void> finished = first.node.on(client -> client.finishWork(600_000));
+
+    assertThat(group.until(() -> second.running)).isBetween(2_900L, 3_100L);
+    assertThat(finished.isComplete()).isFalse();
+  }
+
+  @Test
+  void withoutASuccessorItOutlastsAllWork() {
+    second.node.on(CoordinationClient::withdraw);
+    Grant action = group.await(requestAction("l", "other"));
+    first.node.on(CoordinationClient::withdraw);
+    first.node.on(client -> client.finishWork(600_000));
+    group.run(100_000);
+    assertThat(first.stopRequestedMs).isZero();
+
+    first.node.on(client -> action.release());
+
+    assertThat(group.until(() -> first.stopRequestedMs > 0)).isLessThan(100);
+  }
+
+  @Test
+  void anActionThatItBeginsDuringItsLastRequestsIsFinishedAndLaterOnesAreRefused() {
+    Promise<Void> requests = Promise.promise();
+    first.drained = requests.future();
+    first.node.on(CoordinationClient::withdraw);
+    first.node.on(client -> client.finishWork(600_000));
+    group.run(1_000);
+    Grant late = beginAction();
+    first.node.on(client -> requests.tryComplete());
+    group.run(10_000);
+
+    assertThat(first.stopRequestedMs).isZero();
+    assertThat(requestAction("m", "singleton").cause()).hasMessageContaining("is stopping");
+    Grant unused = group.await(requestAction("m", "other"));
+    first.node.on(client -> late.release());
+    assertThat(group.until(() -> first.stopRequestedMs > 0)).isLessThan(100);
+  }
+
+  @Test
+  void requestsThatNeverEndLeaveItTheStopTimeout() {
+    forbidOverlap();
+    first.drained = Promise.<Void>promise().future();
+
+    first.node.on(client -> client.finishWork(21_000));
+
+    assertThat(group.until(() -> second.running)).isBetween(20_900L, 21_100L);
   }
 
   @Test
