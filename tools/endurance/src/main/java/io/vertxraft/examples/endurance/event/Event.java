@@ -52,8 +52,11 @@ public interface Event {
    */
   String play(Site site, Random random) throws IOException, InterruptedException;
 
-  /** The leader half of the time, else any member. */
+  /** Returns the group's target if it has one; else the leader half of the time, or any member. */
   static ServerProcess victim(Group group, Random random) throws InterruptedException {
+    if (group.target() != null) {
+      return group.target();
+    }
     ServerProcess any = group.any(random);
     return random.nextBoolean() ? group.leader() : any;
   }

@@ -2,11 +2,10 @@ package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.endurance.group.VolumeCopy;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -26,21 +25,17 @@ final class LostDisk implements Event {
     Group group = site.group();
     ServerProcess member = group.unlessSpared(Event.victim(group, random));
     boolean copied = random.nextBoolean();
-    Path backup = Files.createDirectories(site.directory().resolve("backup"));
+    VolumeCopy copy = copied ? VolumeCopy.take(site, member) : null;
     if (copied) {
-      group.stop(List.of(member));
-      Launcher.of("cp", "-a", member.data().toString(), backup.toString()).runChecked();
-      group.start(List.of(member));
       Event.pass(random, 2_000, 6_000);
     }
     group.kill(List.of(member));
     group.awaitService();
-    Launcher.of("rm", "-rf", member.data().toString()).runChecked();
     if (copied) {
-      Launcher.of("cp", "-a", backup.resolve("data").toString(), member.home().toString())
-          .runChecked();
+      copy.restore();
+    } else {
+      Launcher.of("rm", "-rf", member.data().toString()).runChecked();
     }
-    Launcher.of("rm", "-rf", backup.toString()).runChecked();
     group.start(List.of(member));
     long after = site.awaitCounted(member);
     return String.format(

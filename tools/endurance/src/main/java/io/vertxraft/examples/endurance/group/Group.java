@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * Controls the members of one group. Each disruption starts the deadline by which the group must
@@ -38,6 +39,8 @@ public final class Group {
   private static final int PATIENCE = 3;
 
   private final List<ServerProcess> members;
+  private final List<ServerProcess> witnesses = new ArrayList<>();
+  private final List<ServerProcess> spared = new ArrayList<>();
   private final KvClient client;
   private final Load load;
   private final long dataBytes;
@@ -46,7 +49,7 @@ public final class Group {
   private Future<Long> served;
   private long longestOutageMs;
   private int checks;
-  private ServerProcess spared;
+  private ServerProcess target;
 
   /**
    * Creates a group without starting its members.
@@ -63,9 +66,23 @@ public final class Group {
     this.timeoutsMax = timeoutsMax;
   }
 
-  /** All members. */
+  /** Returns the members that hold the state. */
   public List<ServerProcess> members() {
     return members;
+  }
+
+  /** Returns the witnesses. */
+  public List<ServerProcess> witnesses() {
+    return List.copyOf(witnesses);
+  }
+
+  /** Returns the members and the witnesses. */
+  public List<ServerProcess> voters() {
+    return Stream.concat(members.stream(), witnesses.stream()).toList();
+  }
+
+  void addWitness(ServerProcess witness) {
+    witnesses.add(witness);
   }
 
   /** Returns the write load. */
@@ -80,12 +97,30 @@ public final class Group {
 
   /** Exempts a member from the faults that end its process. */
   public void spare(ServerProcess member) {
-    spared = member;
+    spared.add(member);
+  }
+
+  /** Returns the {@linkplain #spare spared} members. */
+  public List<ServerProcess> spared() {
+    return List.copyOf(spared);
+  }
+
+  /** Makes a member the victim of the following events; null leaves the choice to them. */
+  public void setTarget(ServerProcess member) {
+    target = member;
+  }
+
+  /** Returns the {@linkplain #setTarget target}, or null. */
+  public ServerProcess target() {
+    return target;
   }
 
   /** Returns the given member, or the next one if it is {@linkplain #spare spared}. */
   public ServerProcess unlessSpared(ServerProcess member) {
-    return member == spared ? members.get((members.indexOf(member) + 1) % members.size()) : member;
+    List<ServerProcess> voters = voters();
+    return spared.contains(member)
+        ? voters.get((voters.indexOf(member) + 1) % voters.size())
+        : member;
   }
 
   /** Returns the leader according to the first member that knows one, or else any member. */
@@ -93,7 +128,7 @@ public final class Group {
     for (ServerProcess member : members) {
       if (member.isAwake()) {
         String leader = state(member).getString("leaderId");
-        for (ServerProcess one : members) {
+        for (ServerProcess one : voters()) {
           if (one.id().equals(leader)) {
             return one;
           }
@@ -142,11 +177,11 @@ public final class Group {
     member.setVariable("RAFT_KV_BOOTSTRAP", "never");
   }
 
-  /** Asks the leader to transfer its leadership, unless the target leads. May have no effect. */
-  public void transferLeadership(ServerProcess target) throws InterruptedException {
+  /** Asks the leader to transfer its leadership, unless the successor leads. May have no effect. */
+  public void transferLeadership(ServerProcess successor) throws InterruptedException {
     ServerProcess leader = leader();
-    if (leader != target) {
-      await(client.action(leader.httpPort(), "transfer", JsonObject.of("target", target.id())));
+    if (leader != successor) {
+      await(client.action(leader.httpPort(), "transfer", JsonObject.of("target", successor.id())));
     }
   }
 
@@ -211,7 +246,7 @@ public final class Group {
   }
 
   private boolean hasMajority() {
-    return members.stream().filter(ServerProcess::isAwake).count() > members.size() / 2;
+    return voters().stream().filter(ServerProcess::isAwake).count() > voters().size() / 2;
   }
 
   private Promised promised() {
@@ -255,10 +290,20 @@ public final class Group {
     return after;
   }
 
+  /** Returns whether a write that begins from now on is acknowledged within the given time. */
+  public boolean acknowledgesWithin(Duration time) throws InterruptedException {
+    return await(load.servedSince(System.nanoTime()), time.toMillis()) != null;
+  }
+
+  /** Reads a resource of a member. */
+  public Answer get(ServerProcess member, String uri) throws InterruptedException {
+    return await(client.get(member.httpPort(), uri));
+  }
+
   /** Waits until every member serves; a violation if one fails, ends or is late. */
   public void awaitReady() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(promised().readyMs());
-    for (ServerProcess member : members) {
+    for (ServerProcess member : voters()) {
       while (!isReady(member)) {
         if (System.nanoTime() - end > 0) {
           throw new Violation(
@@ -285,7 +330,7 @@ public final class Group {
 
   /** Fails fast if a member reports a failure. */
   private void requireNoFailure() throws InterruptedException {
-    for (ServerProcess member : members) {
+    for (ServerProcess member : voters()) {
       String failure = member.isAwake() ? failure(member) : null;
       if (failure != null) {
         throw new Violation(String.format(Locale.ROOT, "%s has failed: %s", member, failure));
@@ -326,7 +371,7 @@ public final class Group {
   /** Returns the members' status headlines. */
   public String words() throws InterruptedException {
     List<String> words = new ArrayList<>();
-    for (ServerProcess member : members) {
+    for (ServerProcess member : voters()) {
       if (!member.isAwake()) {
         words.add(member + (member.isAlive() ? " is paused" : " is not running"));
         continue;

@@ -164,6 +164,14 @@ public final class Shards {
         : nodes + " hold " + held + " settled replicas: " + get(nodes.get(0), API + "nodes");
   }
 
+  /** Moves replicas until all running nodes hold equal shares. */
+  public void rebalance() throws IOException, InterruptedException {
+    if (imbalance(nodes()) != null) {
+      act(nodes().get(0), "rebalance", new JsonObject());
+      await(() -> imbalance(nodes()));
+    }
+  }
+
   /** Returns the incarnation of each replica on a node, by group id. */
   public Map<String, String> incarnations(ServerProcess node)
       throws IOException, InterruptedException {
@@ -197,21 +205,29 @@ public final class Shards {
     return all;
   }
 
+  /** Waits until a node reports that it has no replica of a shard. */
+  public void awaitNoReplicas(ServerProcess node) throws IOException, InterruptedException {
+    await(
+        () ->
+            objects(get(node, API + "nodes"), "nodes").stream()
+                    .anyMatch(
+                        one ->
+                            one.getString("nodeId").equals(node.id())
+                                && one.getInteger("replicas") == 0)
+                ? null
+                : node + " still has replicas");
+  }
+
   /** Waits until a node has neither replicas nor their files. */
   public void awaitEmpty(ServerProcess node) throws IOException, InterruptedException {
+    awaitNoReplicas(node);
     await(
         () -> {
-          boolean hasNone =
-              objects(get(node, API + "nodes"), "nodes").stream()
-                  .anyMatch(
-                      one ->
-                          one.getString("nodeId").equals(node.id())
-                              && one.getInteger("replicas") == 0);
           List<String> files = new ArrayList<>(names(node.data().resolve("snapshots")));
           files.addAll(names(node.data().resolve("events")));
           // All groups share these files.
           files.removeAll(List.of("history", "marks"));
-          return hasNone && files.isEmpty() ? null : node + " still has replicas or " + files;
+          return files.isEmpty() ? null : node + " still has " + files;
         });
   }
 

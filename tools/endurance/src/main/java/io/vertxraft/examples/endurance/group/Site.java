@@ -34,6 +34,9 @@ public final class Site {
   /** The server's accounted size per key, excluding the value. */
   private static final int KEY_BYTES = 128 + 8;
 
+  /** The heap that the manual names. */
+  private static final int WITNESS_HEAP_MEGABYTES = 128;
+
   /** How the members form groups. */
   public enum Layout {
     /** One group, in which all are initial members. */
@@ -105,9 +108,7 @@ public final class Site {
     }
     for (int i = 0; i < plot.members(); i++) {
       String id = "n" + (i + 1);
-      if (plot.smallDisks()) {
-        disks.put(id, SmallDisk.mount(directory().resolve(id + ".img"), directory().resolve(id)));
-      }
+      mountDisk(id);
       ServerProcess member = process(id, plot.first());
       member.set("--members", grown ? addresses.get(0) : String.join(",", addresses));
       if (grown) {
@@ -137,6 +138,20 @@ public final class Site {
     shards = new Shards(group, client);
   }
 
+  private void mountDisk(String id) throws IOException, InterruptedException {
+    if (plot.smallDisks()) {
+      disks.put(id, SmallDisk.mount(directory().resolve(id + ".img"), directory().resolve(id)));
+    }
+  }
+
+  /** Creates the process and the disk of a witness, without starting it or changing the members. */
+  public ServerProcess newWitness(String id, Path jar) throws IOException, InterruptedException {
+    mountDisk(id);
+    ServerProcess witness = process(id, jar, WITNESS_HEAP_MEGABYTES);
+    group.addWitness(witness);
+    return witness;
+  }
+
   private void shard(ServerProcess member, int peerPort) {
     member.set("--shards", Integer.toString(Shards.COUNT));
     member.set("--members", String.join(",", addresses.subList(0, initialNodes())));
@@ -153,12 +168,16 @@ public final class Site {
 
   /** Creates a member with the common options. */
   private ServerProcess process(String id, Path jar) {
+    return process(id, jar, plot.workload().heapMegabytes())
+        .set("--store-bytes-max", Long.toString(2 * dataBytes() + (64L << 20)));
+  }
+
+  private ServerProcess process(String id, Path jar, int heapMegabytes) {
     List<String> jvmOptions = new ArrayList<>(Launcher.LIGHT_JVM);
-    jvmOptions.add("-Xmx" + plot.workload().heapMegabytes() + "m");
+    jvmOptions.add("-Xmx" + heapMegabytes + "m");
     ServerProcess member = new ServerProcess(id, directory(), jar, jvmOptions);
     member.set("--apply-timeout-ms", ANSWER_MS);
     member.set("--read-timeout-ms", ANSWER_MS);
-    member.set("--store-bytes-max", Long.toString(2 * dataBytes() + (64L << 20)));
     processes.add(member);
     return member;
   }
@@ -226,6 +245,11 @@ public final class Site {
     int reads = group.check();
     group.checkReplicas();
     return reads;
+  }
+
+  /** Returns whether the members are the nodes of a sharded store. */
+  public boolean isSharded() {
+    return plot.layout().isSharded();
   }
 
   /** Returns the shards of a sharded cluster. */

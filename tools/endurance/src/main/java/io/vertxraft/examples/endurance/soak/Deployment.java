@@ -4,6 +4,8 @@ import io.vertxraft.examples.endurance.cluster.Links;
 import io.vertxraft.examples.endurance.event.Event;
 import io.vertxraft.examples.endurance.group.Group;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.endurance.group.Violation;
+import io.vertxraft.examples.endurance.store.StoreMain;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ServerProcess;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 
@@ -22,11 +25,20 @@ import java.util.stream.Collectors;
 final class Deployment {
   private static final int PARTITION_MS_MAX = 20_000;
 
+  /**
+   * A shard reaches it in about two minutes. With the default, the log of each new replica would
+   * grow for twenty minutes, and moves and repairs create replicas more often than that.
+   */
+  private static final String SHARD_SNAPSHOT_LOG_BYTES = Long.toString(8L << 20);
+
   private final Kind kind;
   private final Site site;
+  private final Path witnessJar;
   private final Group group;
   private final Links links = new Links();
   private final Map<ServerProcess, List<Integer>> ports = new HashMap<>();
+  private String initialMembers;
+  private boolean isManaged;
 
   /** The program that the members run. */
   enum Kind {
@@ -44,9 +56,10 @@ final class Deployment {
     }
   }
 
-  Deployment(Kind kind, Site site) {
+  Deployment(Kind kind, Site site, Path witnessJar) {
     this.kind = kind;
     this.site = site;
+    this.witnessJar = witnessJar;
     this.group = site.group();
   }
 
@@ -54,29 +67,35 @@ final class Deployment {
     return site;
   }
 
-  /** Returns the member that is never restarted after the upgrade, so that its leaks add up. */
-  ServerProcess observed() {
-    return group.members().get(0);
+  Kind kind() {
+    return kind;
   }
 
   /** Creates the group on the earlier release, and writes every key. */
   void start() throws IOException, InterruptedException {
     List<String> members = new ArrayList<>();
     for (ServerProcess member : group.members()) {
-      String address = relayedAddress(member);
-      members.add(member.id() + "=" + address);
-      member.set("--address", address);
-      member.set("--bind", address.replace(Links.PUBLIC_HOST, Links.PRIVATE_HOST));
+      members.add(member.id() + "=" + relayPeerPort(member));
       if (kind == Kind.CLUSTER) {
         member.set("--event-bus", relayedAddress(member));
       } else if (kind == Kind.APP) {
         addConsole(member);
+      } else {
+        member.set("--snapshot-log-bytes", SHARD_SNAPSHOT_LOG_BYTES);
       }
     }
-    group.members().forEach(member -> member.set("--members", String.join(",", members)));
+    initialMembers = String.join(",", members);
+    group.members().forEach(member -> member.set("--members", initialMembers));
     site.start();
     group.members().forEach(Group::neverBootstrap);
     Group.await(group.load().fill());
+  }
+
+  private String relayPeerPort(ServerProcess member) throws IOException {
+    String address = relayedAddress(member);
+    member.set("--address", address);
+    member.set("--bind", address.replace(Links.PUBLIC_HOST, Links.PRIVATE_HOST));
+    return address;
   }
 
   private String relayedAddress(ServerProcess member) throws IOException {
@@ -90,21 +109,64 @@ final class Deployment {
     member.set("--console", Integer.toString(FreePorts.next()));
   }
 
-  /** Upgrades one member at a time, and reads every key with each mix of releases. */
+  /** Upgrades the library. The first member is never restarted by a fault, so its leaks add up. */
   String upgrade() throws IOException, InterruptedException {
     for (ServerProcess member : group.members()) {
-      group.stop(List.of(member));
-      checkWithout(member);
       member.setJar(site.server());
       if (kind == Kind.CLUSTER) {
         addConsole(member);
+      } else if (kind == Kind.SHARDS) {
+        Repair.enable(member);
       }
-      group.start(List.of(member));
-      site.awaitReady();
+      restart(member);
     }
     raftctl("finalize-upgrade");
-    group.spare(observed());
+    group.spare(group.members().get(0));
     return "upgraded and finalized";
+  }
+
+  /** Converts the JSON state to a managed one by a rolling upgrade of the application. */
+  String convert() throws IOException, InterruptedException {
+    for (ServerProcess member : group.members()) {
+      if (group.get(group.members().get(0), StoreMain.AUDIT).isDone()) {
+        throw new Violation("the state was converted before " + member + " was upgraded");
+      }
+      // The upgraded member tries the conversion on this snapshot.
+      site.raftctl("snapshot", "take", "--url", urlOf(member)).runChecked();
+      restart(member.set("--model", "managed"));
+    }
+    isManaged = true;
+    return "converted to a managed state";
+  }
+
+  /** Restarts a member, and reads every key through the others meanwhile. */
+  private void restart(ServerProcess member) throws IOException, InterruptedException {
+    group.stop(List.of(member));
+    checkWithout(member);
+    group.start(List.of(member));
+    site.awaitReady();
+  }
+
+  /** Adds two witnesses: one that is spared and measured, and one that faults may restart. */
+  String addWitnesses() throws IOException, InterruptedException {
+    for (String id : List.of("w1", "w2")) {
+      ServerProcess witness = site.newWitness(id, witnessJar);
+      String address = relayPeerPort(witness);
+      witness
+          .set("--members", initialMembers)
+          .set("--cluster-id", StoreMain.CLUSTER_ID)
+          .set("--bootstrap", "never");
+      group.start(List.of(witness));
+      raftctl("members", "add", "--witness", id + "=" + address);
+      group.awaitCounted(witness);
+    }
+    group.spare(group.witnesses().get(0));
+    return "the witnesses " + group.witnesses() + " are added";
+  }
+
+  /** Checks timers and events, and describes them; empty if the deployment has no managed state. */
+  Optional<String> audit() throws InterruptedException {
+    return isManaged ? Optional.of(AppAudit.check(group)) : Optional.empty();
   }
 
   /** Cuts a member off in one or both directions, while its clients still reach it. */
@@ -152,20 +214,25 @@ final class Deployment {
     site.raftctl("restore", backup.toString(), home.resolve("data").toString())
         .arguments("--cluster-id", "restored", "--node-id", "r1", "--member", "r1")
         .runChecked();
-    String bus = Links.PRIVATE_HOST + ":" + FreePorts.next();
-    site.checkCopy(
-        "restored", "r1", promises, kind == Kind.CLUSTER ? Map.of("--event-bus", bus) : Map.of());
+    Map<String, String> flags =
+        switch (kind) {
+          case APP -> Map.of("--model", "managed");
+          case SHARDS -> Map.of();
+          case CLUSTER -> Map.of("--event-bus", Links.PRIVATE_HOST + ":" + FreePorts.next());
+        };
+    site.checkCopy("restored", "r1", promises, flags);
     long bytes = Files.size(backup);
     Launcher.of("rm", "-rf", backup.toString(), home.toString()).runChecked();
     return String.format(Locale.ROOT, "a backup of %.1f MB is restored", bytes / 1e6);
   }
 
   private void raftctl(String... words) throws IOException, InterruptedException {
-    String urls =
-        group.members().stream()
-            .map(member -> Links.PRIVATE_HOST + ":" + member.httpPort())
-            .collect(Collectors.joining(","));
+    String urls = group.members().stream().map(Deployment::urlOf).collect(Collectors.joining(","));
     site.raftctl(words).environment(Map.of("RAFTCTL_URL", urls)).runChecked();
+  }
+
+  private static String urlOf(ServerProcess member) {
+    return Links.PRIVATE_HOST + ":" + member.httpPort();
   }
 
   /** Stops everything; see {@link Site#close}. */

@@ -27,6 +27,11 @@ record Release(Path server, Path store) {
   private static final List<String> LIBRARIES =
       List.of("examples/seats/target/raft-seats.jar", "examples/cluster/target/raft-cluster.jar");
 
+  /** Returns the witness of a checkout, which earlier releases lack. */
+  static Path witnessOf(Path checkout) {
+    return checkout.resolve("server/target/raft-witness.jar");
+  }
+
   /** Returns the jars that a checkout must contain. */
   static List<Path> jarsOf(Path checkout) {
     return Stream.concat(Stream.of(SERVER), LIBRARIES.stream()).map(checkout::resolve).toList();

@@ -1,7 +1,5 @@
 package io.vertxraft.examples.endurance.soak;
 
-import io.vertxraft.examples.endurance.event.Event;
-import io.vertxraft.examples.endurance.event.Events;
 import io.vertxraft.examples.endurance.group.Group;
 import io.vertxraft.examples.endurance.group.Violation;
 import io.vertxraft.examples.endurance.load.Findings;
@@ -11,21 +9,23 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
+import java.util.TreeMap;
 
 /** Upgrades the deployments, and then subjects each in turn to one event, while all have load. */
 final class Soak {
   /** The logs need the first third of a run to reach their size limits and be compacted. */
   static final Duration LEVEL_AFTER = Duration.ofMinutes(45);
 
-  private static final Set<String> FAULTS = Set.of("kill", "pause", "full-disk", "lost-disk");
+  private final List<Deployment> deployments;
+  private final List<Step> steps;
 
-  private final Map<Deployment, Usage> usage = new LinkedHashMap<>();
+  /** By the names of the deployment and the member. */
+  private final Map<String, Usage> usage = new TreeMap<>();
+
   private final Findings findings;
   private final Random random;
   private final PrintStream out;
@@ -34,12 +34,18 @@ final class Soak {
   private long reads;
 
   /** An event, which returns its description. */
-  private interface Step {
-    String play(Deployment deployment) throws IOException, InterruptedException;
+  private interface Action {
+    String run() throws IOException, InterruptedException;
   }
 
-  Soak(List<Deployment> deployments, Findings findings, long seed, PrintStream out) {
-    deployments.forEach(deployment -> usage.put(deployment, new Usage()));
+  Soak(
+      List<Deployment> deployments,
+      List<Step> steps,
+      Findings findings,
+      long seed,
+      PrintStream out) {
+    this.deployments = deployments;
+    this.steps = steps;
     this.findings = findings;
     this.random = new Random(seed);
     this.out = out;
@@ -48,60 +54,71 @@ final class Soak {
   /** Runs until the first violation, or for {@code duration} after the upgrades. */
   void run(Duration duration) throws InterruptedException {
     try {
-      for (Deployment deployment : usage.keySet()) {
+      for (Deployment deployment : deployments) {
         deployment.start();
-        play(deployment, Deployment::upgrade);
+        play(deployment, deployment::upgrade);
+        if (deployment.kind() == Deployment.Kind.APP) {
+          play(deployment, deployment::convert);
+        } else if (deployment.kind() == Deployment.Kind.CLUSTER) {
+          play(deployment, deployment::addWitnesses);
+        }
       }
       long end = System.nanoTime() + duration.toNanos();
       List<Step> due = new ArrayList<>();
       while (findings.count() == 0 && System.nanoTime() - end < 0) {
         playRound((due.isEmpty() ? refill(due) : due).remove(0));
       }
-      judgeUsage(duration);
     } catch (Violation | IOException failure) {
       findings.add(failure.getMessage());
     }
+    judgeUsage(duration);
     findings.first().forEach(finding -> say("VIOLATION %s", finding));
-    long writes =
-        usage.keySet().stream().mapToLong(one -> one.site().group().load().written()).sum();
+    long writes = deployments.stream().mapToLong(one -> one.site().group().load().written()).sum();
     say(
         "%d events, %,d writes, %,d checks, %d violations",
         events, writes, reads, findings.count());
   }
 
   private List<Step> refill(List<Step> due) {
-    for (Event event : Events.all()) {
-      if (FAULTS.contains(event.name())) {
-        due.add(deployment -> event.play(deployment.site(), random));
-      }
-    }
-    due.add(deployment -> deployment.partition(random));
-    due.add(deployment -> deployment.move(random));
-    due.add(Deployment::backUp);
+    due.addAll(steps);
     Collections.shuffle(due, random);
     return due;
   }
 
   private void playRound(Step step) throws IOException, InterruptedException {
-    for (Deployment deployment : usage.keySet()) {
-      if (findings.count() == 0) {
-        play(deployment, step);
-        ServerProcess member = deployment.observed();
-        say("%s: %s has %s", deployment, member, usage.get(deployment).sample(member));
+    for (Deployment deployment : deployments) {
+      Group group = deployment.site().group();
+      if (findings.count() == 0 && step.appliesTo(deployment)) {
+        play(deployment, () -> step.play(deployment, random));
+        List<ServerProcess> witnesses = group.witnesses();
+        if (findings.count() == 0 && step.hasVictim() && !witnesses.isEmpty()) {
+          group.setTarget(witnesses.get(random.nextInt(witnesses.size())));
+          play(deployment, () -> step.play(deployment, random));
+          group.setTarget(null);
+        }
+      }
+      for (ServerProcess member : group.spared()) {
+        Usage used = usage.computeIfAbsent(deployment + ": " + member, first -> new Usage());
+        say("%s: %s has %s", deployment, member, used.sample(member));
       }
     }
   }
 
-  private void play(Deployment deployment, Step step) throws InterruptedException {
+  private void play(Deployment deployment, Action action) throws InterruptedException {
     Group group = deployment.site().group();
     String happened = "during an event";
     events++;
     try {
       group.disturbed();
-      happened = step.play(deployment);
+      happened = action.run();
       group.awaitService();
       reads += deployment.site().check();
       say("%s: %s", deployment, happened);
+      if (deployment.site().isSharded()) {
+        // Measurements are comparable only if the node holds the same number of replicas.
+        deployment.site().shards().rebalance();
+      }
+      deployment.audit().ifPresent(counts -> say("%s: %s", deployment, counts));
     } catch (Violation | IOException failure) {
       throw new Violation(deployment + ": " + happened + ": " + failure.getMessage());
     }
@@ -110,10 +127,11 @@ final class Soak {
   private void judgeUsage(Duration duration) {
     boolean isJudged = findings.count() == 0 && duration.compareTo(LEVEL_AFTER) >= 0;
     usage.forEach(
-        (deployment, used) -> {
-          say("%s: peaks of each third: %s", deployment, String.join("; ", used.peaks()));
+        (member, used) -> {
+          used.series().forEach(series -> say("%s: %s", member, series));
+          say("%s: peaks of each third: %s", member, String.join("; ", used.peaks()));
           if (isJudged) {
-            used.growing().forEach(peaks -> findings.add(deployment + " keeps growing: " + peaks));
+            used.growing().forEach(peaks -> findings.add(member + " keeps growing: " + peaks));
           }
         });
     if (!isJudged) {

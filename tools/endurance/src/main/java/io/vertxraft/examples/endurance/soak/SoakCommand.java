@@ -37,7 +37,7 @@ public final class SoakCommand implements Callable<Integer> {
   private static final int KEYS = 200;
   private static final int WRITES_PER_SECOND = 15;
 
-  /** Ten servers share the machine, so only progress is checked. */
+  /** Twelve servers share the machine, so only progress is checked. */
   private static final int RECOVERY_TIMEOUTS = 60;
 
   @Option(
@@ -59,6 +59,13 @@ public final class SoakCommand implements Callable<Integer> {
   @Option(names = "--programs", split = ",", paramLabel = "NAME", description = "What to deploy.")
   private List<Deployment.Kind> kinds = List.of(Deployment.Kind.values());
 
+  @Option(
+      names = "--events",
+      split = ",",
+      paramLabel = "NAME",
+      description = "The events after the upgrades.")
+  private List<Step> steps = List.of(Step.values());
+
   @Spec private CommandSpec spec;
 
   private SoakCommand() {}
@@ -70,13 +77,14 @@ public final class SoakCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, URISyntaxException {
-    List<Path> jars = new ArrayList<>(List.of(raftctl()));
+    List<Path> jars = new ArrayList<>(List.of(raftctl(), Release.witnessOf(checkout)));
     jars.addAll(Release.jarsOf(checkout));
     jars.addAll(Release.jarsOf(earlier));
     for (Path jar : jars) {
       require(Files.isRegularFile(jar), jar + " is not a file: build it with mvn package");
     }
     require(minutes >= 0, "--minutes is " + minutes + ": use 0 or more");
+    require(!steps.isEmpty(), "--events is empty: name at least one");
     WorkDirectory work = WorkDirectory.create();
     String noDisks = SmallDisk.impossible(work.path());
     if (noDisks != null) {
@@ -114,9 +122,10 @@ public final class SoakCommand implements Callable<Integer> {
                 WRITES_PER_SECOND,
                 RECOVERY_TIMEOUTS,
                 seed);
-        deployments.add(new Deployment(kind, new Site(plot, vertx, findings)));
+        deployments.add(
+            new Deployment(kind, new Site(plot, vertx, findings), Release.witnessOf(checkout)));
       }
-      new Soak(deployments, findings, seed, System.out).run(Duration.ofMinutes(minutes));
+      new Soak(deployments, steps, findings, seed, System.out).run(Duration.ofMinutes(minutes));
     } finally {
       for (Deployment deployment : deployments) {
         deployment.close(findings.count() > 0);

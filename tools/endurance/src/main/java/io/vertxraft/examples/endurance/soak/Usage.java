@@ -66,6 +66,13 @@ final class Usage {
         - Files.getFileStore(mount).getUnallocatedSpace();
   }
 
+  /** Lists the samples of each resource, oldest first. */
+  List<String> series() {
+    return samples.entrySet().stream()
+        .map(one -> one.getKey().unit + " " + one.getValue())
+        .toList();
+  }
+
   /** Describes the peaks of each third of the samples. */
   List<String> peaks() {
     return samples.keySet().stream().map(this::peaks).toList();

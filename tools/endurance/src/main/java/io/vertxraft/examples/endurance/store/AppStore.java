@@ -15,15 +15,23 @@ import java.util.TreeMap;
 
 /** A store in a {@link RaftApp}. Each write also emits an event and replaces its key's timer. */
 final class AppStore implements Store {
-  private static final RaftModel<State> MODEL =
+  /** How long after a key's last write its timer fires. */
+  static final Duration IDLE = Duration.ofSeconds(10);
+
+  /** Four minutes of events. The default would let the heap grow for an hour. */
+  static final int RETAINED_EVENT_BYTES = 256 * 1024;
+
+  static final RaftModel<State> MODEL =
       RaftModel.json(State.class, State::new)
+          .retainEventBytes(RETAINED_EVENT_BYTES)
           .write("put", Put.class, State::put)
           .writeVoid("idle", Idle.class, (state, idle, context) -> state.timers.remove(idle.key()))
           .query("get", Get.class, (state, get) -> state.items.get(get.key()))
           .event("changed", Changed.class);
 
   private final Vertx vertx;
-  private final RaftApp<State> app;
+  private final RaftApp<?> app;
+  private final EventReader reader = new EventReader();
 
   record Put(String key, Item item) implements Write<Boolean> {}
 
@@ -31,7 +39,7 @@ final class AppStore implements Store {
 
   record Get(String key) implements Query<Item> {}
 
-  record Changed(String key) {}
+  record Changed(String key, long index) {}
 
   static final class State {
     final Map<String, Item> items = new TreeMap<>();
@@ -42,8 +50,8 @@ final class AppStore implements Store {
         return false;
       }
       items.put(put.key(), put.item());
-      context.emit(new Changed(put.key()));
-      long timer = context.schedule(Duration.ofSeconds(10), new Idle(put.key()));
+      context.emit(new Changed(put.key(), put.item().index()));
+      long timer = context.schedule(IDLE, new Idle(put.key()));
       Long replaced = timers.put(put.key(), timer);
       if (replaced != null) {
         context.cancel(replaced);
@@ -52,14 +60,15 @@ final class AppStore implements Store {
     }
   }
 
-  private AppStore(Vertx vertx, RaftApp<State> app) {
+  private AppStore(Vertx vertx, RaftApp<?> app) {
     this.vertx = vertx;
     this.app = app;
+    app.whenReady().onSuccess(ready -> reader.follow(app.events(Changed.class)));
   }
 
-  static Future<Store> start(JsonObject options) {
+  static Future<Store> start(RaftModel<?> model, JsonObject options) {
     Vertx vertx = Vertx.vertx();
-    RaftApp<State> app = new RaftApp<>(MODEL, new RaftAppOptions(options));
+    RaftApp<?> app = new RaftApp<>(model, new RaftAppOptions(options));
     return vertx.deployVerticle(app).map(id -> new AppStore(vertx, app));
   }
 
@@ -71,6 +80,17 @@ final class AppStore implements Store {
   @Override
   public Future<Boolean> put(String key, Item item) {
     return app.apply(new Put(key, item));
+  }
+
+  @Override
+  public Future<JsonObject> audit() {
+    return app.read(new ManagedModel.Audit())
+        .map(
+            timers ->
+                reader
+                    .report()
+                    .put("timersFired", timers.fired())
+                    .put("timersWrong", timers.wrong()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.vertxraft.examples.endurance.store;
 
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 
 /** A replicated map with compare-and-set. */
 interface Store {
@@ -17,6 +18,11 @@ interface Store {
 
   /** Stores an item if it is the successor of the key's current one, and returns whether it did. */
   Future<Boolean> put(String key, Item item);
+
+  /** Counts the timers and events so far, and the wrong ones. Needs a {@link ManagedModel}. */
+  default Future<JsonObject> audit() {
+    return Future.failedFuture("this store has no timers or events");
+  }
 
   /** Stops the member gracefully. */
   Future<Void> close();

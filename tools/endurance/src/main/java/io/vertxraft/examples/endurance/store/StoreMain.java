@@ -17,6 +17,12 @@ import java.util.Map;
 
 /** Serves a {@link Store} at {@code /kv/}, and forwards other requests to its console. */
 public final class StoreMain {
+  /** The cluster id, unless a flag sets another. */
+  public static final String CLUSTER_ID = "store";
+
+  /** The path of {@link Store#audit}. */
+  public static final String AUDIT = "/audit";
+
   private static final String LOOPBACK = "127.0.0.1";
   private static final String KEYS = "/kv/";
 
@@ -35,8 +41,9 @@ public final class StoreMain {
   /**
    * Runs a member until SIGTERM.
    *
-   * @param arguments flags of the key-value server; {@code --console PORT}; and for a clustered
-   *     Vert.x instead of a {@code RaftApp}, the advertised {@code --event-bus HOST:PORT}
+   * @param arguments flags of the key-value server; {@code --console PORT}; {@code --model
+   *     managed}; and for a clustered Vert.x instead of a {@code RaftApp}, the advertised {@code
+   *     --event-bus HOST:PORT}
    */
   public static void main(String[] arguments) {
     Map<String, String> flags = new HashMap<>();
@@ -65,8 +72,11 @@ public final class StoreMain {
   private static Future<Store> start(Map<String, String> flags) {
     JsonObject raft =
         JsonObject.of(
-            "clusterId", flags.getOrDefault("--cluster-id", "store"),
+            "clusterId", flags.getOrDefault("--cluster-id", CLUSTER_ID),
             "bootstrap", System.getenv().getOrDefault("RAFT_KV_BOOTSTRAP", "auto"));
+    if ("strict".equals(flags.get("--restart-check"))) {
+      raft.put("restartCheck", "STRICT");
+    }
     JsonObject options =
         JsonObject.of(
             "nodeId", flags.get("--id"),
@@ -80,7 +90,8 @@ public final class StoreMain {
     }
     String bus = flags.get("--event-bus");
     if (bus == null) {
-      return AppStore.start(options);
+      boolean isManaged = "managed".equals(flags.get("--model"));
+      return AppStore.start(isManaged ? ManagedModel.MODEL : AppStore.MODEL, options);
     }
     VertxOptions vertx = new VertxOptions();
     vertx
@@ -115,6 +126,13 @@ public final class StoreMain {
                       response,
                       failure instanceof RaftException.Rejected ? 503 : 504,
                       failure.toString()));
+    } else if (request.path().equals(AUDIT)) {
+      store
+          .result()
+          .audit()
+          .onComplete(
+              audit -> response.end(audit.toBuffer()),
+              failure -> fail(response, 503, failure.toString()));
     } else if (consolePort == null) {
       response.end();
     } else {

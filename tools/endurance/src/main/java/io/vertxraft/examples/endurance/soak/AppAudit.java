@@ -1,0 +1,59 @@
+package io.vertxraft.examples.endurance.soak;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.endurance.group.Group;
+import io.vertxraft.examples.endurance.group.Violation;
+import io.vertxraft.examples.endurance.load.Answer;
+import io.vertxraft.examples.endurance.store.StoreMain;
+import io.vertxraft.examples.harness.ServerProcess;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Checks that the {@code RaftApp} has a managed state, whose timers fire and events arrive. */
+final class AppAudit {
+  private static final long PATIENCE_SECONDS = 60;
+  private static final int LOOK_MS = 100;
+
+  private AppAudit() {}
+
+  /** Waits for progress on every member, and describes the counts of the first. */
+  static String check(Group group) throws InterruptedException {
+    JsonObject counts = null;
+    for (ServerProcess member : group.members()) {
+      JsonObject audit = awaitProgress(group, member);
+      counts = counts == null ? audit : counts;
+    }
+    return String.format(
+        Locale.ROOT,
+        "%,d timers have fired in the managed state, and %s has read %,d events",
+        counts.getLong("timersFired"),
+        group.members().get(0),
+        counts.getLong("eventsRead"));
+  }
+
+  private static JsonObject awaitProgress(Group group, ServerProcess member)
+      throws InterruptedException {
+    long end =
+        System.nanoTime() + TimeUnit.SECONDS.toNanos(group.patienceSeconds(PATIENCE_SECONDS));
+    JsonObject first = null;
+    while (true) {
+      Answer answer = group.get(member, StoreMain.AUDIT);
+      if (answer.isDone()) {
+        JsonObject audit = answer.json();
+        if (audit.getLong("timersWrong") > 0 || audit.getString("eventFault") != null) {
+          throw new Violation(member + " has lost or repeated a timer or an event: " + audit);
+        }
+        first = first == null ? audit : first;
+        if (audit.getLong("timersFired") > first.getLong("timersFired")
+            && audit.getLong("eventsRead") > first.getLong("eventsRead")) {
+          return audit;
+        }
+      }
+      if (System.nanoTime() - end > 0) {
+        throw new Violation(
+            member + " has no new timers or events in a managed state: " + answer.body());
+      }
+      Thread.sleep(LOOK_MS);
+    }
+  }
+}

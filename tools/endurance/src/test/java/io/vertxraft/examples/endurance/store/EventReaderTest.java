@@ -1,0 +1,32 @@
+package io.vertxraft.examples.endurance.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class EventReaderTest {
+  @Test
+  void each_key_may_begin_at_any_index() {
+    EventReader reader = readerOf(7, 8);
+    reader.read(new AppStore.Changed("other", 3));
+
+    assertThat(reader.report().getString("eventFault")).isNull();
+    assertThat(reader.report().getLong("eventsRead")).isEqualTo(3);
+  }
+
+  @Test
+  void a_gap_or_a_repetition_is_reported() {
+    assertThat(readerOf(1, 3, 4).report().getString("eventFault"))
+        .isEqualTo("event 3 of k follows event 1");
+    assertThat(readerOf(1, 1, 2).report().getString("eventFault"))
+        .isEqualTo("event 1 of k follows event 1");
+  }
+
+  private static EventReader readerOf(long... indexes) {
+    EventReader reader = new EventReader();
+    for (long index : indexes) {
+      reader.read(new AppStore.Changed("k", index));
+    }
+    return reader;
+  }
+}
