@@ -69,9 +69,13 @@ final class ViewPublisher {
         || view.readOnly() != isReadOnly.getAsBoolean()
         || view.isolated() != core.eligibility().isIsolated()
         || view.hasConflict() != core.histories().hasConflicts()
-        || ((view.hasForgotten() || core.introductions().isBehind())
-            && view.hasForgotten() != core.introductions().hasForgotten())
+        || view.isBehind() != isBehind()
         || view.identity() != identity.origin().groupId();
+  }
+
+  /** A corrupt log concerns only its own replica. */
+  private boolean isBehind() {
+    return core.introductions().isBehind() && !core.eligibility().isDamaged();
   }
 
   /** Publishes any change, including the progress of replication. */
@@ -108,7 +112,7 @@ final class ViewPublisher {
             divergence,
             core.log().lineage(),
             core.histories().hasConflicts(),
-            core.introductions().hasForgotten());
+            isBehind());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

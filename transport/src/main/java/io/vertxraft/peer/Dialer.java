@@ -44,7 +44,7 @@ public interface Dialer {
     /** The connection was refused: no process listens at the peer's address. */
     NOBODY_LISTENS,
     /**
-     * The peer's host name does not exist. A name server that does not answer is {@link #BROKEN}.
+     * The peer's host name does not exist. A failure of the name server is {@link #BROKEN}.
      */
     UNRESOLVED,
     /** One end rejected the other in the handshake. */

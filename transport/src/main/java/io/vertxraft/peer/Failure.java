@@ -1,5 +1,7 @@
 package io.vertxraft.peer;
 
+import io.netty.resolver.dns.DnsErrorCauseException;
+import io.netty.handler.codec.dns.DnsResponseCode;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.resolver.dns.DnsNameResolverException;
 import io.vertxraft.peer.Dialer.Ending;
@@ -36,7 +38,7 @@ public record Failure(String reason, Ending ending) {
     }
     for (Throwable cause : causes) {
       if (cause instanceof UnknownHostException) {
-        boolean isUnanswered = causes.stream().anyMatch(DnsNameResolverException.class::isInstance);
+        boolean isUnanswered = causes.stream().anyMatch(Failure::isOfNameServer);
         return new Failure(
             "its name cannot be resolved: " + Reasons.of(cause),
             isUnanswered ? Ending.BROKEN : Ending.UNRESOLVED);
@@ -70,6 +72,13 @@ public record Failure(String reason, Ending ending) {
             .anyMatch(
                 e -> e instanceof ConnectException && !(e instanceof ConnectTimeoutException));
     return new Failure(Reasons.of(thrown), isRefused ? Ending.NOBODY_LISTENS : Ending.BROKEN);
+  }
+
+  /** Returns whether a name server has failed to say whether a name exists. */
+  private static boolean isOfNameServer(Throwable cause) {
+    return cause instanceof DnsNameResolverException
+        || (cause instanceof DnsErrorCauseException error
+            && !DnsResponseCode.NXDOMAIN.equals(error.getCode()));
   }
 
   private static Failure tls(String message) {

@@ -28,7 +28,7 @@ import java.util.List;
  * @param divergence how its state differs from that of other members, or null
  * @param lineage the last terms of its log
  * @param hasConflict whether a peer has another history
- * @param hasForgotten whether it lacks entries that its group expects it to hold
+ * @param isBehind whether it is an older copy, and lacks entries that it has acknowledged
  */
 public record ReplicaView(
     NodeState state,
@@ -52,7 +52,7 @@ public record ReplicaView(
     String divergence,
     Lineage lineage,
     boolean hasConflict,
-    boolean hasForgotten) {
+    boolean isBehind) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -103,6 +103,6 @@ public record ReplicaView(
         null,
         lineage,
         hasConflict,
-        hasForgotten);
+        isBehind);
   }
 }

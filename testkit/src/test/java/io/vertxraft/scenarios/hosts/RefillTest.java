@@ -158,6 +158,63 @@ class RefillTest {
   }
 
   @Test
+  void aPartitionFromItsOnlyListedNodeDoesNotMakeAHostReady() {
+    SimHosts hosts = withGroups(1);
+    RaftHostOptions options = hosts.host("n3").options();
+    options.setNodes(options.getNodes().subList(1, 3));
+    hosts.network().isolate("n3");
+    replace(hosts, "n3");
+    hosts.run(20_000);
+
+    assertThat(reason(hosts, "n3")).contains("waits for the groups of n2");
+  }
+
+  @Test
+  void aRefilledHostWaitsForNoSilentNodeAfterARestart() {
+    SimHosts hosts = started(1, 7);
+    hosts.await(hosts.api("n1").createGroup("g", on("n1", "n2", "n3")));
+    hosts.network().isolate("n6");
+    replace(hosts, "n3");
+    awaitReady(hosts, "n3");
+    hosts.run(1_000);
+    hosts.network().isolate("n7");
+
+    hosts.host("n3").kill();
+    hosts.await(hosts.host("n3").start());
+
+    assertThat(reason(hosts, "n3")).isNull();
+  }
+
+  @Test
+  void theNodesThatABootstrapLeavesOutAreNotAwaited() {
+    SimHosts hosts = new SimHosts(1, 5, new RaftHostOptions());
+    List.of("n4", "n5").forEach(hosts.network()::isolate);
+    NODES.forEach(id -> hosts.await(hosts.host(id).start()));
+
+    hosts.await(hosts.api("n1").bootstrap(List.of("n4", "n5")));
+
+    NODES.forEach(id -> awaitReady(hosts, id));
+  }
+
+  @Test
+  void aCopyFromBeforeAMoveToItsHostIsNotReadyUntilItCounts() {
+    SimHosts hosts = started(1, 4);
+    hosts.await(hosts.api("n1").createGroup("g", on("n1", "n2", "n3")));
+    hosts.run(20_000);
+    SimDisk disk = hosts.host("n4").machine().disk();
+    SimDisk.Copy copy = disk.copy();
+    hosts.await(hosts.api("n1").moveReplica("g", "n3", "n4"));
+    hosts.host("n4").crash();
+    disk.restore(copy);
+
+    hosts.await(hosts.host("n4").start());
+    hosts.run(5_000);
+
+    assertThat(reason(hosts, "n4")).endsWith("does not count yet in group 'g'");
+    awaitReady(hosts, "n4");
+  }
+
+  @Test
   void withBootstrapNeverAHostIsNotReadyAlone() {
     SimHosts hosts = withGroups(1);
     hosts.host("n3").options().getGroupDefaults().setBootstrap(Bootstrap.NEVER);

@@ -125,6 +125,22 @@ class RepairTest {
   }
 
   @Test
+  void aDrainOutlastsTheDiskOfItsNode() {
+    SimHosts hosts = LifecycleFixture.started(1, 4);
+    hosts.await(hosts.api("n3").drain());
+    hosts.run(5_000);
+
+    hosts.host("n3").wipe();
+    hosts.await(hosts.host("n3").start());
+    hosts.run(60_000);
+
+    assertThat(status(hosts, "n1").nodes().get(2).draining()).isTrue();
+    hosts.await(hosts.api("n3").undrain());
+    hosts.run(5_000);
+    assertThat(status(hosts, "n1").nodes().get(2).draining()).isFalse();
+  }
+
+  @Test
   void aNodeThatDiesRightAfterItsDrainHasEndedIsReplaced() {
     start("-----");
     hosts.create("g", "n1", "n2", "n3");

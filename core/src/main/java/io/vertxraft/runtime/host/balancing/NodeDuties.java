@@ -53,6 +53,9 @@ public final class NodeDuties {
   private boolean wasStored;
   private boolean isClosed;
 
+  /** Whether the directory is new, so that only the registry knows whether this node is drained. */
+  private boolean awaitsRecord;
+
   NodeDuties(
       HostParts parts,
       Registry registry,
@@ -71,7 +74,19 @@ public final class NodeDuties {
         .forEach(id -> decommissions.put(id, mover(Kind.DECOMMISSION, id)));
     rebalance =
         stored.getBoolean("rebalance", false) ? mover(Kind.REBALANCE, parts.nodeId()) : null;
+    awaitsRecord = !wasStored && !parts.roster().exists();
+    parts.cluster().onChange(this::adoptRecordedDrain);
     announce();
+  }
+
+  private void adoptRecordedDrain() {
+    if (awaitsRecord && !isClosed && parts.roster().intent().isRecorded()) {
+      awaitsRecord = false;
+      if (parts.roster().intent().drained().contains(parts.nodeId())) {
+        drain.set(true);
+        store();
+      }
+    }
   }
 
   private Relocation mover(Kind kind, String nodeId) {
@@ -278,6 +293,7 @@ public final class NodeDuties {
       rebalance = null;
     } else {
       retired.remove(nodeId);
+      awaitsRecord &= !nodeId.equals(parts.nodeId());
       drain.set(drain.isOn() && !nodeId.equals(parts.nodeId()));
     }
     return kind == Kind.DRAIN && nodeId.equals(parts.nodeId())

@@ -162,13 +162,21 @@ public final class ReplicaJoins {
     ReplicaRecord record =
         ReplicaRecord.joiner(
             replica.record().charter(), standing.identity(), standing.committedIndex(), contacts);
+    MembershipEntry.Member member = standing.committed().member(to);
+    boolean isLost =
+        member.wish() == MembershipEntry.Seat.VOTER
+            && member.arrival() != MembershipEntry.Arrival.NEW
+            && !member.isAbsent();
     return calls.whileUp(
-        to, HostProtocol.JOIN, new Join(replica.groupId(), record, parts.cluster().stamp()));
+        to, HostProtocol.JOIN, new Join(replica.groupId(), record, parts.cluster().stamp(), isLost));
   }
 
   // --- on the member ----------------------------------------------------------------------------
 
   public Future<Void> join(Join request) {
+    if (request.isLost()) {
+      parts.replicas().reportLoss();
+    }
     return parts
         .cluster()
         .adopt(request.stamp())

@@ -28,10 +28,9 @@ import java.util.List;
  * it asks them. The loss is stored, and a restart does not end the wait. Confined to the host's
  * context.
  *
- * <p>Nodes that are known to be down delay readiness only briefly, because the first node of a new
- * cluster may have to be ready before the next is started. So does a single partitioned node,
- * because every group that tolerates a failure has a further voter. The check continues until all
- * nodes have answered.
+ * <p>After an empty start, it also waits for nodes that may be partitioned from it. Those that are
+ * known to be down delay readiness only briefly, because the first node of a new cluster may have
+ * to be ready before the next is started. The check continues until all nodes have answered.
  */
 public final class Refill {
   private static final Logger LOG = Logs.of(Refill.class);
@@ -51,6 +50,9 @@ public final class Refill {
 
   private boolean isClosed;
 
+  /** Whether the host has started empty, and has not been ready in its cluster since. */
+  private boolean awaitsSilent;
+
   /** The silent nodes, once nothing else is awaited. */
   private List<String> silent = List.of();
 
@@ -68,7 +70,8 @@ public final class Refill {
             && !parts.cluster().isRestored()
             && !parts.replicas().hasHistory()
             && !parts.liveness().peers().isEmpty();
-    if (isEmpty || isPending()) {
+    awaitsSilent = isEmpty || isPending();
+    if (awaitsSilent) {
       begin();
     }
     parts.replicas().onLoss(this::begin);
@@ -82,14 +85,21 @@ public final class Refill {
     if (isClosed || (timer != null && silent.isEmpty())) {
       return;
     }
-    if (!isPending()) {
-      store(true);
-    }
     silent = List.of();
     startedAt = parts.scheduler().nanoTime();
-    attributes.put(Observation.REFILLING, "it is asking the other nodes for its groups");
+    report("it is asking the other nodes for its groups");
     if (timer == null) {
       checkLater();
+    }
+  }
+
+  /** Publishes why the host is not ready, or null. */
+  private void report(String reason) {
+    attributes.put(Observation.REFILLING, reason);
+    // A host that is ready alone must ask again after a restart.
+    boolean isPending = reason != null || (awaitsSilent && !parts.roster().exists());
+    if (isPending != isPending()) {
+      store(isPending);
     }
   }
 
@@ -134,11 +144,12 @@ public final class Refill {
     if (reason == null && isInRegistry && !counts(Roster.REGISTRY)) {
       reason = "it lacks data, and does not count yet in the registry";
     }
-    attributes.put(Observation.REFILLING, reason);
+    boolean isOver = reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder);
+    awaitsSilent &= !isOver && (reason != null || !parts.roster().exists());
+    report(reason);
     silent = reason == null ? all.unreachable() : List.of();
-    if (reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder)) {
+    if (isOver) {
       timer = null;
-      store(false);
     } else {
       checkLater();
     }
@@ -154,7 +165,7 @@ public final class Refill {
           owed.size() == 1 ? "group" : owed.size() + " groups, such as", owed.get(0).groupId());
     }
     boolean isEarly =
-        parts.scheduler().nanoTime() - startedAt < SILENCE_TIMEOUTS * parts.electionTimeoutNanos();
+        awaitsSilent && parts.scheduler().nanoTime() - startedAt < SILENCE_TIMEOUTS * parts.electionTimeoutNanos();
     List<String> awaited = new ArrayList<>(opening);
     all.unreachable().stream()
         .filter(id -> isEarly || parts.liveness().isUp(id))
@@ -163,7 +174,9 @@ public final class Refill {
       return format("it may lack data, and waits for the groups of %s", awaited.get(0));
     }
     List<String> partitioned = all.unreachable().stream().filter(this::mayBePartitioned).toList();
-    if (partitioned.size() > 1) {
+    // Every group that tolerates a failure has a further voter, but only a peer knows all nodes.
+    int tolerated = all.answered().size() > 1 ? 1 : 0;
+    if (awaitsSilent && partitioned.size() > tolerated) {
       return format(
           "it may lack data, and waits for the groups of %s: start or connect these nodes, or decommission them",
           String.join(", ", partitioned));
@@ -178,7 +191,7 @@ public final class Refill {
   private boolean mayBePartitioned(String nodeId) {
     return parts.endpoint().mayBePartitioned(nodeId)
         && !parts.endpoint().isOlder(nodeId)
-        && !parts.roster().excludes(nodeId);
+        && (!parts.roster().isComplete() || parts.roster().state(nodeId) == Roster.State.ACTIVE);
   }
 
   /** The target of a move is not expected, because its group has all its voters meanwhile. */
@@ -195,7 +208,7 @@ public final class Refill {
   /** A new replica that has failed or is stopped does not count, so a rollout must wait for it. */
   private boolean counts(String groupId) {
     Replica replica = parts.replicas().get(groupId);
-    if (replica == null || replica.view().hasForgotten()) {
+    if (replica == null || replica.view().isBehind()) {
       return false;
     }
     ReplicaView view = replica.view();

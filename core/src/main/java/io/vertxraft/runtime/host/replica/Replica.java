@@ -26,7 +26,6 @@ public final class Replica {
   private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
 
   private boolean hasForeignEnding;
-  private boolean hasReportedLoss;
 
   /** Whether {@code stopReplica} has stopped it, as opposed to a failure or a restart. */
   private boolean isStopped;
@@ -111,21 +110,14 @@ public final class Replica {
   }
 
   public void view(ReplicaView newView) {
+    boolean isNews = newView.isBehind() && !view.isBehind();
     view = newView;
     isDormant = false;
     isReopening &= newView.state() == NodeState.STARTING;
     table.changed(groupId);
-    if (!hasReportedLoss && showsLoss()) {
-      hasReportedLoss = true;
-      table.lost(groupId);
+    if (isNews) {
+      table.reportLoss();
     }
-  }
-
-  /** A joiner knows its seat only from its admission on. */
-  private boolean showsLoss() {
-    return view.hasForgotten()
-        && (record.stage() != ReplicaRecord.Stage.JOINER
-            || view.committedIndex() >= record.admission());
   }
 
   /** Returns whether the replica has been neither opened nor stopped since the host started. */

@@ -40,16 +40,14 @@ public final class ReplicaTable {
   private BiConsumer<Replica, Need> needs = (replica, need) -> {};
   private Runnable losses = () -> {};
 
-  /** Sets the listener for replicas which show that the host's directory has lost data. */
+  /** Sets the listener for {@link #reportLoss}. */
   public void onLoss(Runnable listener) {
     losses = listener;
   }
 
-  /** A tombstone shows that only this replica was deleted. */
-  void lost(String groupId) {
-    if (tombstones(groupId).isEmpty()) {
-      losses.run();
-    }
+  /** Reports that the host's directory lacks a replica, or entries that it has acknowledged. */
+  public void reportLoss() {
+    losses.run();
   }
 
   /** Sets the listener that opens dormant replicas. */

@@ -82,18 +82,24 @@ public final class ReplicaMessages {
     }
   }
 
-  /** Asks a member without a replica to create an empty one. */
-  public record Join(String groupId, ReplicaRecord record, Stamp stamp) {
+  /**
+   * Asks a member without a replica to create an empty one.
+   *
+   * @param isLost whether the member has had a voting replica; earlier releases do not say
+   */
+  public record Join(String groupId, ReplicaRecord record, Stamp stamp, boolean isLost) {
 
     static Join fromJson(JsonObject json) {
       return new Join(
           json.getString("group"),
           ReplicaRecord.fromJson(json.getJsonObject("record")),
-          Stamp.readFrom(json));
+          Stamp.readFrom(json),
+          json.getBoolean("lost", false));
     }
 
     JsonObject toJson() {
-      return stamp.addTo(new JsonObject().put("group", groupId).put("record", record.toJson()));
+      JsonObject json = new JsonObject().put("group", groupId).put("record", record.toJson());
+      return stamp.addTo(isLost ? json.put("lost", true) : json);
     }
   }
 
