@@ -191,17 +191,17 @@ final class MemberState {
 
   /** See {@link RaftCore#isRecovered()}. */
   boolean isRecovered() {
-    return recoveryIndex > 0
+    return isReplayedAt(appliedIndex)
         && !introductions.strict().isPending()
-        && appliedIndex >= Math.max(recoveryIndex, keptIndex)
-        && hasCaughtUp()
         && snapshots.gapEnd() == 0;
   }
 
-  /** An entry of a later term follows all earlier commits that have survived a rollback. */
-  private boolean hasCaughtUp() {
-    return appliedIndex >= catchUpIndex
-        || (log.contains(appliedIndex) && log.termAt(appliedIndex) > catchUpTerm);
+  /** See {@link RaftCore#isReplayedAt}. */
+  boolean isReplayedAt(long index) {
+    // An entry of a later term follows all earlier commits that have survived a rollback.
+    return recoveryIndex > 0
+        && index >= Math.max(recoveryIndex, keptIndex)
+        && (index >= catchUpIndex || (log.contains(index) && log.termAt(index) > catchUpTerm));
   }
 
   /**
@@ -401,6 +401,8 @@ final class MemberState {
           && bootstrap.mayBootstrap(now);
     }
     if (!introductions.hasAll()
+        // A sole voter needs no vote, but its learners may know that it is an older copy.
+        || (isLoneVoter() && !introductions.areOver(now))
         || !introductions.isPreferred(log.lastTerm(), log.lastIndex(), now)
         || bootstrap.replaysUnboundSeat()) {
       return false;

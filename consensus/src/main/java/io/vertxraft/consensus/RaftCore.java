@@ -454,6 +454,11 @@ public final class RaftCore {
     return state.isRecovered();
   }
 
+  /** Returns whether the entries up to {@code index} are all that a recovery has to apply. */
+  public boolean isReplayedAt(long index) {
+    return state.isReplayedAt(index);
+  }
+
   /**
    * Returns whether an entry of the current term is known to be committed, so that the log holds
    * all entries that earlier leaders committed.

@@ -23,8 +23,8 @@ public interface ConvertingState {
 
   /**
    * Tries the pending conversions without changing the state. Called between batches on the state
-   * machine's context, once the member has replayed the log that it had at its start. The member
-   * reports the end of its replay only afterwards, so a failure keeps the group from switching.
+   * machine's context, once the member has caught up after its start. The member reports the end of
+   * its replay only afterwards, so a failure keeps the group from switching.
    */
   Future<Void> rehearse();
 }

@@ -150,10 +150,8 @@ public final class Applier {
   /** Whether applying entries is suspended; snapshots are still loaded. */
   private boolean paused;
 
-  /** The conversions to rehearse at {@link #replayEnd}; null if there are none, and afterwards. */
+  /** The conversions to rehearse after the replay; null if there are none, and afterwards. */
   private ConvertingState unrehearsed;
-
-  private final long replayEnd;
 
   /** Creates the applier of one member; {@code conversions} may be null. */
   public Applier(
@@ -165,7 +163,6 @@ public final class Applier {
     this.core = parts.core();
     this.log = core.log();
     this.unrehearsed = conversions;
-    this.replayEnd = log.lastIndex();
     this.options = parts.options();
     this.probe = parts.probe();
     this.loader = loader;
@@ -585,7 +582,7 @@ public final class Applier {
     meter.batch((int) (givenIndex - appliedIndex));
     batchBytes = batch.bytes();
     batchSince = scheduler.nanoTime();
-    boolean endsReplay = unrehearsed != null && givenIndex >= Math.min(replayEnd, log.lastIndex());
+    boolean endsReplay = unrehearsed != null && core.isReplayedAt(givenIndex);
     ConvertingState conversions = endsReplay ? unrehearsed : null;
     unrehearsed = endsReplay ? null : unrehearsed;
     if (batch.commands().isEmpty() && conversions == null) {

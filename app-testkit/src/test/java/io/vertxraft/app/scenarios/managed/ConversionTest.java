@@ -2,15 +2,23 @@ package io.vertxraft.app.scenarios.managed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.Command;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
+import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.examples.harness.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +26,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Conversions that keep the classes, so that only a recorded fact shows whether they have run. */
 class ConversionTest {
   record Deposit(long amount) implements Write<Void> {}
+
+  record Plan() implements Write<Void> {}
+
+  record Remind(String who) implements Write<Void> {}
+
+  record RemindById(UUID who) implements Write<Void> {}
 
   record Total() implements Query<Long> {}
 
@@ -46,6 +60,19 @@ class ConversionTest {
         .seeds(1, 3)
         .seconds(5)
         .run();
+  }
+
+  @Test
+  void aGroupThatHasNeverBeenFinalizedLoadsItsConvertedState() {
+    ModelStateMachine<Till> converted = new ModelStateMachine<>(Model.of(CENTS), Worker.INLINE);
+    converted.apply(List.of(Command.wakeUp(1, 0).withApplicationVersion(1))).await();
+    MemorySnapshot snapshot = new MemorySnapshot(1, 1);
+    converted.saveSnapshot(snapshot.writer()).await();
+
+    ModelStateMachine<Till> loaded = new ModelStateMachine<>(Model.of(CENTS), Worker.INLINE);
+    loaded.loadSnapshot(snapshot.reader()).await();
+
+    assertThat(loaded.running().version()).isEqualTo(1);
   }
 
   static final class JsonTill {
@@ -135,6 +162,27 @@ class ConversionTest {
           .contains("correct the function that was passed to after");
 
       assertThat(cluster.restart("n1", PLAIN).read(new Total()).await()).isEqualTo(5);
+    }
+
+    @Test
+    void aTimerInTheLogThatTheNewModelCannotDecodeIsFoundBeforeTheSwitch() {
+      RaftModel<Till> scheduling =
+          PLAIN
+              .writeVoid("remind", Remind.class, (s, w, ctx) -> {})
+              .writeVoid(
+                  "plan",
+                  Plan.class,
+                  (s, w, ctx) -> ctx.schedule(Duration.ofDays(1), new Remind("x")));
+      RaftModel<Till> changed =
+          PLAIN
+              .writeVoid("remind", RemindById.class, (s, w, ctx) -> {})
+              .writeVoid("plan", Plan.class, (s, w, ctx) -> {})
+              .version(1)
+              .after(scheduling, (old, s) -> {});
+      upgrade(scheduling);
+      cluster.member("n1").apply(new Plan()).await();
+
+      assertThat(failureOf(cluster.restart("n1", changed))).contains("held by 1 pending timers");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.model;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.VertxException;
+import java.io.IOException;
 import java.util.function.BiConsumer;
 
 /**
@@ -17,6 +18,15 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
   @SuppressWarnings("unchecked") // the replica has that model
   static <S> Replica<S> to(Model<S> model, Replica<?> replica) {
     return replica.model() == model ? (Replica<S>) replica : model.conversion().run(model, replica);
+  }
+
+  /**
+   * Converts a copy and discards it, so that a faulty conversion stops one member, while a rollback
+   * is possible, instead of all members at the switch.
+   */
+  static void rehearse(Model<?> model, Replica<?> copy) throws IOException {
+    SnapshotFiles.requireTimers(model, copy.timers().all());
+    to(model, copy);
   }
 
   private Replica<S> run(Model<S> later, Replica<?> replica) {

@@ -44,7 +44,8 @@ record ModelSnapshots(Worker worker) {
       Head head = Head.of(replica);
       return new RowSnapshots(worker)
           .save(replica, writer)
-          .compose(saved -> saveRest(head, details, writer));
+          .compose(saved -> saveDetails(details, writer))
+          .compose(saved -> saveHead(head, writer));
     } else if (model.save() != null) {
       Future<Void> saved =
           Objects.requireNonNull(model.save().apply(replica.state(), writer), "save returned null");
@@ -82,11 +83,19 @@ record ModelSnapshots(Worker worker) {
     Future<Void> detailsSaved =
         details.state() == null && !ModelCapability.MODEL_FILE.isIn(details.formatVersion())
             ? Future.succeededFuture()
-            : worker
-                .runAside(details::toFile)
-                .compose(file -> write(file, writer.file(SnapshotFiles.MODEL_FILE)));
-    return detailsSaved
-        .compose(saved -> worker.runAside(head::toFile))
+            : saveDetails(details, writer);
+    return detailsSaved.compose(saved -> saveHead(head, writer));
+  }
+
+  private Future<Void> saveDetails(Details details, SnapshotWriter writer) {
+    return worker
+        .runAside(details::toFile)
+        .compose(file -> write(file, writer.file(SnapshotFiles.MODEL_FILE)));
+  }
+
+  private Future<Void> saveHead(Head head, SnapshotWriter writer) {
+    return worker
+        .runAside(head::toFile)
         .compose(file -> write(file, writer.file(SnapshotFiles.HEAD_FILE)));
   }
 
@@ -139,15 +148,10 @@ record ModelSnapshots(Worker worker) {
     return rehearsed.compose(done -> load(running, head, details, reader, lost));
   }
 
-  /**
-   * Converts a copy and discards it, so that a faulty conversion fails the start of one member,
-   * while a rollback is possible, instead of stopping all members at the switch.
-   */
   private Future<Void> rehearse(Model<?> model, Replica<?> copy) {
     return worker.run(
         () -> {
-          SnapshotFiles.requireTimers(model, copy.timers().all());
-          Conversion.to(model, copy);
+          Conversion.rehearse(model, copy);
           return null;
         });
   }

@@ -20,9 +20,7 @@ import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.ObservedState;
-import io.vertxraft.logging.Logs;
 import java.io.IOException;
-import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,7 +37,6 @@ import java.util.concurrent.Callable;
  * @param <S> the type of the state
  */
 public final class ModelStateMachine<S> implements StateMachine, ObservedState, ConvertingState {
-  private static final Logger LOG = Logs.of(ModelStateMachine.class);
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
   private final Model<S> model;
@@ -184,13 +181,8 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
   }
 
   /** The conversion may drain a JSON state, but cannot change a managed one. */
-  private Void convertCopy() {
-    try {
-      Conversion.to(model, running().isJson() ? copies().load(null).replica : replica);
-    } catch (IOException unsavable) {
-      // The conversion may be the way out of a state that cannot be saved.
-      LOG.log(Logger.Level.WARNING, "the conversion is not rehearsed: " + unsavable.getMessage());
-    }
+  private Void convertCopy() throws IOException {
+    Conversion.rehearse(model, running().isJson() ? copies().load(null).replica : replica);
     return null;
   }
 
