@@ -17,8 +17,8 @@ public enum RestartCheck {
   /**
    * The member counts for no quorum until enough other voters have answered: both in a group of
    * three, and three in a group of five. There is no timeout. The rollback of one directory then
-   * loses nothing, but a group of three is unavailable if one member restarts while another is
-   * down.
+   * loses nothing, unless the copy is from a time when this member was the only voter. But a group
+   * of three is unavailable if one member restarts while another is down.
    */
   STRICT
 }

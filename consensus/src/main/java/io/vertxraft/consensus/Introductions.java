@@ -164,7 +164,7 @@ public final class Introductions {
     }
     boolean wasOver = isOver(now) && !strict.isPending();
     strict.answered(from, reply, round);
-    if (answers.add(from) && origin.groupId() != 0) {
+    if (answers.add(from) && origin.groupId() != 0 && state.configuration().isVoter(from)) {
       state.peerHasCommitted(reply.commitIndex(), reply.term());
     }
     state.bootstrap().heard(from, origin, reply.founded(), now);

@@ -43,9 +43,7 @@ public interface Dialer {
     BROKEN,
     /** The connection was refused: no process listens at the peer's address. */
     NOBODY_LISTENS,
-    /**
-     * The peer's host name does not exist. A failure of the name server is {@link #BROKEN}.
-     */
+    /** The peer's host name does not exist. A failure of the name server is {@link #BROKEN}. */
     UNRESOLVED,
     /** One end rejected the other in the handshake. */
     REFUSED,

@@ -1,8 +1,8 @@
 package io.vertxraft.peer;
 
-import io.netty.resolver.dns.DnsErrorCauseException;
-import io.netty.handler.codec.dns.DnsResponseCode;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.codec.dns.DnsResponseCode;
+import io.netty.resolver.dns.DnsErrorCauseException;
 import io.netty.resolver.dns.DnsNameResolverException;
 import io.vertxraft.peer.Dialer.Ending;
 import java.net.ConnectException;

@@ -65,6 +65,9 @@ public final class StartupHandshake {
   /** The conflicting peers whose log names other voters than the local one. */
   private final Set<String> otherElectorates = new TreeSet<>();
 
+  /** Those of them whose configuration is a later one that lists this member. */
+  private final Set<String> laterElectorates = new TreeSet<>();
+
   /** When each conflicting peer was last heard. */
   private final Map<String, Long> conflictHeardAt = new HashMap<>();
 
@@ -180,8 +183,8 @@ public final class StartupHandshake {
             .filter(id -> !id.equals(core.nodeId()))
             .filter(id -> !areOver || (needsLatePeers && !core.introductions().hasAnswered(id)))
             .toList();
-    List<String> needed = core.histories().neededToLead();
-    boolean waits = core.introductions().strict().isWaiting() || !needed.isEmpty();
+    boolean awaitsEntries = !core.histories().awaited().isEmpty();
+    boolean waits = core.introductions().strict().isWaiting() || awaitsEntries;
     if (stopped || (areOver && late.isEmpty() && !waits)) {
       return;
     }
@@ -191,7 +194,11 @@ public final class StartupHandshake {
       return;
     }
     asked.addAll(awaitedMembers());
-    asked.addAll(needed);
+    if (awaitsEntries && core.leaderId() == null) {
+      // Only the reports of all voters show whether one of priority 0 has to lead.
+      asked.addAll(core.configuration().voters());
+      asked.remove(core.nodeId());
+    }
     asked.forEach(member -> ask(member, now));
     boolean polls =
         core.introductions().isOver(now)
@@ -252,10 +259,14 @@ public final class StartupHandshake {
     int before = strict.round();
     parts.host().step(raft -> raft.introductions().answered(member, origin, answer, round, now));
     otherElectorates.remove(member);
+    laterElectorates.remove(member);
     if (core.histories().conflictsWith(member)) {
       if (answer.members().isKnown()
           && !answer.members().configuration().voters().equals(core.configuration().voters())) {
         otherElectorates.add(member);
+        if (isLater(answer.members())) {
+          laterElectorates.add(member);
+        }
       }
       endIfOutvoted();
       return;
@@ -271,6 +282,11 @@ public final class StartupHandshake {
       parts.host().lookAtDeadline();
     }
     completeIfOver(now);
+  }
+
+  private boolean isLater(MembershipEntry theirs) {
+    return theirs.member(core.nodeId()) != null
+        && theirs.change().version() > core.log().memberships().inForce().change().version();
   }
 
   /** Completes the handshake if it is over, unless the member is about to fail its start. */
@@ -427,16 +443,23 @@ public final class StartupHandshake {
 
   /**
    * Returns a conflicting peer that leads; null if there is none, or this member has a leader or
-   * may get one. A leader of other voters, such as a copy from when it was the only one, proves
-   * nothing about the local quorum.
+   * may get one. A leader of earlier voters, such as a copy from when it was the only one, proves
+   * nothing about the local quorum. One of later voters shows that this member is such a copy.
    */
   private Map.Entry<String, Histories.Conflict> rivalLeader() {
     Histories histories = core.histories();
+    Configuration own = core.configuration();
+    // A sole member has no address to ask, and only a leader that lists it would contact it.
+    boolean isSole = own.members().equals(Set.of(core.nodeId()));
+    for (Map.Entry<String, Histories.Conflict> peer : histories.conflicts().entrySet()) {
+      if (peer.getValue().leads() && (isSole || laterElectorates.contains(peer.getKey()))) {
+        return peer;
+      }
+    }
     String leader = core.leaderId();
     if (leader != null && !histories.conflictsWith(leader)) {
       return null;
     }
-    Configuration own = core.configuration();
     boolean mayHaveQuorum = Quorum.reached(own, id -> !histories.conflictsWith(id));
     return histories.conflicts().entrySet().stream()
         .filter(peer -> peer.getValue().leads())

@@ -196,6 +196,68 @@ class VolumeSnapshotsTest {
     assertThat(status(node("n4")).getState()).isEqualTo(NodeState.FAILED);
   }
 
+  /** Grows the group from n1 to three voters, and restarts n1 from before that. */
+  private void rollBackTheFounder(boolean knowsLearners) {
+    begin(3, 1);
+    boot("n2", "n3");
+    MembershipChange learners = new MembershipChange();
+    MembershipChange voters = new MembershipChange();
+    for (String id : List.of("n2", "n3")) {
+      learners.addLearner(cluster.member(id));
+      voters.add(cluster.member(id));
+    }
+    if (knowsLearners) {
+      until(readyLeader().runtime().changeMembership(learners)::succeeded, "they are learners");
+      cluster.run(SETTLE_MS);
+    }
+    SimDisk.Copy copy = copy("n1");
+    until(readyLeader().runtime().changeMembership(voters)::succeeded, "they vote");
+    put(20);
+    cluster.run(SETTLE_MS);
+    allowSeveralHistories();
+    restore("n1", copy);
+    cluster.run(10 * T);
+    boot("n1");
+    cluster.run(30 * T);
+  }
+
+  @Test
+  void aCopyOfASoleVoterAsksItsLearnersBeforeItLeads() {
+    rollBackTheFounder(true);
+
+    assertThat(status(node("n1")).getState()).isEqualTo(NodeState.RUNNING);
+    assertThat(node("n1").runtime().core().configuration().voters()).hasSize(3);
+    assertThat(read()).isEqualTo(20);
+  }
+
+  @Test
+  void aCopyOfASoleMemberStopsWhenTheLeaderOfTheGrownGroupReachesIt() {
+    rollBackTheFounder(false);
+
+    assertThat(status(node("n1")).getState()).isEqualTo(NodeState.FAILED);
+    assertThat(read()).isEqualTo(20);
+  }
+
+  @Test
+  void aVoterOfPriorityZeroWithTheNewestVolumeLeadsAgainAfterARestart() {
+    cluster = new SimCluster(90, List.of(1, 1, 0), options);
+    cluster.bootAll();
+    put(1);
+    rollBackAllBut("n3", "n1", "n2");
+    until(
+        () ->
+            Stream.of(node("n1"), node("n2"))
+                .allMatch(
+                    each -> each.isRunning() && "n3".equals(each.runtime().core().leaderId())),
+        "n3 leads");
+
+    node("n3").machine().crash();
+    cluster.run(10 * T);
+    boot("n3");
+
+    assertThat(read()).isEqualTo(20);
+  }
+
   @Test
   void aVoterOfPriorityZeroWithTheNewestVolumePassesOnItsEntries() {
     cluster = new SimCluster(90, List.of(1, 1, 0), options);

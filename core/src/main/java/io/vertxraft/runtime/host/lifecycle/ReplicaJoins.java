@@ -168,7 +168,9 @@ public final class ReplicaJoins {
             && member.arrival() != MembershipEntry.Arrival.NEW
             && !member.isAbsent();
     return calls.whileUp(
-        to, HostProtocol.JOIN, new Join(replica.groupId(), record, parts.cluster().stamp(), isLost));
+        to,
+        HostProtocol.JOIN,
+        new Join(replica.groupId(), record, parts.cluster().stamp(), isLost));
   }
 
   // --- on the member ----------------------------------------------------------------------------

@@ -144,7 +144,8 @@ public final class Refill {
     if (reason == null && isInRegistry && !counts(Roster.REGISTRY)) {
       reason = "it lacks data, and does not count yet in the registry";
     }
-    boolean isOver = reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder);
+    boolean isOver =
+        reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder);
     awaitsSilent &= !isOver && (reason != null || !parts.roster().exists());
     report(reason);
     silent = reason == null ? all.unreachable() : List.of();
@@ -165,7 +166,9 @@ public final class Refill {
           owed.size() == 1 ? "group" : owed.size() + " groups, such as", owed.get(0).groupId());
     }
     boolean isEarly =
-        awaitsSilent && parts.scheduler().nanoTime() - startedAt < SILENCE_TIMEOUTS * parts.electionTimeoutNanos();
+        awaitsSilent
+            && parts.scheduler().nanoTime() - startedAt
+                < SILENCE_TIMEOUTS * parts.electionTimeoutNanos();
     List<String> awaited = new ArrayList<>(opening);
     all.unreachable().stream()
         .filter(id -> isEarly || parts.liveness().isUp(id))
