@@ -132,7 +132,8 @@ abstract class Cluster {
     raft.setPeerResolver(id -> listening(id).future());
     transport.setConnectTimeoutMs(CONNECT_TIMEOUT_MS);
     // Without the log before the snapshot, a replay cannot hide an unreadable snapshot.
-    raft.getSnapshots().setRetainEntries(0).setRetainBytes(0);
+    // The interval begins at a random time, and its snapshot would replace the recorded one.
+    raft.getSnapshots().setRetainEntries(0).setRetainBytes(0).setIntervalMs(0);
   }
 
   private Promise<PeerAddress> listening(String id) {
