@@ -16,9 +16,9 @@ public interface ConvertingState {
 
   /** Returns the conversions of a state machine, also inside the library's own wrapper; or null. */
   static ConvertingState of(Object stateMachine) {
-    Object subject =
-        stateMachine instanceof ObservedState.Wrapper wrapper ? wrapper.wrapped() : stateMachine;
-    return subject instanceof ConvertingState converting ? converting : null;
+    return ObservedState.Wrapper.unwrap(stateMachine) instanceof ConvertingState converting
+        ? converting
+        : null;
   }
 
   /**

@@ -20,12 +20,16 @@ public interface ObservedState {
   interface Wrapper {
     /** Returns the innermost state machine. */
     Object wrapped();
+
+    /** Returns the state machine inside a wrapper, or else the given one. */
+    static Object unwrap(Object stateMachine) {
+      return stateMachine instanceof Wrapper wrapper ? wrapper.wrapped() : stateMachine;
+    }
   }
 
   /** Returns the reports of a state machine, or {@link #NONE}. */
   static ObservedState of(Object stateMachine) {
-    Object subject = stateMachine instanceof Wrapper wrapper ? wrapper.wrapped() : stateMachine;
-    return subject instanceof ObservedState observed ? observed : NONE;
+    return Wrapper.unwrap(stateMachine) instanceof ObservedState observed ? observed : NONE;
   }
 
   /** Returns the text of the alarm {@code DATA_NOT_SAVED}, or null if there is no reason for it. */

@@ -4,8 +4,6 @@ package io.vertxraft.impl.state;
 public interface WitnessState {
   /** Returns whether a state machine has this mark, also inside the library's own wrapper. */
   static boolean marks(Object stateMachine) {
-    Object subject =
-        stateMachine instanceof ObservedState.Wrapper wrapper ? wrapper.wrapped() : stateMachine;
-    return subject instanceof WitnessState;
+    return ObservedState.Wrapper.unwrap(stateMachine) instanceof WitnessState;
   }
 }

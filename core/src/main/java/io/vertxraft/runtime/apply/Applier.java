@@ -582,9 +582,7 @@ public final class Applier {
     meter.batch((int) (givenIndex - appliedIndex));
     batchBytes = batch.bytes();
     batchSince = scheduler.nanoTime();
-    boolean endsReplay = unrehearsed != null && core.isReplayedAt(givenIndex);
-    ConvertingState conversions = endsReplay ? unrehearsed : null;
-    unrehearsed = endsReplay ? null : unrehearsed;
+    ConvertingState conversions = takeDueRehearsal();
     if (batch.commands().isEmpty() && conversions == null) {
       // Complete asynchronously even so, because a turn is not reentrant.
       scheduler.execute(() -> guarded(() -> applied(batch, List.of())));
@@ -614,6 +612,16 @@ public final class Applier {
       listener.applied(appliedIndex);
       next();
     }
+  }
+
+  /** Returns the conversions once, for the batch that ends the replay; otherwise null. */
+  private ConvertingState takeDueRehearsal() {
+    ConvertingState due = unrehearsed;
+    if (due == null || !core.isReplayedAt(givenIndex)) {
+      return null;
+    }
+    unrehearsed = null;
+    return due;
   }
 
   private Future<List<Buffer>> callStateMachine(

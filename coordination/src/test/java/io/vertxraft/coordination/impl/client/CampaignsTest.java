@@ -175,6 +175,17 @@ class CampaignsTest {
     return group.await(requestAction("l", "singleton"));
   }
 
+  private void assertThatAStopWaitsFor(Grant action) {
+    first.node.on(CoordinationClient::withdraw);
+    first.node.on(client -> client.finishWork(600_000));
+    group.run(100_000);
+    assertThat(first.stopRequestedMs).isZero();
+
+    first.node.on(client -> action.release());
+
+    assertThat(group.until(() -> first.stopRequestedMs > 0)).isLessThan(100);
+  }
+
   @Test
   void unrelatedWorkDoesNotDelayItsSuccessor() {
     forbidOverlap();
@@ -191,14 +202,8 @@ class CampaignsTest {
   void withoutASuccessorItOutlastsAllWork() {
     second.node.on(CoordinationClient::withdraw);
     Grant action = group.await(requestAction("l", "other"));
-    first.node.on(CoordinationClient::withdraw);
-    first.node.on(client -> client.finishWork(600_000));
-    group.run(100_000);
-    assertThat(first.stopRequestedMs).isZero();
 
-    first.node.on(client -> action.release());
-
-    assertThat(group.until(() -> first.stopRequestedMs > 0)).isLessThan(100);
+    assertThatAStopWaitsFor(action);
   }
 
   @Test
@@ -234,14 +239,8 @@ class CampaignsTest {
     forbidOverlap();
     first.stopMs = 60_000;
     Grant action = beginAction();
-    first.node.on(CoordinationClient::withdraw);
-    first.node.on(client -> client.finishWork(600_000));
-    group.run(100_000);
-    assertThat(first.stopRequestedMs).isZero();
 
-    first.node.on(client -> action.release());
-
-    assertThat(group.until(() -> first.stopRequestedMs > 0)).isLessThan(100);
+    assertThatAStopWaitsFor(action);
     assertThat(group.until(() -> second.running)).isBetween(60_000L, 60_200L);
   }
 
