@@ -385,8 +385,10 @@ final class MemberMonitor {
     if (!ahead.isEmpty()) {
       return format(
           "%s lacks entries that %s have committed, and votes only for a member that has them: start"
-              + " those members, and if they report different histories, stop the wrong one",
-          core.nodeId(), String.join(", ", ahead));
+              + " those members%s, and if they report different histories, stop the wrong one",
+          core.nodeId(),
+          String.join(", ", ahead),
+          silent.isEmpty() ? "" : " and the silent voters " + String.join(", ", silent));
     }
     if (heard.stream().allMatch(member -> member.getPriority() == 0)) {
       return "all reachable members have priority 0 and cannot lead; start a member with a"
@@ -408,11 +410,15 @@ final class MemberMonitor {
           id.equals(core.nodeId())
               ? core.introductions().hasForgotten()
               : !membership.counts(id, contacts.incarnation(id));
-      if (forgot) {
+      if (forgot && !isLearner(membership.member(id))) {
         forgetful.add(id);
       }
     }
     return String.join(", ", forgetful);
+  }
+
+  private static boolean isLearner(MembershipEntry.Member member) {
+    return member != null && !member.votes() && member.wish() != MembershipEntry.Seat.VOTER;
   }
 
   private String whyImportWaits(Configuration configuration) {

@@ -183,12 +183,39 @@ class VolumeSnapshotsTest {
     boot(older);
   }
 
-  @Test
-  void aLearnerWithTheNewestVolumeKeepsItsEntriesAndBlocksNoElection() {
+  private void beginWithALearner() {
     begin(4, 3);
     boot("n4");
     MembershipChange change = new MembershipChange().addLearner(cluster.member("n4"));
     until(readyLeader().runtime().changeMembership(change)::succeeded, "n4 is a learner");
+  }
+
+  @Test
+  void aNewerLearnerMakesTheVotersWaitForOneThatMayHaveItsEntries() {
+    beginWithALearner();
+    cluster.run(SETTLE_MS);
+    SimDisk.Copy first = copy("n1");
+    SimDisk.Copy second = copy("n2");
+    put(20);
+    cluster.run(SETTLE_MS);
+    allowSeveralHistories();
+    kill("n3", "n4");
+    restore("n1", first);
+    restore("n2", second);
+    boot("n4");
+    cluster.run(T);
+    boot("n1", "n2");
+    cluster.run(PATIENCE_MS);
+
+    assertThat(alarms(node("n1")).get("NO_LEADER")).contains("n4", "the silent voters n3");
+
+    boot("n3");
+    assertThat(read()).isEqualTo(20);
+  }
+
+  @Test
+  void aLearnerWithTheNewestVolumeKeepsItsEntriesAndBlocksNoElection() {
+    beginWithALearner();
 
     rollBackAllBut("n4", "n1", "n2", "n3");
 
