@@ -90,6 +90,18 @@ class IntroductionsTest {
     assertThat(grants(2, 1, 5)).isTrue();
   }
 
+  /** The entries of a learner may be lost for good, because it cannot be elected. */
+  @ParameterizedTest
+  @CsvSource({"n3, false", "n4, true"})
+  void onlyTheCommitIndexOfAVoterDelaysTheEndOfTheReplay(String peer, boolean isReplayed) {
+    start();
+
+    answer(peer, 1, 1, 50, 1, 50);
+    n1.receive("n2", new Heartbeat(1, 5, 1, 0, 0));
+
+    assertThat(n1.core.isReplayedAt(5)).isEqualTo(isReplayed);
+  }
+
   @Test
   void aNodeWaitsForSilentPeersForOneElectionTimeout() {
     start();

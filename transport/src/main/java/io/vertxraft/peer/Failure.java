@@ -74,7 +74,10 @@ public record Failure(String reason, Ending ending) {
     return new Failure(Reasons.of(thrown), isRefused ? Ending.NOBODY_LISTENS : Ending.BROKEN);
   }
 
-  /** Returns whether a name server has failed to say whether a name exists. */
+  /**
+   * Returns whether a name server has failed to say whether a name exists. Netty reports a refused
+   * query like a name without an address.
+   */
   private static boolean isOfNameServer(Throwable cause) {
     return cause instanceof DnsNameResolverException
         || (cause instanceof DnsErrorCauseException error
