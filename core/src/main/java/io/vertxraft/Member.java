@@ -154,7 +154,7 @@ public class Member {
   /**
    * Returns the election priority, which must be configured identically on every member. Before it
    * campaigns, a member waits one extra election timeout for each higher priority in the group. A
-   * member with priority 0 votes but never campaigns.
+   * member with priority 0 votes, and leads only briefly, when a restarted peer needs its entries.
    */
   public int getPriority() {
     return priority;

@@ -9,7 +9,7 @@ public interface Activity {
 
   /**
    * Takes no more grants, and keeps the current one until its work has ended or the limit has
-   * passed. A node that loses contact with the group has only the stop timeout.
+   * passed. The stop timeout begins when a campaign loses contact, or a job its session.
    */
   default Future<Void> finish(long limitMs) {
     return Future.succeededFuture();
