@@ -63,7 +63,7 @@ final class AppStore implements Store {
   private AppStore(Vertx vertx, RaftApp<?> app) {
     this.vertx = vertx;
     this.app = app;
-    app.whenReady().onSuccess(ready -> reader.follow(app.events(Changed.class)));
+    app.whenReady().onSuccess(ready -> reader.follow(() -> app.events(Changed.class)));
   }
 
   static Future<Store> start(RaftModel<?> model, JsonObject options) {

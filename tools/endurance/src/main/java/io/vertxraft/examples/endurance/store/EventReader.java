@@ -2,9 +2,11 @@ package io.vertxraft.examples.endurance.store;
 
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.Event;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Checks that the events of each key arrive once, in order and without a gap. Thread-safe. */
 final class EventReader {
@@ -12,10 +14,22 @@ final class EventReader {
   private long count;
   private String firstFault;
 
-  void follow(ReadStream<Event<AppStore.Changed>> events) {
-    events
-        .exceptionHandler(failure -> fail(failure.toString()))
+  void follow(Supplier<ReadStream<Event<AppStore.Changed>>> subscription) {
+    subscription
+        .get()
+        .exceptionHandler(failure -> failed(failure, () -> follow(subscription)))
         .handler(event -> read(event.value()));
+  }
+
+  /** A member that is catching up may not open the stream in time, which loses no event. */
+  synchronized void failed(Throwable failure, Runnable retry) {
+    if (count == 0
+        && failure instanceof Rejected rejected
+        && rejected.reason() == Rejected.Reason.TIMEOUT) {
+      retry.run();
+    } else {
+      fail(failure.toString());
+    }
   }
 
   synchronized void read(AppStore.Changed event) {
