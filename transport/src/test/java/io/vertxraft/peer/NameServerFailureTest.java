@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Only a name server's statement that a name does not exist shows that a peer is absent. */
+/** A missing name shows that a peer is absent; a failed or silent name server does not. */
 class NameServerFailureTest {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int HEADER_BYTES = 12;
