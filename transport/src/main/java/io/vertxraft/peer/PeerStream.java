@@ -409,8 +409,8 @@ final class PeerStream {
     openedAtNanos = System.nanoTime();
     connects++;
     lost.connected();
-    connected = true;
     isAbsent = false;
+    connected = true;
     saidUnknown = false;
     if (!process.isForeign()) {
       messageBytesMax = outlet.messageBytesMax();

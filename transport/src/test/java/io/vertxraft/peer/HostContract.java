@@ -174,7 +174,9 @@ public abstract class HostContract extends ContractTest {
     TestHost a = host("n1", n1, n2);
     until(() -> !a.endpoint.mayBePartitioned("n2"));
 
-    a.reach(host("n2", n1, n2));
+    host("n2", n1, n2);
+    // Not reach(): messages can use the stream of n2 before n1 has dialed again.
+    a.awaitStreams();
 
     assertThat(a.endpoint.mayBePartitioned("n2")).isTrue();
   }
