@@ -410,11 +410,13 @@ final class PeerStream {
     connects++;
     lost.connected();
     isAbsent = false;
-    connected = true;
     saidUnknown = false;
     if (!process.isForeign()) {
       messageBytesMax = outlet.messageBytesMax();
     }
+    queue.attach(outlet, process.readsHostMessages());
+    // Set the flag only now, so that a sender that sees it cannot have its message dropped.
+    connected = true;
     leaveSoonIfForeign();
     if (kind == StreamKind.CONTROL) {
       siblings.reviewAddresses();
@@ -422,7 +424,6 @@ final class PeerStream {
     if (!kind.onDemand()) {
       outage.opened(kind);
     }
-    queue.attach(outlet, process.readsHostMessages());
     if (kind.onDemand()) {
       watchIdle();
     }

@@ -201,7 +201,10 @@ final class SendQueue {
     stream = opened;
     wanted = null;
     opened.whenDrained(this::drain);
-    drain();
+    if (!items.isEmpty()) {
+      // In a later task, because a write may end the stream that the caller is still opening.
+      schedule();
+    }
   }
 
   /** Detaches the stream and drops the queued messages. Call on the connection's context. */
