@@ -241,8 +241,7 @@ final class MembershipSteps {
     if (ready) {
       return List.of();
     }
-    List<Member> voters =
-        now.members().stream().filter(m -> m.votes() || m.wish() == Seat.VOTER).toList();
+    List<Member> voters = now.members().stream().filter(Member::votesOrIsToVote).toList();
     List<Member> missing = voters.stream().filter(member -> !replicates(member)).toList();
     return missing.isEmpty() ? voters : missing;
   }

@@ -321,6 +321,11 @@ public record MembershipEntry(
       return seat == Seat.VOTER || outgoing;
     }
 
+    /** Returns whether the member votes, or has the target role of a voter. */
+    public boolean votesOrIsToVote() {
+      return votes() || wish == Seat.VOTER;
+    }
+
     /**
      * Returns whether a change adds or promotes this member, and so waits until it has caught up.
      */

@@ -410,15 +410,12 @@ final class MemberMonitor {
           id.equals(core.nodeId())
               ? core.introductions().hasForgotten()
               : !membership.counts(id, contacts.incarnation(id));
-      if (forgot && !isLearner(membership.member(id))) {
+      MembershipEntry.Member listed = membership.member(id);
+      if (forgot && (listed == null || listed.votesOrIsToVote())) {
         forgetful.add(id);
       }
     }
     return String.join(", ", forgetful);
-  }
-
-  private static boolean isLearner(MembershipEntry.Member member) {
-    return member != null && !member.votes() && member.wish() != MembershipEntry.Seat.VOTER;
   }
 
   private String whyImportWaits(Configuration configuration) {
