@@ -39,15 +39,18 @@ final class FullDisk implements Event {
     List<ServerProcess> met = all ? group.members() : List.of(Event.victim(group, random));
     int fullMs = 500 + random.nextInt(LONGEST_MS);
     for (ServerProcess member : met) {
-      site.fillDisk(member);
+      site.disk(member).fillToReserve();
     }
     group.disturbed();
     if (!all) {
       group.awaitService();
     }
+    for (ServerProcess member : met) {
+      site.disk(member).fillReserve();
+    }
     Thread.sleep(fullMs);
     for (ServerProcess member : met) {
-      site.freeDisk(member);
+      site.disk(member).free();
     }
     group.disturbed();
     return String.format(

@@ -282,14 +282,9 @@ public final class Site {
     return Launcher.jar(plot.raftctl(), Launcher.LIGHT_JVM).arguments(arguments);
   }
 
-  /** Completely fills a member's disk. */
-  public void fillDisk(ServerProcess member) throws IOException, InterruptedException {
-    disks.get(member.id()).fill();
-  }
-
-  /** Frees the space taken by {@link #fillDisk}. */
-  public void freeDisk(ServerProcess member) throws IOException {
-    disks.get(member.id()).free();
+  /** Returns a member's own file system. */
+  public SmallDisk disk(ServerProcess member) {
+    return disks.get(member.id());
   }
 
   /**

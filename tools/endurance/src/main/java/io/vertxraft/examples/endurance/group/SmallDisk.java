@@ -11,7 +11,11 @@ public final class SmallDisk {
   /** Several times a group's data. The image is a sparse file. */
   private static final long BYTES = 6L << 30;
 
+  /** Less than the 320 MiB below which a member starts no write to LevelDB. */
+  private static final long RESERVE_BYTES = 256L << 20;
+
   private static final long LAST_BLOCKS_BYTES = 64 << 10;
+  private static final int REST_MS = 2_000;
   private static final int TRIES_MAX = 60;
 
   private final Path image;
@@ -55,10 +59,38 @@ public final class SmallDisk {
     }
   }
 
-  /** Takes every block that is free. */
-  void fill() throws IOException, InterruptedException {
+  /** Takes the free space at once, except for what a running flush or compaction needs. */
+  public void fillToReserve() throws IOException, InterruptedException {
+    fillUntilLeft(RESERVE_BYTES);
+  }
+
+  /**
+   * Takes every free block, once the member has stopped using space. The native engine is known to
+   * crash if the reserve disappears during a flush or compaction.
+   *
+   * @throws Violation if the member keeps writing
+   */
+  public void fillReserve() throws IOException, InterruptedException {
     for (int tries = 0; tries < TRIES_MAX; tries++) {
-      long free = Files.getFileStore(mount).getUsableSpace();
+      // A compaction may have freed space.
+      fillToReserve();
+      long before = freeBytes();
+      Thread.sleep(REST_MS);
+      if (Math.abs(freeBytes() - before) <= LAST_BLOCKS_BYTES) {
+        fillUntilLeft(0);
+        return;
+      }
+    }
+    throw new Violation("writes to " + mount + " continue although only the reserve is free");
+  }
+
+  private long freeBytes() throws IOException {
+    return Files.getFileStore(mount).getUsableSpace();
+  }
+
+  private void fillUntilLeft(long leftBytes) throws IOException, InterruptedException {
+    for (int tries = 0; tries < TRIES_MAX; tries++) {
+      long free = freeBytes() - leftBytes;
       if (free <= LAST_BLOCKS_BYTES) {
         return;
       }
@@ -74,8 +106,8 @@ public final class SmallDisk {
     }
   }
 
-  /** Frees the space taken by {@link #fill}. */
-  void free() throws IOException {
+  /** Frees the space that was taken. */
+  public void free() throws IOException {
     while (fillers > 0) {
       Files.deleteIfExists(mount.resolve("filler" + --fillers));
     }
