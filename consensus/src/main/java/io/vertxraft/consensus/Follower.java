@@ -215,10 +215,7 @@ final class Follower extends Role {
   @Override
   void onAppendEntries(String from, AppendEntries message, long now) {
     heardLeader(from, now);
-    if (!knowsLeaderCommit) {
-      knowsLeaderCommit = true;
-      state.peerHasCommitted(message.leaderCommit(), message.term());
-    }
+    learnLeaderCommit(message.leaderCommit());
     LogView log = state.log();
     long prev = message.prevLogIndex();
     noteReserveEntries(message);
@@ -249,6 +246,13 @@ final class Follower extends Role {
     long limit =
         state.introductions().strict().isPending() ? message.leaderCommit() : verifiedIndex;
     reply(from, AppendEntriesReply.accepted(state.term(), Math.min(verifiedIndex, limit)));
+  }
+
+  private void learnLeaderCommit(long index) {
+    if (!knowsLeaderCommit) {
+      knowsLeaderCommit = true;
+      state.peerHasCommitted(index, state.term());
+    }
   }
 
   /**
@@ -415,6 +419,9 @@ final class Follower extends Role {
   @Override
   void onInstallSnapshot(String from, InstallSnapshot message, long now) {
     heardLeader(from, now);
+    if (message.history().isKnown()) {
+      learnLeaderCommit(message.history().markIndex());
+    }
     if (message.isForWitness() && holdsLastOf(message)) {
       // These entries may have been committed with this witness, so it must keep them.
       verifyTo(message.lastIndex());

@@ -164,7 +164,9 @@ public final class Introductions {
     }
     boolean wasOver = isOver(now) && !strict.isPending();
     strict.answered(from, reply, round);
-    if (answers.add(from) && origin.groupId() != 0 && state.configuration().isVoter(from)) {
+    // A learner may have outlived a rollback of the voters, or have been promoted and elected.
+    boolean speaksForGroup = reply.leads() || state.configuration().isVoter(from);
+    if (answers.add(from) && origin.groupId() != 0 && speaksForGroup) {
       state.peerHasCommitted(reply.commitIndex(), reply.term());
     }
     state.bootstrap().heard(from, origin, reply.founded(), now);

@@ -67,10 +67,7 @@ final class OperationBugs {
                   "Introductions",
                   "state.peerHasCommitted(reply.commitIndex(), reply.term());",
                   "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex(), reply.term());"),
-              consensus(
-                  "Follower",
-                  "state.peerHasCommitted(message.leaderCommit(), message.term());",
-                  "")),
+              consensus("Follower", "learnLeaderCommit(message.leaderCommit());", "")),
           () ->
               play(
                   false,
