@@ -349,7 +349,7 @@
             </goals>
             <configuration>
               <outputDirectory>${libraries}/raft-cluster</outputDirectory>
-              <includeArtifactIds>vertx-raft-cluster-manager,vertx-raft-coordination,vertx-raft-core,vertx-raft-grpc,vertx-raft-leveldb,vertx-grpc-client,vertx-grpc-common,vertx-grpc-server,protobuf-java,leveldbjni-all,pcollections,cron-utils,slf4j-api</includeArtifactIds>
+              <includeArtifactIds>vertx-raft-cluster-manager,vertx-raft-coordination,pcollections,cron-utils,slf4j-api</includeArtifactIds>
             </configuration>
           </execution>
           <execution>

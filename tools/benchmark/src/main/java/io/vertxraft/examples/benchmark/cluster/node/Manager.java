@@ -26,7 +26,7 @@ public enum Manager {
 
   /** Returns the directories of libraries on its class path. */
   public List<String> libraries() {
-    return List.of("vertx", directory);
+    return List.of(isOurs() ? "ours" : "vertx", directory);
   }
 
   /** Returns whether this is vertx-raft. */
