@@ -12,6 +12,7 @@ import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.cluster.ClusterSampler;
 import io.vertxraft.console.impl.cluster.EventRing;
 import io.vertxraft.console.impl.cluster.OutageLog;
+import io.vertxraft.examples.harness.Await;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,21 +20,24 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("a new frame holds responses to requests that were sent after the call")
+@DisplayName("a frame waits for the local report, and a new frame for responses to later requests")
 class ClusterSamplerTest {
   private final ScriptedNode node = new ScriptedNode("n1");
   private final List<ClusterFrame> published = new ArrayList<>();
   private final List<ClusterFrame> served = new ArrayList<>();
   private Handler<Long> timer;
   private Promise<RaftStatus> requestToN2;
-  private final ClusterSampler sampler =
-      new ClusterSampler(
-          withManualTimer(),
-          node,
-          new RaftConsoleOptions().setSilentAfterMs(600_000),
-          new EventRing(10),
-          new OutageLog(node, false, analysis -> Future.succeededFuture(List.of())),
-          published::add);
+  private final ClusterSampler sampler = stoppedSampler(600_000);
+
+  private ClusterSampler stoppedSampler(long silentAfterMs) {
+    return new ClusterSampler(
+        withManualTimer(),
+        node,
+        new RaftConsoleOptions().setSilentAfterMs(silentAfterMs),
+        new EventRing(10),
+        new OutageLog(node, false, analysis -> Future.succeededFuture(List.of())),
+        published::add);
+  }
 
   @SuppressWarnings("unchecked")
   private Vertx withManualTimer() {
@@ -104,6 +108,49 @@ class ClusterSamplerTest {
     assertThat(served).hasSize(1);
     assertThat(served.get(0).view().member("n2").map(MemberReport::error))
         .contains("connection refused");
+  }
+
+  @Test
+  void theTimerFiresBeforeTheFirstLocalReport() {
+    Promise<RaftStatus> own = Promise.promise();
+    node.says(Reports.leader("n2", 8)).answers("n1", own::future);
+    stoppedSampler(600_000).frame(served::add);
+    timer.handle(1L);
+    assertThat(published).isEmpty();
+    assertThat(served).isEmpty();
+
+    RaftStatus report = Reports.follower("n1", "n2", 8);
+    own.complete(report);
+
+    assertServedWithN2AsLeader();
+    assertThat(served.get(0).groupId()).isNotNull().isEqualTo(report.getGroupId());
+  }
+
+  @Test
+  void aSilentLocalMemberIsShownWithoutAReport() {
+    node.answers("n1", () -> Promise.<RaftStatus>promise().future());
+    stoppedSampler(1).frame(served::add);
+
+    Await.until(
+        () -> {
+          timer.handle(1L);
+          return !served.isEmpty();
+        });
+
+    MemberReport own = served.get(0).view().own().orElseThrow();
+    assertThat(own.status()).isNull();
+    assertThat(own.error()).as("served before the request is abandoned").isNull();
+  }
+
+  @Test
+  void aLaterLocalReportIsNotAwaited() {
+    node.says(Reports.leader("n2", 8)).answers("n1", () -> Promise.<RaftStatus>promise().future());
+    timer.handle(1L);
+    assertThat(published).isEmpty();
+
+    timer.handle(1L);
+
+    assertThat(published).hasSize(1);
   }
 
   @Test

@@ -184,9 +184,12 @@ public final class ClusterSampler {
   }
 
   private void tick() {
-    if (probe(node.nodeId(), nowMs()).isWaiting()) {
+    MemberPoller own = probe(node.nodeId(), nowMs());
+    if (own.isWaiting()) {
       // Even the local member has not responded, so publish the available reports.
-      publish();
+      if (!awaitsFirstReport(own.report(null, nowMs()))) {
+        publish();
+      }
     } else if (roundOpen) {
       // Do not wait for slow peers.
       closeRound();
@@ -199,6 +202,13 @@ public final class ClusterSampler {
     } else if (nowMs - roundAtMs >= (UNWATCHED_SAMPLES - 0.5) * options.getSampleIntervalMs()) {
       round();
     }
+  }
+
+  /**
+   * Without a local report a frame lacks even the group's id, so it waits {@code silentAfterMs}.
+   */
+  private boolean awaitsFirstReport(MemberReport own) {
+    return own.status() == null && own.error() == null && own.ageMs() < options.getSilentAfterMs();
   }
 
   private void roundUnlessInFlight() {
