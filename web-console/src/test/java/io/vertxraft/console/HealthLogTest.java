@@ -68,6 +68,16 @@ class HealthLogTest {
   }
 
   @Test
+  void theFirstStartDoesNotCountTowardsAWarning() {
+    see(replaying(7), failing());
+    assertThat(lines).isEmpty();
+
+    see(failing());
+
+    assertThat(lines).singleElement().asString().startsWith("WARNING");
+  }
+
+  @Test
   void aReplayAfterTheFirstStartIsAWarning() {
     see(well(), replaying(7), replaying(7));
 

@@ -28,6 +28,7 @@ import io.vertxraft.app.scenarios.Shop.Seats;
 import io.vertxraft.app.scenarios.Shop.Total;
 import io.vertxraft.app.scenarios.Warnings;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.FreePorts;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,6 +41,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -82,13 +84,17 @@ class StartAndStopTest {
     return instances.get(id);
   }
 
-  private Future<String> start(String id) {
+  private Future<String> start(String id, Vertx vertx) {
     apps.put(id, new RaftApp<>(Shop.MODEL, new RaftAppOptions(config(id))));
-    return newVertx(id).deployVerticle(apps.get(id));
+    return vertx.deployVerticle(apps.get(id));
   }
 
   private void startAll() {
-    Future.all(IDS.stream().map(this::start).toList()).await();
+    startAll(this::newVertx);
+  }
+
+  private void startAll(Function<String, Vertx> vertxOf) {
+    Future.all(IDS.stream().map(id -> start(id, vertxOf.apply(id))).toList()).await();
     apps.values().forEach(app -> app.whenReady().await());
   }
 
@@ -98,11 +104,13 @@ class StartAndStopTest {
         .body();
   }
 
+  /** One Vert.x with a pausing clock, and a patient console: a busy machine is not a failure. */
   @Test
   void aHealthyFirstStartLogsNoWarning() {
-    shared.put("console", 0);
+    shared.put("console", JsonObject.of("page", JsonObject.of("silentAfterMs", 60_000)));
+    Vertx vertx = PausingClock.install(newVertx("all"));
     try (Warnings warnings = new Warnings()) {
-      startAll();
+      startAll(id -> vertx);
       for (RaftApp<Shop> app : apps.values()) {
         Await.until("health", () -> get(app.consoleUrl() + "api/v1/health").contains("HEALTHY"));
       }
@@ -235,7 +243,7 @@ class StartAndStopTest {
   @CsvSource({"EVENT_LOOP, false", "WORKER, false", "EVENT_LOOP, true"})
   void verticlesCanStillWriteWhileTheyStop(ThreadingModel threading, boolean closesVertx) {
     shared.put("stateMachineThreading", threading.name());
-    Future.all(start("n2"), start("n3")).await();
+    Future.all(start("n2", newVertx("n2")), start("n3", newVertx("n3"))).await();
     RaftApp<Shop> app = new RaftApp<>(Shop.MODEL, new RaftAppOptions(config("n1")));
     Vertx vertx = newVertx("n1");
     VerticleBase flushing =
@@ -320,7 +328,7 @@ class StartAndStopTest {
       awaitWrites();
       instances.get(id).close().await();
       awaitWrites();
-      start(id).compose(deployed -> apps.get(id).whenReady()).await();
+      start(id, newVertx(id)).compose(deployed -> apps.get(id).whenReady()).await();
       load(id);
     }
     loadEnds = true;
@@ -380,6 +388,7 @@ class StartAndStopTest {
     assertThatThrownBy(new RaftAppOptions(config("n1").put("multiRaft.nodeId", "x"))::validate)
         .hasMessageContaining("multiRaft.nodeId is set");
     shared.put("multiRaft.groupsMax", 7);
-    assertThatThrownBy(start("n1")::await).hasMessageContaining("a RaftApp runs one group");
+    assertThatThrownBy(start("n1", newVertx("n1"))::await)
+        .hasMessageContaining("a RaftApp runs one group");
   }
 }

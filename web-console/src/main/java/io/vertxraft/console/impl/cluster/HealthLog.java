@@ -57,7 +57,11 @@ public final class HealthLog {
       seen = health;
       seenSinceMs = nowMs;
     }
-    isStarting &= health != ClusterHealth.HEALTHY && awaitsFirstEntry(frame);
+    if (isStarting && (health == ClusterHealth.HEALTHY || !awaitsFirstEntry(frame))) {
+      isStarting = false;
+      // The time that the start took does not count towards a warning.
+      seenSinceMs = nowMs;
+    }
     if (health == told || nowMs - seenSinceMs < LASTS_MS) {
       return;
     }
