@@ -40,6 +40,9 @@ final class AcceptedRequests {
   /** The reply addresses of the requests that this node has sent during its stop. */
   private final Set<String> own = ConcurrentHashMap.newKeySet();
 
+  /** When each deployment last answered during the stop, apart from the node's own requests. */
+  private final Map<String, Long> answeredNanos = new ConcurrentHashMap<>();
+
   private final LongSupplier clock;
   private volatile boolean isStopping;
   private volatile long sweptNanos;
@@ -98,10 +101,26 @@ final class AcceptedRequests {
   }
 
   void sent(String address) {
-    Request request = open.remove(address);
-    if (request != null) {
-      request.answered().complete();
+    Request request = open.get(address);
+    if (request == null) {
+      return;
     }
+    // Before the removal, so that another thread always sees one of the two.
+    if (isStopping && !request.isOwn()) {
+      answeredNanos.put(Objects.requireNonNullElse(request.deployment(), ""), clock.getAsLong());
+    }
+    open.remove(address);
+    request.answered().tryComplete();
+  }
+
+  /** Returns whether one of the deployments has answered during the stop, within {@code ms}. */
+  boolean hasAnsweredWithin(Predicate<String> ofDeployment, long ms) {
+    long now = clock.getAsLong();
+    return answeredNanos.entrySet().stream()
+        .anyMatch(
+            last ->
+                now - last.getValue() < MILLISECONDS.toNanos(ms)
+                    && ofDeployment.test(last.getKey()));
   }
 
   /**

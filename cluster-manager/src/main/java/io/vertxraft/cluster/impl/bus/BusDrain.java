@@ -82,7 +82,7 @@ public final class BusDrain {
                     ? moves.begin(address, moving, ids)
                     : own.withdraw(address, ids::contains),
             sequence.isGraceful() ? SINGLETON_SETTLE_MS : SETTLE_MS)
-        .compose(withdrawn -> answered(ids::contains, limitMs));
+        .compose(withdrawn -> answered(ids::contains, SETTLE_MS, limitMs));
   }
 
   private Future<?> withdrawShared() {
@@ -125,10 +125,11 @@ public final class BusDrain {
   /** Vert.x promises that consumers are reachable while their verticles stop in a plain close. */
   private Future<?> drainAll(long limitMs) {
     if (!sequence.isGraceful()) {
-      return answered(any -> true, limitMs);
+      // No idle time is required, because steady traffic would use up the limit.
+      return answered(any -> true, 0, limitMs);
     }
     return withdraw(address -> own.withdraw(address, any -> true), SETTLE_MS)
-        .compose(withdrawn -> answered(any -> true, limitMs));
+        .compose(withdrawn -> answered(any -> true, SETTLE_MS, limitMs));
   }
 
   private Future<Void> withdraw(Function<String, List<Future<Void>>> atAddress, long settleMs) {
@@ -146,10 +147,13 @@ public final class BusDrain {
     return host.client().whileConnected(withdrawal).compose(known -> StopSequence.after(settleMs));
   }
 
-  /** Waits for the requests of withdrawn consumers. */
-  private Future<?> answered(Predicate<String> ofDeployment, long limitMs) {
+  /**
+   * Waits until the consumers have no open request and have answered none for {@code idleMs}. A
+   * paused consumer with a backlog has none open between a reply and its next message.
+   */
+  private Future<?> answered(Predicate<String> ofDeployment, long idleMs, long limitMs) {
     Promise<Void> done = Promise.promise();
-    awaitAnswers(ofDeployment, true, limitMs, StopSequence.after(limitMs), done);
+    awaitAnswers(ofDeployment, true, idleMs, limitMs, StopSequence.after(limitMs), done);
     return done.future();
   }
 
@@ -160,16 +164,18 @@ public final class BusDrain {
   private void awaitAnswers(
       Predicate<String> ofDeployment,
       boolean isFirst,
+      long idleMs,
       long limitMs,
       Future<?> late,
       Promise<Void> done) {
     Future<?> answers = requests.answered(ofDeployment, isFirst, limitMs, late);
-    if (answers.isComplete() || late.isComplete()) {
+    boolean isIdle = answers.isComplete() && !requests.hasAnsweredWithin(ofDeployment, idleMs);
+    if (isIdle || late.isComplete()) {
       done.complete();
     } else {
       answers
           .compose(all -> StopSequence.after(SETTLE_MS))
-          .onComplete(settled -> awaitAnswers(ofDeployment, false, limitMs, late, done));
+          .onComplete(settled -> awaitAnswers(ofDeployment, false, idleMs, limitMs, late, done));
     }
   }
 }

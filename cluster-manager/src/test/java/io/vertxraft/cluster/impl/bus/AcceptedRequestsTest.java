@@ -1,5 +1,6 @@
 package io.vertxraft.cluster.impl.bus;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,6 +51,24 @@ class AcceptedRequestsTest {
 
     assertThat(requests.answered(any -> true, false, 10_000, late.future()).isComplete()).isTrue();
     assertThat(answered(10_000).isComplete()).isFalse();
+  }
+
+  @Test
+  void aVerticleIsNotIdleBetweenAReplyAndItsNextRequest() {
+    requests.received("a", "first", "orders");
+    answered(10_000);
+    requests.sent("first");
+    nanos += MILLISECONDS.toNanos(199);
+
+    assertThat(requests.hasAnsweredWithin("orders"::equals, 200)).isTrue();
+    assertThat(requests.hasAnsweredWithin("billing"::equals, 200)).isFalse();
+
+    nanos += MILLISECONDS.toNanos(1);
+    requests.requested("own");
+    requests.received("a", "own", "orders");
+    requests.sent("own");
+
+    assertThat(requests.hasAnsweredWithin("orders"::equals, 200)).isFalse();
   }
 
   @Test
