@@ -2,6 +2,7 @@ package io.vertxraft.consensus;
 
 import static io.vertxraft.consensus.DrivenCore.command;
 import static io.vertxraft.consensus.DrivenCore.voters;
+import static io.vertxraft.consensus.DrivenCore.withLearner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.protocol.Heartbeat;
@@ -11,7 +12,6 @@ import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.protocol.MembershipEntry.Seat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +27,7 @@ class CatchUpTargetTest {
   }
 
   private void startWithLearnerN3() {
-    n1.start(
-        LINEAGE,
-        5,
-        THREE.with(THREE.member("n3").wished(Seat.LEARNER).seated(Seat.LEARNER, false)));
+    n1.start(LINEAGE, 5, withLearner("n3", THREE));
   }
 
   @SuppressWarnings("deprecation") // handshake replies have a sample

@@ -16,6 +16,7 @@ import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Member;
+import io.vertxraft.protocol.MembershipEntry.Seat;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteReply;
@@ -81,6 +82,10 @@ final class DrivenCore {
       members.add(Member.voter("n" + (i + 1), incarnations[i], "host", i + 1, 1));
     }
     return new MembershipEntry(GROUP, members);
+  }
+
+  static MembershipEntry withLearner(String id, MembershipEntry voters) {
+    return voters.with(voters.member(id).wished(Seat.LEARNER).seated(Seat.LEARNER, false));
   }
 
   /** Returns the origin of a member of the group with its original directory. */

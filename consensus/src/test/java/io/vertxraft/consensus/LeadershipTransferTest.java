@@ -2,14 +2,13 @@ package io.vertxraft.consensus;
 
 import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
+import static io.vertxraft.consensus.DrivenCore.withLearner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
-import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.protocol.MembershipEntry.Seat;
 import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.protocol.VoteRequest;
 import java.util.List;
@@ -22,11 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The campaigns that skip the pre-vote and override promises, and who may start them. */
 class LeadershipTransferTest {
   private final DrivenCore n1 = new DrivenCore();
-
-  private static MembershipEntry withLearner(String id) {
-    MembershipEntry three = voters(1, 2, 3);
-    return three.with(three.member(id).wished(Seat.LEARNER).seated(Seat.LEARNER, false));
-  }
 
   private String transferTo(String target) {
     String refusal = n1.core.leadership().transfer(target, n1.now);
@@ -58,7 +52,7 @@ class LeadershipTransferTest {
 
   @Test
   void aLearnerAndACorruptMemberAreNoTargets() {
-    n1.startWith(withLearner("n3")).leading("n2").heartbeats(1, "n2", "n3");
+    n1.startWith(withLearner("n3", voters(1, 2, 3))).leading("n2").heartbeats(1, "n2", "n3");
     long round = n1.lastSent("n2", Heartbeat.class).sentAtNanos();
     n1.receive("n2", new HeartbeatReply(2, round, n1.now, 1));
 
@@ -94,7 +88,7 @@ class LeadershipTransferTest {
 
   @Test
   void aLearnerDoesNotTakeOver() {
-    n1.startWith(withLearner("n1"));
+    n1.startWith(withLearner("n1", voters(1, 2, 3)));
 
     assertThat(takesOverFrom("n2")).isFalse();
   }
@@ -110,7 +104,7 @@ class LeadershipTransferTest {
   @ParameterizedTest
   @CsvSource({"n2, FOLLOWER", "n3, CANDIDATE"})
   void aLeaderCampaignsAtOnceOnlyIfTheTermOfALearnerDeposedIt(String sender, RoleKind role) {
-    n1.startWith(withLearner("n3")).leading("n2");
+    n1.startWith(withLearner("n3", voters(1, 2, 3))).leading("n2");
 
     n1.receive(sender, new HeartbeatReply(5, 0, 0, 0));
     n1.pass(0);

@@ -3,6 +3,7 @@ package io.vertxraft.consensus;
 import static io.vertxraft.consensus.DrivenCore.TIMEOUT;
 import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
+import static io.vertxraft.consensus.DrivenCore.withLearner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.consensus.MembershipRequest.Answer;
@@ -13,7 +14,6 @@ import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.MembershipEntry.Outcome;
-import io.vertxraft.protocol.MembershipEntry.Seat;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.TimeoutNow;
 import java.util.ArrayList;
@@ -476,8 +476,7 @@ class MembershipDriverTest {
   void aRequestIsFulfilledOnlyByTheSeatsThatItAsksFor(
       String voterIds, String learnerIds, String removed, boolean complete, boolean fulfilled) {
     MembershipEntry three = voters(1, 2, 3);
-    MembershipEntry entry =
-        three.with(three.member("n3").wished(Seat.LEARNER).seated(Seat.LEARNER, false));
+    MembershipEntry entry = withLearner("n3", three);
     List<MembershipRequest.Member> wanted = new ArrayList<>();
     ids(voterIds).forEach(id -> wanted.add(new MembershipRequest.Member(id, "host", 1, 1, true)));
     ids(learnerIds)

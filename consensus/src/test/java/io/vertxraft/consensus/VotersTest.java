@@ -5,12 +5,12 @@ import static io.vertxraft.consensus.DrivenCore.HEARTBEAT;
 import static io.vertxraft.consensus.DrivenCore.TIMEOUT;
 import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
+import static io.vertxraft.consensus.DrivenCore.withLearner;
 import static io.vertxraft.protocol.MembershipEntry.Member.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.protocol.MembershipEntry.Seat;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteRequest;
 import java.util.Map;
@@ -26,10 +26,6 @@ class VotersTest {
   private static final Origin WIPED = new Origin(0, NEW_DISK);
 
   private final DrivenCore n1 = new DrivenCore();
-
-  private static MembershipEntry withLearner(String id, MembershipEntry voters) {
-    return voters.with(voters.member(id).wished(Seat.LEARNER).seated(Seat.LEARNER, false));
-  }
 
   private void askedByShorterLog() {
     n1.pass(TIMEOUT);

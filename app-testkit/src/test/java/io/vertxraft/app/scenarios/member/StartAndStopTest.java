@@ -84,6 +84,10 @@ class StartAndStopTest {
     return instances.get(id);
   }
 
+  private Future<String> start(String id) {
+    return start(id, newVertx(id));
+  }
+
   private Future<String> start(String id, Vertx vertx) {
     apps.put(id, new RaftApp<>(Shop.MODEL, new RaftAppOptions(config(id))));
     return vertx.deployVerticle(apps.get(id));
@@ -243,7 +247,7 @@ class StartAndStopTest {
   @CsvSource({"EVENT_LOOP, false", "WORKER, false", "EVENT_LOOP, true"})
   void verticlesCanStillWriteWhileTheyStop(ThreadingModel threading, boolean closesVertx) {
     shared.put("stateMachineThreading", threading.name());
-    Future.all(start("n2", newVertx("n2")), start("n3", newVertx("n3"))).await();
+    Future.all(start("n2"), start("n3")).await();
     RaftApp<Shop> app = new RaftApp<>(Shop.MODEL, new RaftAppOptions(config("n1")));
     Vertx vertx = newVertx("n1");
     VerticleBase flushing =
@@ -328,7 +332,7 @@ class StartAndStopTest {
       awaitWrites();
       instances.get(id).close().await();
       awaitWrites();
-      start(id, newVertx(id)).compose(deployed -> apps.get(id).whenReady()).await();
+      start(id).compose(deployed -> apps.get(id).whenReady()).await();
       load(id);
     }
     loadEnds = true;
@@ -388,7 +392,6 @@ class StartAndStopTest {
     assertThatThrownBy(new RaftAppOptions(config("n1").put("multiRaft.nodeId", "x"))::validate)
         .hasMessageContaining("multiRaft.nodeId is set");
     shared.put("multiRaft.groupsMax", 7);
-    assertThatThrownBy(start("n1", newVertx("n1"))::await)
-        .hasMessageContaining("a RaftApp runs one group");
+    assertThatThrownBy(start("n1")::await).hasMessageContaining("a RaftApp runs one group");
   }
 }
