@@ -40,6 +40,9 @@ final class Follower extends Role {
   /** Whether this term's leader has named its own commit index, which its heartbeats cap. */
   private boolean knowsLeaderCommit;
 
+  /** Whether it has done so in the offer of a snapshot, which is outdated after the transfer. */
+  private boolean knowsOfferedCommit;
+
   /** The first index that this term's leader has required of a corrupt log; 0 for none. */
   private long healIndex;
 
@@ -215,7 +218,10 @@ final class Follower extends Role {
   @Override
   void onAppendEntries(String from, AppendEntries message, long now) {
     heardLeader(from, now);
-    learnLeaderCommit(message.leaderCommit());
+    if (!knowsLeaderCommit) {
+      knowsLeaderCommit = true;
+      state.peerHasCommitted(message.leaderCommit(), message.term());
+    }
     LogView log = state.log();
     long prev = message.prevLogIndex();
     noteReserveEntries(message);
@@ -246,13 +252,6 @@ final class Follower extends Role {
     long limit =
         state.introductions().strict().isPending() ? message.leaderCommit() : verifiedIndex;
     reply(from, AppendEntriesReply.accepted(state.term(), Math.min(verifiedIndex, limit)));
-  }
-
-  private void learnLeaderCommit(long index) {
-    if (!knowsLeaderCommit) {
-      knowsLeaderCommit = true;
-      state.peerHasCommitted(index, state.term());
-    }
   }
 
   /**
@@ -419,8 +418,9 @@ final class Follower extends Role {
   @Override
   void onInstallSnapshot(String from, InstallSnapshot message, long now) {
     heardLeader(from, now);
-    if (message.history().isKnown()) {
-      learnLeaderCommit(message.history().markIndex());
+    if (!knowsLeaderCommit && !knowsOfferedCommit && message.history().isKnown()) {
+      knowsOfferedCommit = true;
+      state.peerHasCommitted(message.history().markIndex(), message.term());
     }
     if (message.isForWitness() && holdsLastOf(message)) {
       // These entries may have been committed with this witness, so it must keep them.

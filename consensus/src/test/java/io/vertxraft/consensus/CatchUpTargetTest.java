@@ -90,7 +90,21 @@ class CatchUpTargetTest {
     install(20);
     assertThat(n1.core.isRecovered()).isFalse();
 
-    n1.receive("n2", n1.append(40, command(21, 1)));
+    n1.receive("n2", n1.append(21, command(21, 1)));
+    assertThat(n1.core.isRecovered()).isTrue();
+  }
+
+  @Test
+  void theFirstEntriesAfterASnapshotRaiseTheTargetOnce() {
+    n1.start(LINEAGE, 5, THREE);
+    offer("n2", 20, committedTo(21));
+    install(20);
+
+    n1.receive("n2", n1.append(22, command(21, 1)));
+    assertThat(n1.core.appliedIndex()).isEqualTo(21);
+    assertThat(n1.core.isRecovered()).isFalse();
+
+    n1.receive("n2", n1.append(40, command(22, 1)));
     assertThat(n1.core.isRecovered()).isTrue();
   }
 

@@ -67,7 +67,10 @@ final class OperationBugs {
                   "Introductions",
                   "state.peerHasCommitted(reply.commitIndex(), reply.term());",
                   "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex(), reply.term());"),
-              consensus("Follower", "learnLeaderCommit(message.leaderCommit());", "")),
+              consensus(
+                  "Follower",
+                  "state.peerHasCommitted(message.leaderCommit(), message.term());",
+                  "")),
           () ->
               play(
                   false,

@@ -50,6 +50,7 @@ final class Fingerprint {
           "MemberState.commitTold",
           "MemberState.firstWonTerm",
           "Follower.knowsLeaderCommit",
+          "Follower.knowsOfferedCommit",
           "MemberState.introductions",
           "MemberState.heldEntries",
           "MemberState.histories",
