@@ -78,6 +78,20 @@ class HealthLogTest {
   }
 
   @Test
+  void aFailureThatFollowsASlowFirstStartIsOneWarning() {
+    see(replaying(7), replaying(7), failing(), failing(), failing());
+
+    assertThat(lines).hasSize(2).last().asString().startsWith("WARNING").contains("n3 has failed");
+  }
+
+  @Test
+  void theEndOfASlowFirstStartIsLoggedAfterABriefFailure() {
+    see(replaying(7), replaying(7), failing(), well(), well());
+
+    assertThat(lines).hasSize(2).last().asString().startsWith("INFO").contains("Healthy");
+  }
+
+  @Test
   void aReplayAfterTheFirstStartIsAWarning() {
     see(well(), replaying(7), replaying(7));
 

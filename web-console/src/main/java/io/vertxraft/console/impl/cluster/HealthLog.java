@@ -39,6 +39,9 @@ public final class HealthLog {
   /** Whether the group is new and still starting, which is no reason to warn. */
   private boolean isStarting = true;
 
+  /** Whether the last line was logged during the first start. */
+  private boolean toldWhileStarting;
+
   public HealthLog() {
     this(LOG::log);
   }
@@ -62,13 +65,16 @@ public final class HealthLog {
       // The time that the start took does not count towards a warning.
       seenSinceMs = nowMs;
     }
-    if (health == told || nowMs - seenSinceMs < LASTS_MS) {
+    // A line about the start does not report a problem that outlasts it.
+    boolean isUnreported = toldWhileStarting && !isStarting && health != ClusterHealth.HEALTHY;
+    if ((health == told && !isUnreported) || nowMs - seenSinceMs < LASTS_MS) {
       return;
     }
-    boolean worsens = health.compareTo(told) > 0;
+    boolean worsens = isUnreported || health.compareTo(told) > 0;
     toldBefore = worsens ? hasAlarm(frame) : toldBefore;
     Level level = toldBefore ? Level.DEBUG : worsens && !isStarting ? Level.WARNING : Level.INFO;
     told = health;
+    toldWhileStarting = isStarting;
     sink.log(
         level,
         format(
