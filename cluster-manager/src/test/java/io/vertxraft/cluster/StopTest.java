@@ -10,6 +10,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertxraft.Consistency;
@@ -26,6 +27,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The event bus of a node that stops. */
 class StopTest extends ClusterTestBase {
@@ -195,6 +198,23 @@ class StopTest extends ClusterTestBase {
     await(stop.stop());
 
     requests.forEach(each -> assertThat(await(each).body()).isEqualTo("done"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void steadyRequestsDoNotProlongAStopWithoutAQuorum(boolean isSuspended) {
+    TestNode server = node(shortLived().setLeaveTimeoutMs(100), new VertxOptions());
+    await(server.consume("busy").completion());
+    assertThat(staying.request("busy")).isEqualTo(server.id());
+    staying.channel.partition(true);
+    staying.vertx.setPeriodic(20, tick -> staying.vertx.eventBus().request("busy", ""));
+    server.channel.partition(true);
+    until("the suspension", () -> !isSuspended || server.manager.getNodes().isEmpty());
+
+    Future<Void> stopped =
+        GracefulStop.of(server.vertx).setDelayMs(0).setTimeoutMs(10 * Await.TIMEOUT_MS).stop();
+
+    until("the end of the stop", stopped::isComplete);
   }
 
   private List<Long> consumersInGroup(String address) {

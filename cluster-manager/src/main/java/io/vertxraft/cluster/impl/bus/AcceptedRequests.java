@@ -127,12 +127,16 @@ final class AcceptedRequests {
    * Completes when the requests that are open now are answered, or else with {@code late}, which
    * abandons them. It ignores those that are older than both the default timeout and the limit.
    *
-   * @param withOwn false to ignore those that this node has sent since the first call, which a
-   *     timer may send for ever
+   * @param withOwn false to ignore those that this node has sent since the last call with true,
+   *     which a timer may send for ever
    */
   Future<?> answered(
       Predicate<String> ofDeployment, boolean withOwn, long limitMs, Future<?> late) {
     isStopping = true;
+    if (withOwn) {
+      // Those still buffered may be ahead of other nodes' requests in a consumer's backlog.
+      own.clear();
+    }
     long now = clock.getAsLong();
     long ageNanosMax = MILLISECONDS.toNanos(Math.max(limitMs, DeliveryOptions.DEFAULT_TIMEOUT));
     List<String> addresses = new ArrayList<>();

@@ -82,7 +82,7 @@ public final class BusDrain {
                     ? moves.begin(address, moving, ids)
                     : own.withdraw(address, ids::contains),
             sequence.isGraceful() ? SINGLETON_SETTLE_MS : SETTLE_MS)
-        .compose(withdrawn -> answered(ids::contains, SETTLE_MS, limitMs));
+        .compose(isWithdrawn -> answered(ids::contains, isWithdrawn, limitMs));
   }
 
   private Future<?> withdrawShared() {
@@ -125,21 +125,23 @@ public final class BusDrain {
   /** Vert.x promises that consumers are reachable while their verticles stop in a plain close. */
   private Future<?> drainAll(long limitMs) {
     if (!sequence.isGraceful()) {
-      // No idle time is required, because steady traffic would use up the limit.
-      return answered(any -> true, 0, limitMs);
+      return answered(any -> true, false, limitMs);
     }
     return withdraw(address -> own.withdraw(address, any -> true), SETTLE_MS)
-        .compose(withdrawn -> answered(any -> true, SETTLE_MS, limitMs));
+        .compose(isWithdrawn -> answered(any -> true, isWithdrawn, limitMs));
   }
 
-  private Future<Void> withdraw(Function<String, List<Future<Void>>> atAddress, long settleMs) {
+  /** Completes with false if the group has not confirmed the withdrawal. */
+  private Future<Boolean> withdraw(Function<String, List<Future<Void>>> atAddress, long settleMs) {
     return host.run(
         client -> {
           List<Future<Void>> answers = new ArrayList<>();
           own.addresses().forEach(address -> answers.addAll(atAddress.apply(address)));
-          return answers.isEmpty() || !hasPeers.getAsBoolean()
-              ? Future.succeededFuture()
-              : settled(Future.join(answers), settleMs);
+          if (answers.isEmpty() || !hasPeers.getAsBoolean()) {
+            return Future.succeededFuture(true);
+          }
+          Future<?> withdrawal = Future.join(answers);
+          return settled(withdrawal, settleMs).map(over -> withdrawal.succeeded());
         });
   }
 
@@ -148,10 +150,12 @@ public final class BusDrain {
   }
 
   /**
-   * Waits until the consumers have no open request and have answered none for {@code idleMs}. A
-   * paused consumer with a backlog has none open between a reply and its next message.
+   * Waits until the consumers have no open request. Withdrawn ones must also have been idle for a
+   * while, because a paused consumer with a backlog has none open between a reply and its next
+   * message. The others may never be idle, and would use up the limit.
    */
-  private Future<?> answered(Predicate<String> ofDeployment, long idleMs, long limitMs) {
+  private Future<?> answered(Predicate<String> ofDeployment, boolean areWithdrawn, long limitMs) {
+    long idleMs = areWithdrawn ? SETTLE_MS : 0;
     Promise<Void> done = Promise.promise();
     awaitAnswers(ofDeployment, true, idleMs, limitMs, StopSequence.after(limitMs), done);
     return done.future();

@@ -54,6 +54,16 @@ class AcceptedRequestsTest {
   }
 
   @Test
+  void anOwnRequestThatIsBufferedWhenAWaitBeginsIsNotIgnored() {
+    answered(10_000);
+    requests.requested("own");
+    answered(10_000);
+    requests.received("a", "own", "orders");
+
+    assertThat(requests.answered(any -> true, false, 10_000, late.future()).isComplete()).isFalse();
+  }
+
+  @Test
   void aVerticleIsNotIdleBetweenAReplyAndItsNextRequest() {
     requests.received("a", "first", "orders");
     answered(10_000);
