@@ -14,6 +14,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.host.HostBackups;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +103,21 @@ class DormantReplicasTest {
 
     assertThat(hosts.nowMs() - startedAt).isLessThan(12_000);
     assertThat(hosts.api("n1").replica("g190")).isNull();
+  }
+
+  @Test
+  void theCheckForGapsWaitsForOpeningHostsButNotUntilAllIsOpen() {
+    create(true);
+    hosts.await(restart(List.of("n1", "n2", "n3", "n4")));
+    List<String> listed = new ArrayList<>();
+    hosts.traffic().drop(sent -> sent.mentions("\"kind\":\"replicas\"") && !listed.add(sent.to()));
+    hosts.require(() -> hosts.leader(Roster.REGISTRY) != null, 20_000, "an election");
+
+    hosts.run(4_000);
+    assertThat(listed).isEmpty();
+
+    hosts.require(() -> !listed.isEmpty(), 3_000, "the check begins");
+    assertThat(hosts.api("n1").replica(LAST)).isNull();
   }
 
   @Test

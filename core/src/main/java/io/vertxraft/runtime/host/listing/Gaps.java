@@ -28,6 +28,9 @@ public final class Gaps {
   /** A comparison takes time on the context that also carries the pings. */
   private static final int GROUPS_PER_FURTHER_TIMEOUT = 1_000;
 
+  /** The rate at which a slow host opens its replicas. */
+  private static final int OPENED_PER_TIMEOUT = 20;
+
   private static final int NAMED_MAX = 5;
   private static final int RECORDS_PER_ROUND_MAX = 1_000;
 
@@ -46,6 +49,9 @@ public final class Gaps {
   /** The ticks until the next comparison. */
   private int pause;
 
+  /** The ticks since this host became the judge, or began its last comparison. */
+  private int rested;
+
   public Gaps(HostParts parts, Registry registry, GroupCensus census) {
     this.parts = parts;
     this.registry = registry;
@@ -62,10 +68,25 @@ public final class Gaps {
     if (!isJudge()) {
       found = List.of();
       pause = 0;
-    } else if (round.isComplete() && (--pause <= 0 || parts.roster().isNewerThan(compared))) {
-      compared = parts.roster();
-      round = census.take().compose(this::compare);
+      rested = 0;
+    } else if (round.isComplete()) {
+      boolean isDue = --pause <= 0 || parts.roster().isNewerThan(compared);
+      if (++rested > restMin() && isDue) {
+        rested = 0;
+        compared = parts.roster();
+        round = census.take().compose(this::compare);
+      }
     }
+  }
+
+  /**
+   * After a restart or a lost leadership nearly all rows have changed. Fetching them at once delays
+   * the pings, which costs the leadership again. The wait is limited, because a replica may never
+   * open.
+   */
+  private int restMin() {
+    return parts.liveness().replicasMax()
+        / (parts.liveness().isAnyRestarting() ? OPENED_PER_TIMEOUT : GROUPS_PER_FURTHER_TIMEOUT);
   }
 
   private boolean isJudge() {

@@ -162,6 +162,16 @@ public final class HostLiveness implements NodeLiveness {
     return (flags & Ping.DECOMMISSIONING) != 0;
   }
 
+  /** Returns whether this host, or another that is up, is opening or closing its replicas. */
+  public boolean isAnyRestarting() {
+    return isRestarting || peers().stream().anyMatch(peer -> peer.isUp() && peer.isRestarting());
+  }
+
+  /** Returns the largest number of replicas on one host. */
+  public int replicasMax() {
+    return peers().stream().mapToInt(PeerHost::replicas).reduce(replicas.getAsInt(), Math::max);
+  }
+
   /** Sets whether pings announce that this host is opening or closing its replicas. */
   public void restarting(boolean restarts) {
     isRestarting = restarts;
