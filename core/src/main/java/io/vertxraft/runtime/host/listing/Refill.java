@@ -121,11 +121,7 @@ public final class Refill {
       return;
     }
     // A node that is still opening its replicas does not know their members.
-    List<String> opening =
-        parts.liveness().peers().stream()
-            .filter(peer -> peer.isUp() && peer.isRestarting())
-            .map(PeerHost::nodeId)
-            .toList();
+    List<String> opening = parts.liveness().restartingPeers();
     registry
         .listsThisNode()
         .onSuccess(listed -> census.take().onSuccess(all -> judge(all, opening, listed)));

@@ -164,7 +164,15 @@ public final class HostLiveness implements NodeLiveness {
 
   /** Returns whether this host, or another that is up, is opening or closing its replicas. */
   public boolean isAnyRestarting() {
-    return isRestarting || peers().stream().anyMatch(peer -> peer.isUp() && peer.isRestarting());
+    return isRestarting || !restartingPeers().isEmpty();
+  }
+
+  /** Returns the ids of the other hosts that are up, and opening or closing their replicas. */
+  public List<String> restartingPeers() {
+    return peers().stream()
+        .filter(peer -> peer.isUp() && peer.isRestarting())
+        .map(PeerHost::nodeId)
+        .toList();
   }
 
   /** Returns the largest number of replicas on one host. */
