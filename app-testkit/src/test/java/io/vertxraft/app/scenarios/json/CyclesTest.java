@@ -1,5 +1,6 @@
 package io.vertxraft.app.scenarios.json;
 
+import static io.vertxraft.app.impl.compat.ModelCapability.FORMAT_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -282,7 +283,7 @@ class CyclesTest {
     }
     List<String> expected = structure(model.state());
 
-    assertThat(JSON.save(model.state(), true).json().bytes()).isLessThan(100_000);
+    assertThat(JSON.save(model.state(), FORMAT_VERSION).json().bytes()).isLessThan(100_000);
     assertThat(structure(model.restart().upgradeTo(migrating(json -> json)).state()))
         .isEqualTo(expected);
   }
@@ -292,7 +293,7 @@ class CyclesTest {
     IntStream.range(0, 2_000).forEach(id -> model.state().add(id).roster = model.state().items);
     List<String> expected = structure(model.state());
 
-    assertThat(JSON.save(model.state(), true).json().bytes()).isLessThan(400_000);
+    assertThat(JSON.save(model.state(), FORMAT_VERSION).json().bytes()).isLessThan(400_000);
     assertThat(structure(model.restart().state())).isEqualTo(expected);
   }
 
@@ -316,7 +317,7 @@ class CyclesTest {
         .mapToObj(state::add)
         .filter(user -> user.id % 10 == 0)
         .forEach(user -> user.slots[0] = user);
-    json.verify(json.save(state, true));
+    json.verify(json.save(state, FORMAT_VERSION));
 
     assertThat(Collections.max(Probed.KEPT)).isBetween(1, 2_500);
   }

@@ -302,13 +302,6 @@ class LossesTest {
               });
 
   @Test
-  void aTestFailsAtTheWriteThatStoresANullKey() {
-    assertThatThrownBy(() -> TestModel.of(VISITS).apply(new Register(null, "9f86d0")))
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("Visits.byName has a null key");
-  }
-
-  @Test
   void aTestWarnsOnceOfAChangeBeforeARefusal() {
     TestModel<Visits> test = TestModel.of(VISITS);
     test.apply(new Register("ada", "9f86d0"));

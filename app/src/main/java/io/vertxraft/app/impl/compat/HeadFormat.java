@@ -12,7 +12,7 @@ public final class HeadFormat {
   @Since("0.0.5")
   public static final int MARKED = 2;
 
-  /** For a managed state, whose rows hold the timers. */
+  /** For a JSON state with null keys, and a managed one, whose rows hold the timers. */
   @Since("0.1.0")
   public static final int EXTENDED = 3;
 
@@ -22,7 +22,10 @@ public final class HeadFormat {
    * Returns the format of a JSON state. Marks keep out only 0.0.4: later releases read them, and
    * the one before loses the same in its own snapshots.
    */
-  public static int ofJson(boolean needsMarks, int groupFormat) {
+  public static int ofJson(boolean needsMarks, boolean hasNullKeys, int groupFormat) {
+    if (hasNullKeys) {
+      return EXTENDED;
+    }
     boolean mayBeIgnored =
         ModelCapability.MODEL_FILE.isIn(groupFormat) && !ModelCapability.LINKS.isIn(groupFormat);
     return needsMarks && mayBeIgnored ? MARKED : FIRST;

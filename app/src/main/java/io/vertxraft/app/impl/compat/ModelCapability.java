@@ -33,7 +33,11 @@ public enum ModelCapability {
 
   /** The checksum covers entries and the details of values. */
   @Since("0.0.5")
-  DETAILED_CHECKSUM(2);
+  DETAILED_CHECKSUM(2),
+
+  /** Snapshots of a JSON state hold null keys. Before, a state that has one cannot be saved. */
+  @Since("0.1.0")
+  NULL_KEYS(3);
 
   /** The newest format version. */
   public static final int FORMAT_VERSION = values()[values().length - 1].formatVersion;
@@ -47,6 +51,13 @@ public enum ModelCapability {
   /** Returns whether a group with this format version has the capability. */
   public boolean isIn(int groupFormat) {
     return groupFormat >= formatVersion;
+  }
+
+  /** Returns the end of a message about a state that lacks the capability to be saved. */
+  public String remedy() {
+    return "format version "
+        + formatVersion
+        + ": upgrade all members, and run raftctl finalize-upgrade, which applies from the next write";
   }
 
   /** Returns the newest format version, up to that of a group, that lacks the capability. */

@@ -23,6 +23,7 @@ import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.json.graph.Links;
 import io.vertxraft.app.impl.json.graph.MarkedTree;
 import io.vertxraft.app.impl.json.graph.Marks;
+import io.vertxraft.app.impl.json.graph.NullKeys;
 import io.vertxraft.app.impl.json.initializers.Aliases;
 import io.vertxraft.app.impl.json.values.Chunks;
 import io.vertxraft.app.impl.json.values.DeepStack;
@@ -101,6 +102,7 @@ public final class StateJson<S> {
   }
 
   private final ObjectMapper mapper;
+  private final JsonMapping<Object> mapping;
   private final JavaType type;
   private final Shapes shapes;
   private final Aliases aliases;
@@ -108,9 +110,13 @@ public final class StateJson<S> {
   private final boolean hasAliases;
   private final Losses losses;
 
+  /** Null until a state has a null key. Two threads may each create an equivalent one. */
+  private volatile ObjectMapper mapperOfNullKeys;
+
   /** Checks the initial state, and a new instance of every class that it can reach. */
   StateJson(JsonMapping<Object> mapping, JavaType type, S initial) {
     this.mapper = GraphReader.extend(mapping.extendedMapper());
+    this.mapping = mapping;
     this.type = type;
     this.shapes = new Shapes(mapping);
     this.aliases = new Aliases(shapes, this::sample);
@@ -132,7 +138,8 @@ public final class StateJson<S> {
                     each -> reload(each, bean)));
     try {
       // On this thread, which may be initializing the classes that another would wait for.
-      builder.addInitial(text(verify(save(initial, type, "", true), type, "").json));
+      builder.addInitial(
+          text(verify(save(initial, type, "", ModelCapability.FORMAT_VERSION), type, "").json));
       for (Map.Entry<JavaType, String> bean : builder.beans().entrySet()) {
         if (!bean.getKey().equals(type)) {
           addNewInstance(builder, bean.getKey(), bean.getValue());
@@ -183,8 +190,8 @@ public final class StateJson<S> {
   /** Returns a loaded copy whose aliases are not yet connected; null if there is none. */
   private Object reload(Object instance, JavaType bean) {
     try {
-      Saved saved = save(instance, bean, "", true);
-      return parse(mapper.readerFor(bean), saved.json, saved.marks, new GraphReader(null, null));
+      Saved saved = save(instance, bean, "", ModelCapability.FORMAT_VERSION);
+      return parse(reader(bean, saved.marks), saved.json, saved.marks, new GraphReader(null, null));
     } catch (IOException | RuntimeException incomplete) {
       return null;
     }
@@ -201,7 +208,7 @@ public final class StateJson<S> {
         shapes.of(instance.getClass()).properties().stream()
             .allMatch(each -> Fields.valueOf(each.field(), instance) != null);
     try {
-      Saved saved = save(instance, bean, path, true);
+      Saved saved = save(instance, bean, path, ModelCapability.FORMAT_VERSION);
       builder.addInitial(text((isComplete ? verify(saved, bean, path) : saved).json));
     } catch (IOException e) {
       // The application's code may fail on nulls that no real instance has.
@@ -267,14 +274,15 @@ public final class StateJson<S> {
   /**
    * Writes a state, which must not change meanwhile.
    *
-   * @param mayLink whether the JSON may have references, which earlier releases cannot read
+   * @param formatVersion the format version whose releases must be able to load the snapshot
    */
-  public Saved save(S state, boolean mayLink) throws IOException {
-    return DeepStack.call(() -> save(state, type, "", mayLink));
+  public Saved save(S state, int formatVersion) throws IOException {
+    return DeepStack.call(() -> save(state, type, "", formatVersion));
   }
 
-  private Saved save(Object value, JavaType declared, String path, boolean mayLink)
+  private Saved save(Object value, JavaType declared, String path, int formatVersion)
       throws IOException {
+    boolean mayLink = ModelCapability.LINKS.isIn(formatVersion);
     Saved saved = new Saved(fingerprint(Mode.ORIGINAL), aliases.new Survey());
     try {
       saved.original.of(value);
@@ -285,9 +293,11 @@ public final class StateJson<S> {
       if (sharing.hasLinks() && !mayLink) {
         throw new IOException(
             name(path)
-                + " has cycles or heavily shared objects, which need format version 2: upgrade all members, and run raftctl finalize-upgrade, which applies from the next write");
+                + " has cycles or heavily shared objects, which need "
+                + ModelCapability.LINKS.remedy());
       }
       try (Marks.Output out = output(saved.json, sharing, sharing.hasLinks())) {
+        out.mayHaveNullKeys = ModelCapability.NULL_KEYS.isIn(formatVersion);
         GraphWriter.announce(value, declared, null, out);
         mapper.writerFor(declared).writeValue(out, value);
         saved.marks = out.marks(saved.survey.separated());
@@ -318,7 +328,7 @@ public final class StateJson<S> {
   private Saved verify(Saved saved, JavaType declared, String path) throws IOException {
     Fingerprint pieces = fingerprint(Mode.LOADED);
     GraphReader graph = new GraphReader(pieces, null);
-    ObjectReader reader = mapper.readerFor(declared);
+    ObjectReader reader = reader(declared, saved.marks);
     String problem = compare(saved, reader.withAttribute(Fingerprint.class, pieces), graph, path);
     if (problem != null && pieces.mayNeedDropped(saved.original)) {
       graph = verification();
@@ -338,6 +348,14 @@ public final class StateJson<S> {
             + (saved.marks.hasLinks()
                 ? "; if a constructor needs a complete cycle, refer to one of its objects by an id"
                 : ""));
+  }
+
+  private ObjectReader reader(JavaType declared, Marks marks) {
+    if (marks.hasNullKeys() && mapperOfNullKeys == null) {
+      mapperOfNullKeys =
+          GraphReader.extend(mapping.extendedMapper()).registerModule(NullKeys.module());
+    }
+    return (marks.hasNullKeys() ? mapperOfNullKeys : mapper).readerFor(declared);
   }
 
   private GraphReader verification() {
@@ -377,7 +395,7 @@ public final class StateJson<S> {
    * @param lost receives the text of anything that is not restored
    */
   public S read(Chunks json, Marks marks, Consumer<String> lost) throws IOException {
-    return read(mapper.readerFor(type), json, marks, null, lost);
+    return read(reader(type, marks), json, marks, null, lost);
   }
 
   /**
@@ -401,7 +419,7 @@ public final class StateJson<S> {
             return (newer == null ? UNKNOWN : newer).isInitial(name, parser);
           }
         };
-    return read(mapper.readerFor(type).withHandler(dropsInitial), json, marks, null, lost);
+    return read(reader(type, marks).withHandler(dropsInitial), json, marks, null, lost);
   }
 
   /** Reads a state after converting its JSON. */
@@ -423,8 +441,7 @@ public final class StateJson<S> {
               }
               try (Marks.Output out = output(converted, new Sharing(), marks.hasLinks())) {
                 tree.write(result, out);
-                return out.marks(marks.separated())
-                    .with(marks.arguments(), marks.hasWritableArguments());
+                return out.marks(marks.separated()).convertedFrom(marks);
               }
             });
     GraphReader graph = new GraphReader(null, null);
@@ -432,11 +449,7 @@ public final class StateJson<S> {
     graph.lost = lost;
     return DeepStack.call(
         () ->
-            load(
-                mapper.readerFor(type),
-                converted,
-                marks.kinds() == null ? marks : newMarks,
-                graph));
+            load(reader(type, marks), converted, marks.kinds() == null ? marks : newMarks, graph));
   }
 
   private S read(
@@ -457,7 +470,7 @@ public final class StateJson<S> {
     if (!saved.isVerified) {
       verify(saved);
     }
-    S copy = read(mapper.readerFor(type), saved.json.copy(), saved.marks, order, lost -> {});
+    S copy = read(reader(type, saved.marks), saved.json.copy(), saved.marks, order, lost -> {});
     if (order != null) {
       order.apply();
     }

@@ -41,6 +41,9 @@
  *   <dd>Whether constructors and setters get writable containers in place of read-only ones.
  *   <dt>{@code separated}
  *   <dd>The names of the {@code Aliases} that handlers have separated from the saved state.
+ *   <dt>{@code nullKeys}
+ *   <dd>True if the key of U+0000 followed by {@code null} stands for null. That needs format
+ *       version 3. The head of such a snapshot has format 3, which earlier releases refuse.
  *   <dt>{@code state}
  *   <dd>The {@link io.vertxraft.app.impl.json.Description} of the classes.
  * </dl>

@@ -66,9 +66,9 @@ record ModelSnapshots(Worker worker) {
       Replica<S> replica, SnapshotWriter writer, Worker pausing) {
     StateJson<S> json = replica.model().stateJson();
     S state = replica.state();
-    boolean mayLink = replica.mayLink();
+    int formatVersion = replica.snapshotFormat();
     return pausing
-        .run(() -> json.save(state, mayLink))
+        .run(() -> json.save(state, formatVersion))
         .compose(
             saved ->
                 worker.runAside(

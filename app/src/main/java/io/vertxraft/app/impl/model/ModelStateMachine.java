@@ -350,7 +350,7 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
 
   private <T> Copies<S> copiesOf(Replica<T> current) throws IOException {
     Model<T> json = current.model();
-    StateJson.Saved saved = json.stateJson().save(current.state(), true);
+    StateJson.Saved saved = json.stateJson().save(current.state(), formatVersion());
     Replica<T> rest = current.with(new Replica.State<>(json, null, null));
     return order ->
         new ModelStateMachine<>(

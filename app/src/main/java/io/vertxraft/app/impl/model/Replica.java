@@ -216,11 +216,11 @@ final class Replica<S> {
   }
 
   /**
-   * Returns whether snapshots may have references. No earlier release accepts an initial state that
-   * needs them.
+   * Returns the format version that limits what a snapshot may hold. No earlier release accepts an
+   * initial state that needs a newer one.
    */
-  boolean mayLink() {
-    return ModelCapability.LINKS.isIn(revisions.formatVersion()) || revisions.revision() == 0;
+  int snapshotFormat() {
+    return revisions.revision() == 0 ? ModelCapability.FORMAT_VERSION : revisions.formatVersion();
   }
 
   Revisions revisions() {

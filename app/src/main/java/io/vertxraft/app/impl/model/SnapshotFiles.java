@@ -65,7 +65,7 @@ final class SnapshotFiles {
 
     /** Returns this head in the format that keeps out every release that would misread a state. */
     Head forState(StateJson.Saved saved, int groupFormat) {
-      int needed = HeadFormat.ofJson(saved.needsMarks(), groupFormat);
+      int needed = HeadFormat.ofJson(saved.needsMarks(), saved.marks().hasNullKeys(), groupFormat);
       return new Head(needed, version, revision, timers, lostEvent, events);
     }
 
@@ -90,6 +90,7 @@ final class SnapshotFiles {
    * @param graph the identities and classes of its values; see {@link Marks}
    * @param writableArguments see {@link Marks#hasWritableArguments}
    * @param separated see {@link Marks#separated}
+   * @param nullKeys see {@link Marks#hasNullKeys}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Details(
@@ -101,8 +102,9 @@ final class SnapshotFiles {
       byte[] containers,
       byte[] graph,
       boolean writableArguments,
-      List<String> separated) {
-    static final Details NONE = new Details(0, 0, 0, 0, null, null, null, false, null);
+      List<String> separated,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nullKeys) {
+    static final Details NONE = new Details(0, 0, 0, 0, null, null, null, false, null, false);
 
     static Details of(Replica<?> replica, int groupVersion) {
       Revisions revisions = replica.revisions();
@@ -115,7 +117,8 @@ final class SnapshotFiles {
           null,
           null,
           false,
-          null);
+          null,
+          false);
     }
 
     Details withMarks(Marks marks) {
@@ -128,11 +131,12 @@ final class SnapshotFiles {
           marks.kinds(),
           marks.graph(),
           marks.hasWritableArguments(),
-          marks.separated());
+          marks.separated(),
+          marks.hasNullKeys());
     }
 
     Marks marks() {
-      return new Marks(containers, graph, writableArguments, separated);
+      return new Marks(containers, graph, writableArguments, separated, nullKeys);
     }
 
     Chunks toFile() throws IOException {

@@ -104,7 +104,7 @@ final class StateChecks {
       return 0;
     }
     StateJson<S> json = replica.model().stateJson();
-    StateJson.Saved saved = json.save(replica.state(), replica.mayLink());
+    StateJson.Saved saved = json.save(replica.state(), replica.snapshotFormat());
     json.verify(saved);
     return saved.json().bytes() + replica.timers().all().size() * TIMER_BYTES;
   }

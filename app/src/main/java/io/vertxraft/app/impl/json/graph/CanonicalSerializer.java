@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.graph.Containers.Use;
 import io.vertxraft.app.impl.json.values.ContainerKind;
 import io.vertxraft.app.impl.json.values.ContainerRules;
@@ -159,7 +160,16 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     out.writeStartObject();
     mark(map, out);
     for (Map.Entry<?, ?> entry : entries) {
-      keys.serialize(keyOf(entry, provider), out, provider);
+      if (entry.getKey() == null && use == Use.STATE && out instanceof Marks.Output marks) {
+        if (!marks.mayHaveNullKeys) {
+          throw problem(
+              provider, "has a null key, which needs " + ModelCapability.NULL_KEYS.remedy());
+        }
+        marks.hasNullKeys = true;
+        out.writeFieldName(NullKeys.NAME);
+      } else {
+        keys.serialize(keyOf(entry, provider), out, provider);
+      }
       writeValue(entry.getValue(), out, provider);
     }
     out.writeEndObject();

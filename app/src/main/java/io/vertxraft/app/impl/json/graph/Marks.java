@@ -35,10 +35,15 @@ import java.util.Map;
  * @param hasWritableArguments whether constructors and setters need writable containers, because
  *     they change or probe one before they make it read-only
  * @param separated the names of the aliases that handlers have separated from the saved state
+ * @param hasNullKeys whether {@link NullKeys#NAME} stands for a null key
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Marks(
-    byte[] kinds, byte[] graph, boolean hasWritableArguments, List<String> separated) {
+    byte[] kinds,
+    byte[] graph,
+    boolean hasWritableArguments,
+    List<String> separated,
+    boolean hasNullKeys) {
   private static final int KIND_BITS = 3;
   private static final int NAMES_MAX = 1_024;
   private static final ContainerKind[] KINDS = ContainerKind.values();
@@ -104,12 +109,18 @@ public record Marks(
     return Links.Arguments.values()[hasLinks() ? graph[1] : 0];
   }
 
-  public Marks with(Links.Arguments arguments, boolean areWritable) {
+  private Marks with(Links.Arguments arguments, boolean areWritable) {
     byte[] changed = hasLinks() ? graph.clone() : graph;
     if (hasLinks()) {
       changed[1] = (byte) arguments.ordinal();
     }
-    return new Marks(kinds, changed, areWritable, separated);
+    return new Marks(kinds, changed, areWritable, separated, hasNullKeys);
+  }
+
+  /** Returns these marks for JSON that was converted from JSON with other marks. */
+  public Marks convertedFrom(Marks source) {
+    return new Marks(kinds, graph, false, separated, source.hasNullKeys)
+        .with(source.arguments(), source.hasWritableArguments);
   }
 
   /** Returns these marks with the other arguments that may suit the constructors. */
@@ -158,6 +169,11 @@ public record Marks(
     private final Map<String, Integer> names = new HashMap<>();
 
     final GraphWriter writer;
+
+    /** Whether the group's format version allows null keys. */
+    public boolean mayHaveNullKeys;
+
+    boolean hasNullKeys;
 
     private Mark current;
     private long sinceKind;
@@ -275,7 +291,7 @@ public record Marks(
     }
 
     public Marks marks(List<String> separated) {
-      return new Marks(kinds.toByteArray(), graph.toByteArray(), false, separated);
+      return new Marks(kinds.toByteArray(), graph.toByteArray(), false, separated, hasNullKeys);
     }
 
     /** A generator calls its printer once per value, whichever method writes that. */

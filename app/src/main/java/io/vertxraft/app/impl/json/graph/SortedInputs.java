@@ -73,7 +73,7 @@ public final class SortedInputs {
     try (JsonParser text =
         reader.createParser(new SurrogateReader(new ByteArrayInputStream(json)))) {
       return reader.readValue(
-          new Marks.Input(text, new Marks(kinds.toByteArray(), null, false, null)));
+          new Marks.Input(text, new Marks(kinds.toByteArray(), null, false, null, false)));
     }
   }
 }
