@@ -71,6 +71,27 @@ class NullKeysTest {
   }
 
   @Test
+  void aMigrationCanAddOne() {
+    RaftModel<Visits> adding =
+        VISITS
+            .version(1)
+            .migrate((from, json) -> json.put("byReferrer", new JsonObject().put(RESERVED, 1)));
+
+    assertThat(TestModel.of(VISITS).upgradeTo(adding).state().byReferrer)
+        .containsOnlyKeys((String) null);
+  }
+
+  @Test
+  void aMigrationKeepsTheReservedTextAsText() {
+    TestModel<Visits> test = TestModel.of(VISITS);
+    test.apply(new Visit(RESERVED));
+
+    Visits migrated = test.upgradeTo(VISITS.version(1).migrate((from, json) -> json)).state();
+
+    assertThat(migrated.byReferrer).containsOnlyKeys(RESERVED);
+  }
+
+  @Test
   void itIsSavedOnlyOnceTheUpgradeIsFinalized() {
     var machine = new ModelStateMachine<>(Model.of(VISITS), Worker.INLINE);
     new RecordedCall(1, 0, 1, 0, 2, null, null, List.of()).applyTo(Model.of(VISITS), machine);

@@ -449,7 +449,11 @@ public final class StateJson<S> {
     graph.lost = lost;
     return DeepStack.call(
         () ->
-            load(reader(type, marks), converted, marks.kinds() == null ? marks : newMarks, graph));
+            load(
+                reader(type, newMarks),
+                converted,
+                marks.kinds() == null ? marks : newMarks,
+                graph));
   }
 
   private S read(

@@ -69,6 +69,9 @@ public final class MarkedTree {
   /** The first value that was written with each id. */
   private final Map<Integer, Object> shared = new HashMap<>();
 
+  /** Unless the state had {@link NullKeys#NAME}, a migration that writes it means null. */
+  private boolean hadReservedName;
+
   /** Reads the state at the current token. */
   @SuppressWarnings("unchecked") // as it was read
   public JsonObject read(Marks.Input in) throws IOException {
@@ -120,6 +123,7 @@ public final class MarkedTree {
         Map<String, Object> object = new Entries();
         for (String name; (name = in.nextFieldName()) != null; ) {
           in.nextToken();
+          hadReservedName |= name.equals(NullKeys.NAME);
           object.put(name, read(in, Fingerprint.mix(path, Fingerprint.hash(name))));
         }
         if (mark.definesObject() || mark.role() == Role.REFERENCE) {
@@ -273,6 +277,7 @@ public final class MarkedTree {
         String name = (String) entry.getKey();
         // The generator has written the id.
         if (!mark.definesObject() || !name.equals(Mark.ID)) {
+          out.hasNullKeys |= !hadReservedName && name.equals(NullKeys.NAME);
           out.writeFieldName(name);
           write(entry.getValue(), out, Fingerprint.mix(path, Fingerprint.hash(name)), isShifted);
         }

@@ -119,7 +119,7 @@ public record Marks(
 
   /** Returns these marks for JSON that was converted from JSON with other marks. */
   public Marks convertedFrom(Marks source) {
-    return new Marks(kinds, graph, false, separated, source.hasNullKeys)
+    return new Marks(kinds, graph, false, separated, hasNullKeys || source.hasNullKeys)
         .with(source.arguments(), source.hasWritableArguments);
   }
 
