@@ -204,10 +204,17 @@ class StopTest extends ClusterTestBase {
   @ValueSource(booleans = {false, true})
   void steadyRequestsDoNotProlongAStopWithoutAQuorum(boolean isSuspended) {
     TestNode server = node(shortLived().setLeaveTimeoutMs(100), new VertxOptions());
-    await(server.consume("busy").completion());
-    assertThat(staying.request("busy")).isEqualTo(server.id());
-    staying.channel.partition(true);
-    staying.vertx.setPeriodic(20, tick -> staying.vertx.eventBus().request("busy", ""));
+    // A sender that is suspended itself sends nothing.
+    TestNode sender =
+        node(
+            shortLived().setSessionTimeoutMs(2 * Await.TIMEOUT_MS).setLeaveTimeoutMs(100),
+            new VertxOptions());
+    MessageConsumer<Object> consumer = server.consume("busy");
+    await(consumer.completion());
+    assertThat(sender.request("busy")).isEqualTo(server.id());
+    consumer.handler(request -> server.vertx.setTimer(100, later -> request.reply("done")));
+    sender.channel.partition(true);
+    sender.vertx.setPeriodic(20, tick -> sender.vertx.eventBus().request("busy", ""));
     server.channel.partition(true);
     until("the suspension", () -> !isSuspended || server.manager.getNodes().isEmpty());
 

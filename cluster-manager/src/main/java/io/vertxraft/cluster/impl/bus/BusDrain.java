@@ -125,7 +125,7 @@ public final class BusDrain {
   /** Vert.x promises that consumers are reachable while their verticles stop in a plain close. */
   private Future<?> drainAll(long limitMs) {
     if (!sequence.isGraceful()) {
-      return answered(any -> true, false, limitMs);
+      return idle(any -> true, 0, limitMs);
     }
     return withdraw(address -> own.withdraw(address, any -> true), SETTLE_MS)
         .compose(isWithdrawn -> answered(any -> true, isWithdrawn, limitMs));
@@ -138,7 +138,8 @@ public final class BusDrain {
           List<Future<Void>> answers = new ArrayList<>();
           own.addresses().forEach(address -> answers.addAll(atAddress.apply(address)));
           if (answers.isEmpty() || !hasPeers.getAsBoolean()) {
-            return Future.succeededFuture(true);
+            // A suspended node knows no peers, but they may still send to it.
+            return Future.succeededFuture(!client.isSuspended());
           }
           Future<?> withdrawal = Future.join(answers);
           return settled(withdrawal, settleMs).map(over -> withdrawal.succeeded());
@@ -150,12 +151,20 @@ public final class BusDrain {
   }
 
   /**
-   * Waits until the consumers have no open request. Withdrawn ones must also have been idle for a
-   * while, because a paused consumer with a backlog has none open between a reply and its next
-   * message. The others may never be idle, and would use up the limit.
+   * Withdrawn consumers must have been idle for a while, because a paused consumer with a backlog
+   * has no open request between a reply and its next message. The others may never be idle, and
+   * would use up the limit, so only the requests that are open now count.
    */
   private Future<?> answered(Predicate<String> ofDeployment, boolean areWithdrawn, long limitMs) {
-    long idleMs = areWithdrawn ? SETTLE_MS : 0;
+    if (areWithdrawn) {
+      return idle(ofDeployment, SETTLE_MS, limitMs);
+    }
+    Future<?> answers = requests.answered(ofDeployment, true, limitMs, StopSequence.after(limitMs));
+    return answers.isComplete() ? answers : answers.compose(all -> StopSequence.after(SETTLE_MS));
+  }
+
+  /** Waits until the consumers have no open request, and have answered none for {@code idleMs}. */
+  private Future<?> idle(Predicate<String> ofDeployment, long idleMs, long limitMs) {
     Promise<Void> done = Promise.promise();
     awaitAnswers(ofDeployment, true, idleMs, limitMs, StopSequence.after(limitMs), done);
     return done.future();
