@@ -11,7 +11,7 @@ import java.util.List;
  * @param voters the nodes that hold the registry
  * @param leaderId its leader, or null if this replica knows none
  * @param gaps how the groups differ from what the registry records, worst first. Only the leader
- *     reports them, and compares about every five election timeouts
+ *     reports them, as of its last periodic check; a new leader reports none until its first
  */
 public record RegistryStatus(List<String> voters, String leaderId, List<Gap> gaps) {
   /** Copies the collections. */

@@ -118,6 +118,10 @@ class DormantReplicasTest {
 
     hosts.require(() -> !listed.isEmpty(), 3_000, "the check begins");
     assertThat(hosts.api("n1").replica(LAST)).isNull();
+
+    hosts.run(500);
+    listed.clear();
+    hosts.require(() -> !listed.isEmpty(), 5_000, "the next check, at the usual interval");
   }
 
   @Test

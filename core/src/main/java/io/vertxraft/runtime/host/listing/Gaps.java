@@ -43,14 +43,14 @@ public final class Gaps {
   private List<Gap> found = List.of();
   private Future<?> round = Future.succeededFuture();
 
-  /** The roster of the last comparison; a change may have recorded a store or a zone. */
+  /** The roster of this judge's last comparison; a change may have recorded a store or a zone. */
   private Roster compared = Roster.NONE;
 
   /** The ticks until the next comparison. */
   private int pause;
 
-  /** The ticks since this host became the judge, or began its last comparison. */
-  private int rested;
+  /** The ticks that this host has waited as the judge before its first comparison. */
+  private int waited;
 
   public Gaps(HostParts parts, Registry registry, GroupCensus census) {
     this.parts = parts;
@@ -68,14 +68,13 @@ public final class Gaps {
     if (!isJudge()) {
       found = List.of();
       pause = 0;
-      rested = 0;
-    } else if (round.isComplete()) {
-      boolean isDue = --pause <= 0 || parts.roster().isNewerThan(compared);
-      if (++rested > restMin() && isDue) {
-        rested = 0;
-        compared = parts.roster();
-        round = census.take().compose(this::compare);
-      }
+      waited = 0;
+      compared = Roster.NONE;
+    } else if (!compared.isComplete() && waited < firstWait()) {
+      waited++;
+    } else if (round.isComplete() && (--pause <= 0 || parts.roster().isNewerThan(compared))) {
+      compared = parts.roster();
+      round = census.take().compose(this::compare);
     }
   }
 
@@ -84,7 +83,7 @@ public final class Gaps {
    * the pings, which costs the leadership again. The wait is limited, because a replica may never
    * open.
    */
-  private int restMin() {
+  private int firstWait() {
     return parts.liveness().replicasMax()
         / (parts.liveness().isAnyRestarting() ? OPENED_PER_TIMEOUT : GROUPS_PER_FURTHER_TIMEOUT);
   }
