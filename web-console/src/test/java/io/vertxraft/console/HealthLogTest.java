@@ -113,6 +113,19 @@ class HealthLogTest {
   }
 
   @Test
+  void anEmptyReplacementDoesNotMakeAnOldGroupNew() {
+    Views views =
+        Views.of(
+            Reports.lost("n1", RaftRole.FOLLOWER, 8),
+            Reports.lost("n2", RaftRole.FOLLOWER, 8),
+            empty(Reports.lost("n3", RaftRole.FOLLOWER, 0)));
+
+    see(views, views);
+
+    assertThat(lines).singleElement().asString().startsWith("WARNING");
+  }
+
+  @Test
   void anEmptyMemberThatHasLostItsDataIsAWarning() {
     Views views = withThird(empty(Reports.follower("n3", "n2", 7)).setDamage("its log is lost"));
 

@@ -88,17 +88,18 @@ public final class HealthLog {
   /** Whether the first leader is still to be elected, or its first entry to be applied. */
   private static boolean awaitsFirstEntry(ClusterFrame frame) {
     List<MemberReport> members = frame.view().fresh();
-    return members.isEmpty() || members.stream().anyMatch(HealthLog::awaitsFirstEntry);
+    return members.isEmpty()
+        || (members.stream().anyMatch(member -> member.status().getAppliedIndex() == 0)
+            && members.stream().allMatch(HealthLog::mayBeStarting));
   }
 
   /**
-   * The term does not tell, because a split vote raises it. A member that has entries, but neither
-   * a leader nor an applied entry, has restarted.
+   * The term does not tell, because a split vote raises it. A member that has entries but no leader
+   * has restarted, or has lost its leader.
    */
-  private static boolean awaitsFirstEntry(MemberReport member) {
+  private static boolean mayBeStarting(MemberReport member) {
     RaftStatus status = member.status();
-    return status.getAppliedIndex() == 0
-        && (status.getLastIndex() == 0 || status.getLeaderId() != null)
+    return (status.getLastIndex() == 0 || status.getLeaderId() != null)
         && status.getDamage() == null
         && !member.hasFailed();
   }
