@@ -24,9 +24,10 @@
  * entry for a new member. A member that follows steady writes with a small delay never reaches the
  * current commit index. Heartbeats cap the commit index at the follower's log, so a restarted
  * member takes its target from the leader's reply in the startup handshake, however late that comes
- * (I27). The first offer of a snapshot and the first entries each raise the target once, unless the
- * member is ready by then. They are its only source for a leader that it does not know, or without
- * incarnations, which the handshake needs. An older leader's offer may name no commit index.
+ * (I27). The first entries of a term, even an empty probe, and an offer of a snapshot that precedes
+ * them each raise the target once, unless the member is ready by then. They are its only source for
+ * a leader that it does not know, or without incarnations, which the handshake needs. An older
+ * leader's offer may name no commit index.
  *
  * <p><b>A runtime change of the election timeout leaves lease promises alone.</b> A member's
  * promises keep the length that it recorded on disk at startup, so neither the order of the changes
