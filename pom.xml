@@ -905,7 +905,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${compatibility.directory}/ff52ea22/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/3e66b3a4/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                 </configuration>

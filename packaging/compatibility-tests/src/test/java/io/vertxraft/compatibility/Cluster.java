@@ -90,6 +90,16 @@ abstract class Cluster {
     return true;
   }
 
+  /** Returns whether a member is a witness, which is not among the {@link #replicas}. */
+  boolean isWitness(String id) {
+    return false;
+  }
+
+  /** Returns the members whose directories are recorded. The last one must be running. */
+  List<String> recordedIds() {
+    return runningIds();
+  }
+
   final String file(String name) {
     return folder + name;
   }
@@ -120,7 +130,7 @@ abstract class Cluster {
 
   final String members() {
     return INITIAL_MEMBERS.stream()
-        .map(id -> id + "=" + address(id))
+        .map(id -> id + "=" + address(id) + (isWitness(id) ? "/witness" : ""))
         .collect(Collectors.joining(","));
   }
 
@@ -271,11 +281,12 @@ abstract class Cluster {
         retried(
             () -> {
               List<ReplicaResult> all = result(node.checkReplicas());
+              RaftStatus status = result(node.status());
               assertThat(all)
-                  .hasSameSizeAs(result(node.status()).getMembers())
+                  .hasSameSizeAs(
+                      status.getMembers().stream().filter(one -> !one.isWitness()).toList())
                   .allMatch(replica -> replica.getVerdict() == ReplicaVerdict.AGREES);
               // A model has none in format version 0.
-              RaftStatus status = result(node.status());
               if (!status.isFinalizationPending() || status.getEffectiveFormatVersion() > 0) {
                 assertThat(all.get(0).getChecksum().getState()).isNotNull();
               }
@@ -288,6 +299,9 @@ abstract class Cluster {
   final JsonObject read() throws Exception {
     JsonObject content = null;
     for (String id : running.keySet()) {
+      if (isWitness(id)) {
+        continue;
+      }
       JsonObject data = new JsonObject(readData(id).encode());
       content = content == null ? data : content;
       assertThat(data.encodePrettily()).as(id).isEqualTo(content.encodePrettily());

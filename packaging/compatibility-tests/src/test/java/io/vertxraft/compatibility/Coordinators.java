@@ -108,10 +108,13 @@ final class Coordinators extends Servers {
     result(node.close());
   }
 
-  /** Returns the metrics that any node can add to its application's registry. */
+  /** Returns the metrics that any node can add to its application's registry, with a job's. */
   static Names metrics(Coordination node) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     CoordinationMonitoring.bind(node, registry);
+    result(node.job("measured").cron("0 0 0 1 1 ?", "UTC").run(run -> Future.succeededFuture()));
+    // This meter is registered last.
+    eventually(() -> assertThat(registry.scrape()).contains("job_lateness"));
     return HttpSurface.metrics(registry.scrape());
   }
 

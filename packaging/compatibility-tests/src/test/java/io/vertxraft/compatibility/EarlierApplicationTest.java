@@ -91,7 +91,8 @@ class EarlierApplicationTest {
             switch (release) {
               case COMMIT_9BDDCFF8 -> 0;
               case COMMIT_4886CF37 -> 1;
-              default -> 2;
+              case COMMIT_FF52EA22 -> 2;
+              default -> 3;
             });
   }
 }

@@ -14,8 +14,10 @@ import io.vertxraft.examples.kv.Condition;
 import io.vertxraft.examples.kv.KvCodec;
 import io.vertxraft.examples.kv.KvCommand;
 import io.vertxraft.examples.kv.KvKey;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.leveldb.StorageOwner;
 import io.vertxraft.protocol.IndexGap;
+import io.vertxraft.runtime.host.model.Intent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +33,17 @@ import org.junit.jupiter.params.provider.MethodSource;
  * entries and client sessions, and one member of each cluster was not closed.
  */
 class EarlierKeyValueTest {
+  private static final String SINCE_WITNESSES =
+      "io.vertxraft.compatibility.EarlierRelease#sinceWitnesses";
+
   @TempDir Path directory;
   private Cluster cluster;
 
   @AfterEach
   void stop() throws Exception {
-    cluster.close();
+    if (cluster != null) {
+      cluster.close();
+    }
   }
 
   private <C extends Cluster> C open(C members, EarlierRelease release) throws Exception {
@@ -121,6 +128,58 @@ class EarlierKeyValueTest {
         .isGreaterThan(IndexGap.INDEXES_MIN);
     for (String id : group.runningIds()) {
       assertThat(StorageOwner.of(group.data(id)).formatVersion()).as(id).isEqualTo(8);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource(SINCE_WITNESSES)
+  void a_witness_supplies_the_log_that_a_data_member_lacks(EarlierRelease release)
+      throws Exception {
+    WitnessedGroup group = new WitnessedGroup();
+    cluster = group;
+    Cluster.unzip(release.file(group.file("members.zip")), directory);
+    for (String id : Cluster.INITIAL_MEMBERS) {
+      assertThat(StorageOwner.of(directory.resolve(id)).formatVersion()).as(id).isEqualTo(9);
+    }
+
+    group.start(directory, List.of("n2", WitnessedGroup.WITNESS));
+    assertThat(new JsonObject(group.readData("n2").encode()).getJsonObject("values"))
+        .isEqualTo(release.json(group.file("members.json")).getJsonObject("values"));
+
+    group.start(directory, List.of("n1"));
+    group.assertContent(release);
+    group.assertRoutesAndMetrics(release);
+    group.stop(List.of("n2"));
+    group.http("n1").served("PUT", "/kv/key", "again");
+  }
+
+  @ParameterizedTest
+  @MethodSource(SINCE_WITNESSES)
+  void lineages_and_commit_marks_are_read(EarlierRelease release) throws Exception {
+    for (String folder : List.of("", "witness/")) {
+      Path archive = release.file(folder + "members.zip");
+
+      assertThat(StoredHistories.read(archive, directory.resolve(folder + "stored")))
+          .isEqualTo(release.json(folder + StoredHistories.FILE));
+    }
+  }
+
+  /** With a quorum, the hosts would record all this again. */
+  @ParameterizedTest
+  @MethodSource(SINCE_WITNESSES)
+  void a_lone_host_knows_the_zones_drains_and_shards(EarlierRelease release) throws Exception {
+    KeyValueShards shards = new KeyValueShards();
+    cluster = shards;
+    Cluster.unzip(release.file(shards.file("members.zip")), directory);
+    shards.start(directory, List.of());
+    Map<String, String> zones = Map.of("n1", "zone-of-n1", "n2", "zone-of-n2", "n3", "zone-of-n3");
+
+    Cluster.Running host = shards.launch("n1");
+    try {
+      assertThat(Calls.retried(() -> shards.intent("n1")))
+          .isEqualTo(new Intent(true, zones, List.of("n2"), new ShardSet(3, 2, true)));
+    } finally {
+      result(host.stop().get());
     }
   }
 

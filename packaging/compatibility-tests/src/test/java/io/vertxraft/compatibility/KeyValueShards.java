@@ -15,18 +15,23 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.cli.RaftCtlAccess;
 import io.vertxraft.runtime.host.HostRuntime;
+import io.vertxraft.runtime.host.model.Intent;
 import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.registry.RegistryAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Hosts with three shards of two replicas. One replica has moved, one node is drained, and of two
  * further groups one overrides an option and one is destroyed. The registry has the creations in
- * its snapshot, and the destruction in its log.
+ * its snapshot, the destruction in its log, and a changed number of replicas in each. Finally a
+ * backup is restored as a further group.
  */
 final class KeyValueShards extends KeyValueGroup {
   static final String MOVED = "shard-0-of-3";
@@ -37,12 +42,22 @@ final class KeyValueShards extends KeyValueGroup {
     super("sharded/", "--shards", "3", "--replicas", "2");
   }
 
+  @Override
+  String zone(String id) {
+    return "zone-of-" + id;
+  }
+
   RaftHost host(String id) {
     return servers.get(id).host();
   }
 
   private HostParts parts(String id) {
     return ((HostRuntime) host(id)).parts();
+  }
+
+  /** Returns the zones, drains and shards that a host has stored. */
+  Intent intent(String id) {
+    return parts(id).roster().intent();
   }
 
   /** No public method returns this replica. */
@@ -97,6 +112,7 @@ final class KeyValueShards extends KeyValueGroup {
     JsonObject inSnapshot = createInSession(host.replica(TUNED), "snapshot-session");
     result(host.moveReplica(MOVED, "n1", "n3"));
     eventually(() -> assertThat(result(host.status()).replicaCount()).isEqualTo(3));
+    result(host.setReplicaCount(TUNED, 2));
     for (String id : INITIAL_MEMBERS) {
       RaftNode registry = registry(id);
       Calls.retried(() -> result(registry.checkReplicas()));
@@ -106,13 +122,39 @@ final class KeyValueShards extends KeyValueGroup {
                   .isEqualTo(SnapshotOutcome.TAKEN));
     }
     result(host.destroyGroup(DESTROYED));
+    result(host.setReplicaCount(MOVED, 1));
     eventually(() -> assertThat(replicas()).hasSize(9));
     snapshot();
     writeKeys("log");
     JsonObject inLog = createInSession(host.replica(TUNED), "log-session");
     result(host.drain(new DrainOptions().setNodeId("n2")));
+    eventually(() -> assertThat(intent("n1").drained()).containsExactly("n2"));
+    restoreCopy();
     String replica = "n1/" + TUNED;
     return JsonArray.of(inSnapshot.put("replica", replica), inLog.put("replica", replica));
+  }
+
+  private void restoreCopy() {
+    String backup = data("backup.zip").toString();
+    raftctl("backup", backup, "--group", TUNED);
+    raftctl("groups", "restore", "copy", backup, "--from", TUNED, "--replica-count", "2");
+    eventually(() -> assertThat(replicas()).containsKeys("n1/copy", "n3/copy"));
+  }
+
+  private void raftctl(String... words) {
+    Stream<String> url = Stream.of("--url", "http://127.0.0.1:" + http("n1").port() + "/raft/");
+    String[] all = Stream.concat(Stream.of(words), url).toArray(String[]::new);
+    assertThat(RaftCtlAccess.commandLine().execute(all)).as("exit code of raftctl").isZero();
+  }
+
+  /** Returns the numbers of replicas that the registry records. */
+  private JsonObject replicaCounts(String id, List<String> groups) {
+    JsonObject counts = new JsonObject();
+    if (intent(id).isRecorded()) {
+      RaftNode registry = registry(id);
+      groups.forEach(group -> counts.put(group, RegistryAccess.replicaCount(registry, group)));
+    }
+    return counts;
   }
 
   @Override
@@ -134,6 +176,7 @@ final class KeyValueShards extends KeyValueGroup {
         .put("groups", new JsonArray(groups))
         .put("drained", drained)
         .put("registry", describeRegistry())
+        .put("replicaCounts", replicaCounts(id, groups))
         .put("overriddenWatchesMax", replicas().get(id + "/" + TUNED).options().getWatchesMax());
   }
 }

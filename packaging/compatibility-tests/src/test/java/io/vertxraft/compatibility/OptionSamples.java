@@ -74,6 +74,9 @@ final class OptionSamples {
       return new Member("other", "other", 7100);
     } else if (type == Consistency.class) {
       return Consistency.bounded(5);
+    } else if (type.isRecord() && type.isMemberClass()) {
+      // The enclosing class writes its JSON.
+      return record(type);
     } else if (!type.getName().startsWith("io.vertxraft.") || !hasJsonForm(type)) {
       return null;
     }

@@ -10,35 +10,27 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftNode;
-import io.vertxraft.SessionOptions;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.EventsLostException;
 import io.vertxraft.app.RaftApp;
-import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.Revised;
-import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.compatibility.Orders.Announce;
+import io.vertxraft.compatibility.Orders.ArriveUnnamed;
 import io.vertxraft.compatibility.Orders.Cancel;
 import io.vertxraft.compatibility.Orders.Card;
 import io.vertxraft.compatibility.Orders.Describe;
 import io.vertxraft.compatibility.Orders.Invoice;
 import io.vertxraft.compatibility.Orders.Payment;
 import io.vertxraft.compatibility.Orders.Place;
-import io.vertxraft.grpc.GrpcClientChannelOptions;
-import java.net.URI;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Members of {@link Orders}. Snapshot and log each have timers, events and a session. */
-final class OrderApps extends Cluster {
-  final Map<String, RaftApp<Orders>> apps = new TreeMap<>();
-
+final class OrderApps extends Applications<Orders> {
   OrderApps() {
-    super("app/");
+    super("app/", Orders.MODEL);
   }
 
   /** This release computes no state checksum in format version 0. */
@@ -48,45 +40,18 @@ final class OrderApps extends Cluster {
   }
 
   @Override
-  Running launch(String id) throws Exception {
-    RaftAppOptions options =
-        new RaftAppOptions(
-            JsonObject.of("nodeId", id, "members", members(), "data", data(id).toString())
-                .put("console", JsonObject.of("port", 0, "actions", true)));
-    options.getTransport().setServeClients(true);
-    configure(options.getRaft(), options.getTransport());
-    RaftApp<Orders> app = new RaftApp<>(Orders.MODEL, options);
-    String deployment = result(vertx.deployVerticle(app));
-    apps.put(id, app);
-    return new Running(
-        new Http(URI.create(app.consoleUrl()).getPort()), () -> vertx.undeploy(deployment));
-  }
-
-  @Override
-  Map<String, RaftNode> replicas() {
-    Map<String, RaftNode> nodes = new TreeMap<>();
-    apps.forEach((id, app) -> nodes.put(id, app.node()));
-    return nodes;
-  }
-
-  /** Uses a remote client, because a member's own client ends its session when the member stops. */
-  @Override
   JsonArray write() throws Exception {
     RaftNode node = apps.get("n1").node();
     eventually(
         () -> assertThat(result(node.status()).getEffectiveApplicationVersion()).isEqualTo(2));
-    AppClient client =
-        RaftApp.connect(
-            vertx,
-            Orders.MODEL,
-            new GrpcClientChannelOptions(JsonObject.of("members", members())),
-            new SessionOptions().setKeptMs(Sessions.KEPT_MS));
+    AppClient client = connect();
     result(client.apply(new Announce(Orders.RETAINED_BYTES)));
     Payment card = new Card("Zoë", Instant.parse("2031-02-03T04:05:06.789Z"));
     Payment invoice = new Invoice(LocalDate.of(2030, 2, 28), "net");
     result(client.apply(new Place("snapshot-later", card, Sessions.KEPT_MS)));
     result(client.apply(new Place("snapshot-cancelled", invoice, Sessions.KEPT_MS)));
-    JsonObject inSnapshot = placeInSession(node, "snapshot-session");
+    JsonObject inSnapshot = placeInSession("snapshot-session");
+    result(client.apply(new ArriveUnnamed()));
     startingTimers();
     result(client.apply(new Place("snapshot-soon", invoice, SOON_MS)));
     snapshot();
@@ -95,14 +60,12 @@ final class OrderApps extends Cluster {
     result(client.apply(new Cancel("snapshot-cancelled")));
     assertThatThrownBy(() -> result(client.apply(new Place("log-later", card, 1))))
         .isInstanceOf(CommandRefusedException.class);
-    return JsonArray.of(inSnapshot, placeInSession(node, "log-session"));
+    return JsonArray.of(inSnapshot, placeInSession("log-session"));
   }
 
-  private static JsonObject placeInSession(RaftNode node, String id) {
-    JsonObject session = Sessions.open(node);
-    JsonObject place = JsonObject.of("id", id, "payment", null, "expiresInMs", Sessions.KEPT_MS);
-    Sessions.apply(node, session, new Frame(0, "place", place.toBuffer()).toBuffer());
-    return session;
+  private JsonObject placeInSession(String id) {
+    return applyInSession(
+        "place", JsonObject.of("id", id, "payment", null, "expiresInMs", Sessions.KEPT_MS));
   }
 
   @Override
@@ -123,20 +86,7 @@ final class OrderApps extends Cluster {
     long lostRevision = ((EventsLostException) result(failure.future())).lostRevision();
 
     // The last change is the event of a timer.
-    JsonArray events = new JsonArray();
-    Promise<Void> complete = Promise.promise();
-    app.events(lostRevision)
-        .exceptionHandler(complete::tryFail)
-        .handler(
-            event -> {
-              if (!complete.future().isComplete()) {
-                events.add(event.revision() + " " + event.value());
-              }
-              if (event.revision() >= state.revision()) {
-                complete.tryComplete();
-              }
-            });
-    result(complete.future());
+    JsonArray events = events(id, lostRevision, state.revision());
     return JsonObject.of("revision", state.revision(), "state", new JsonArray(state.value()))
         .put("lostRevision", lostRevision)
         .put("events", events);

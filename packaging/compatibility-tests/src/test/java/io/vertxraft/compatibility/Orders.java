@@ -50,6 +50,9 @@ final class Orders {
 
   record Announce(int length) implements Write<Void> {}
 
+  /** Puts a null key into the state, which needs format version 3. */
+  record ArriveUnnamed() implements Write<Void> {}
+
   record Describe() implements Query<List<String>> {}
 
   record Placed(String id, Payment payment) {}
@@ -76,6 +79,10 @@ final class Orders {
               "announce",
               Announce.class,
               (state, w, ctx) -> ctx.emit(new Announced("x".repeat(w.length()))))
+          .writeVoid(
+              "arrive-unnamed",
+              ArriveUnnamed.class,
+              (state, w, ctx) -> state.arrival.put(null, ctx.index()))
           .query("describe", Describe.class, (state, query) -> state.describe())
           .event("placed", Placed.class)
           .event("ended", Ended.class)
@@ -138,7 +145,8 @@ final class Orders {
   private List<String> describe() {
     List<String> lines = new ArrayList<>();
     new TreeMap<>(open).forEach((id, order) -> lines.add("open " + id + " " + order));
-    arrival.forEach((id, index) -> lines.add("arrival " + id + " " + index));
+    arrival.forEach(
+        (id, index) -> lines.add("arrival " + (id == null ? "without id" : id) + " " + index));
     new TreeMap<>(prices).forEach((id, price) -> lines.add("price " + id + " " + price));
     new TreeMap<>(timers).forEach((size, ids) -> lines.add(size + " " + new TreeSet<>(ids)));
     history.forEach(line -> lines.add("history " + line));

@@ -84,6 +84,9 @@ public final class Recorder {
   private static final Map<String, String> ALIASES =
       Map.of("nodeId", "voterId", "data", "directory", "console", "console.port");
 
+  /** A stopping leader may wait longer than the short timers for a successor that stops too. */
+  private static final int ATTEMPTS_MAX = 8;
+
   private final Path baseline;
 
   private Recorder(Path baseline) {
@@ -103,8 +106,10 @@ public final class Recorder {
     recorder.recordCluster(KeyValueGroup::new);
     recorder.recordCluster(RestoredGroup::new);
     recorder.recordCluster(ForcedGroup::new);
+    recorder.recordCluster(WitnessedGroup::new);
     recorder.recordCluster(KeyValueShards::new);
     recorder.recordCluster(OrderApps::new);
+    recorder.recordCluster(StockApps::new);
     recorder.recordCluster(Coordinators::new);
     recorder.recordBundle();
     System.exit(0);
@@ -203,26 +208,44 @@ public final class Recorder {
     return paths;
   }
 
-  private void recordCluster(Supplier<Cluster> kind) throws Exception {
-    Cluster writer = kind.get();
-    Path archive = baseline.resolve(writer.file("members.zip"));
-    Files.createDirectories(archive.getParent());
-    Path written = Path.of(writer.file("written"));
-    writer.start(written, Cluster.INITIAL_MEMBERS);
-    JsonArray sessions = writer.write();
-    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
-      List<String> ids = writer.runningIds();
-      // The copy of an idle member is what a kill would leave.
-      Cluster.zip(zip, written, ids.get(ids.size() - 1));
-      writer.stop(ids);
-      assertThat(writer.timersArePending()).as("timers are pending; use an idle machine").isTrue();
-      for (String id : ids.subList(0, ids.size() - 1)) {
-        Cluster.zip(zip, written, id);
+  /** Writes a history to a new cluster, and returns the sessions that a test can retry. */
+  private JsonArray writeArchive(Supplier<Cluster> kind) throws Exception {
+    for (int attempt = 1; ; attempt++) {
+      Cluster writer = kind.get();
+      Path archive = baseline.resolve(writer.file("members.zip"));
+      Files.createDirectories(archive.getParent());
+      Path written = Path.of(writer.file("written-" + attempt));
+      writer.start(written, Cluster.INITIAL_MEMBERS);
+      JsonArray sessions = writer.write();
+      boolean timersArePending;
+      try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+        List<String> ids = writer.recordedIds();
+        // The copy of an idle member is what a kill would leave.
+        Cluster.zip(zip, written, ids.get(ids.size() - 1));
+        writer.stop(writer.runningIds());
+        timersArePending = writer.timersArePending();
+        for (String id : ids.subList(0, ids.size() - 1)) {
+          Cluster.zip(zip, written, id);
+        }
       }
+      writer.close();
+      if (timersArePending) {
+        return sessions;
+      }
+      assertThat(attempt).as("timers may have fired; use an idle machine").isLessThan(ATTEMPTS_MAX);
     }
-    writer.close();
+  }
+
+  private void recordCluster(Supplier<Cluster> kind) throws Exception {
+    JsonArray sessions = writeArchive(kind);
 
     Cluster reader = kind.get();
+    Path archive = baseline.resolve(reader.file("members.zip"));
+    if (reader.getClass() == KeyValueGroup.class || reader instanceof WitnessedGroup) {
+      JsonObject histories = StoredHistories.read(archive, Path.of(reader.file("stored")));
+      Files.writeString(
+          archive.resolveSibling(StoredHistories.FILE), histories.encodePrettily() + "\n");
+    }
     reader.open(archive, Path.of(reader.file("read")));
     JsonObject content = reader.read().put("sessions", sessions);
     Files.writeString(archive.resolveSibling("members.json"), content.encodePrettily() + "\n");
@@ -288,7 +311,8 @@ public final class Recorder {
       String api = console + "api/v1/";
       Http.Answer capabilities = members.get(0).call("GET", api + "capabilities", "");
       if (capabilities.status() == 200) {
-        candidates.addAll(List.of("GET " + console, "POST " + api + "backup"));
+        candidates.addAll(
+            List.of("GET " + console, "POST " + api + "backup", "POST " + api + "restore"));
         ENDPOINTS.forEach(name -> candidates.add("GET " + api + name));
         HttpSurface.objects(capabilities.json(), "actions")
             .forEach(

@@ -9,6 +9,7 @@ import io.vertxraft.server.impl.RaftServer;
 import io.vertxraft.server.impl.ServerApplication;
 import io.vertxraft.server.impl.ServerMain;
 import io.vertxraft.server.impl.cli.Program;
+import io.vertxraft.server.impl.witness.WitnessProgram;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -29,21 +30,28 @@ abstract class Servers extends Cluster {
     this.flags = List.of(flags);
   }
 
+  /** Returns the zone of a host, or null. */
+  String zone(String id) {
+    return null;
+  }
+
   @Override
   final Running launch(String id) throws Exception {
     List<String> words = new ArrayList<>(flags);
     words.addAll(List.of("--id", id, "--members", members(), "--address", address(id)));
     words.addAll(List.of("--http", "127.0.0.1:" + FreePorts.next(), "--stop-delay-ms", "0"));
     words.addAll(List.of("--data", data(id).toString()));
+    Program<? extends ServerApplication> own = isWitness(id) ? new WitnessProgram() : program;
     int exitCode =
         ServerMain.run(
-            program,
+            own,
             words.toArray(String[]::new),
             Map.of(),
             new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
             System.err,
             configured -> {
               configure(configured.options().raft(), configured.options().peers());
+              configured.options().library().multiRaft().setZone(zone(id));
               servers.put(id, RaftServer.create(configured.options(), configured.application()));
               return null;
             });
@@ -56,6 +64,7 @@ abstract class Servers extends Cluster {
   Map<String, RaftNode> replicas() {
     Map<String, RaftNode> nodes = new TreeMap<>();
     servers.forEach((id, server) -> nodes.put(id, server.node()));
+    nodes.keySet().removeIf(this::isWitness);
     return nodes;
   }
 }

@@ -16,6 +16,7 @@ import io.vertxraft.examples.kv.KvAccess;
 import io.vertxraft.server.impl.ServerApplication;
 import io.vertxraft.server.impl.ServerMain;
 import io.vertxraft.server.impl.cli.Program;
+import io.vertxraft.server.impl.witness.WitnessProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -32,7 +33,13 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Tries environment variables and system properties, given as lines {@code reader name option}. */
 final class Variables {
   static final Map<String, Program<? extends ServerApplication>> SERVERS =
-      Map.of("raft-kv", KvAccess.program(), "raft-coordinator", CoordinatorAccess.program());
+      Map.of(
+          "raft-kv",
+          KvAccess.program(),
+          "raft-coordinator",
+          CoordinatorAccess.program(),
+          "raft-witness",
+          new WitnessProgram());
 
   private final CommandLine raftctl = RaftCtlAccess.commandLine();
   private final JsonObject options;
@@ -81,7 +88,7 @@ final class Variables {
         new HashMap<>(
             Map.of(
                 "--id", "n1",
-                "--members", "n1=127.0.0.1:7101",
+                "--members", program.exampleMembers(),
                 "--http", "127.0.0.1:8101",
                 "--data", "target/unused"));
     boolean isRequired = required.remove(flag) != null;

@@ -1,0 +1,88 @@
+package io.vertxraft.compatibility;
+
+import static io.vertxraft.compatibility.Calls.result;
+
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftNode;
+import io.vertxraft.SessionOptions;
+import io.vertxraft.app.AppClient;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.grpc.GrpcClientChannelOptions;
+import java.net.URI;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Members that run a model in a {@link RaftApp}. */
+abstract class Applications<S> extends Cluster {
+  final Map<String, RaftApp<S>> apps = new TreeMap<>();
+  private final RaftModel<S> model;
+
+  Applications(String folder, RaftModel<S> model) {
+    super(folder);
+    this.model = model;
+  }
+
+  @Override
+  final Running launch(String id) throws Exception {
+    RaftAppOptions options =
+        new RaftAppOptions(
+            JsonObject.of("nodeId", id, "members", members(), "data", data(id).toString())
+                .put("console", JsonObject.of("port", 0, "actions", true)));
+    options.getTransport().setServeClients(true);
+    configure(options.getRaft(), options.getTransport());
+    RaftApp<S> app = new RaftApp<>(model, options);
+    String deployment = result(vertx.deployVerticle(app));
+    apps.put(id, app);
+    return new Running(
+        new Http(URI.create(app.consoleUrl()).getPort()), () -> vertx.undeploy(deployment));
+  }
+
+  @Override
+  final Map<String, RaftNode> replicas() {
+    Map<String, RaftNode> nodes = new TreeMap<>();
+    apps.forEach((id, app) -> nodes.put(id, app.node()));
+    return nodes;
+  }
+
+  /** Returns a remote client, because a member's own one ends its session when the member stops. */
+  final AppClient connect() {
+    return RaftApp.connect(
+        vertx,
+        model,
+        new GrpcClientChannelOptions(JsonObject.of("members", members())),
+        new SessionOptions().setKeptMs(Sessions.KEPT_MS));
+  }
+
+  /** Applies a write in a new session, and returns that. */
+  final JsonObject applyInSession(String tag, JsonObject write) {
+    RaftNode node = apps.get("n1").node();
+    JsonObject session = Sessions.open(node);
+    Sessions.apply(node, session, new Frame(0, tag, write.toBuffer()).toBuffer());
+    return session;
+  }
+
+  /** Returns a member's events after one revision, up to that of another event. */
+  final JsonArray events(String id, long after, long last) {
+    JsonArray events = new JsonArray();
+    Promise<Void> complete = Promise.promise();
+    apps.get(id)
+        .events(after)
+        .exceptionHandler(complete::tryFail)
+        .handler(
+            event -> {
+              if (!complete.future().isComplete()) {
+                events.add(event.revision() + " " + event.value());
+              }
+              if (event.revision() >= last) {
+                complete.tryComplete();
+              }
+            });
+    result(complete.future());
+    return events;
+  }
+}
