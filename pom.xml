@@ -110,9 +110,17 @@
 
     <!-- Options only newer JDKs know; the profiles jdk21, jdk22 and jdk24 fill them. -->
     <jdk.lint/>
-    <!-- The tags of the tests that do not run by default. A profile of the same name runs each. -->
-    <tests.excluded>long,search,fuzz,root,browser</tests.excluded>
-    <tests.included/>
+    <!-- The tags of the tests that are in neither tier. A profile of the same name runs each. -->
+    <tests.optional>long,search,fuzz,root,browser</tests.optional>
+    <!--
+      Surefire runs twice: the unit tier, and then the tests that the next two properties select, by default the
+      integration tier. A profile that selects other tests omits the first run, and moves the second to the phase test.
+    -->
+    <tests.included>integration</tests.included>
+    <tests.excluded>${tests.optional}</tests.excluded>
+    <tests.compile.phase>test-compile</tests.compile.phase>
+    <tests.unit.phase>test</tests.unit.phase>
+    <tests.selected.phase>integration-test</tests.selected.phase>
     <!-- The tags of the long tests that also need the profile extended. -->
     <tests.extendedOnly>extended,io.vertxraft.cluster.suite.ExtendedSuite</tests.extendedOnly>
     <!-- Most tests are too short to benefit from C2 and G1; these options halve their CPU time. -->
@@ -470,6 +478,23 @@
               </configurationParameters>
             </properties>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${tests.unit.phase}</phase>
+              <configuration>
+                <groups>!integration</groups>
+                <excludedGroups>${tests.optional}</excludedGroups>
+              </configuration>
+            </execution>
+            <execution>
+              <id>selected</id>
+              <phase>${tests.selected.phase}</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -571,6 +596,12 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <phase>${tests.compile.phase}</phase>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -699,24 +730,12 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>none</tests.selected.phase>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
-    <!-- The samples and the key-value server. Omitted with -Dlibrary. -->
+    <!-- The samples, the key-value server, and the modules that have only tests. Omitted with -Dlibrary. -->
     <profile>
       <id>examples</id>
       <activation>
@@ -725,6 +744,7 @@
         </property>
       </activation>
       <modules>
+        <module>integration-tests</module>
         <module>examples/demo</module>
         <module>examples/seats</module>
         <module>examples/cluster</module>
@@ -758,10 +778,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path${jdk.lint}</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.options}</arg>
               </compilerArgs>
               <failOnWarning>true</failOnWarning>
               <annotationProcessorPaths>
@@ -774,8 +791,14 @@
             </configuration>
             <executions>
               <execution>
+                <!-- Error Prone quadruples the compiler's time, so it checks only the main code. -->
                 <id>default-compile</id>
                 <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.options}</arg>
+                  </compilerArgs>
                   <failOnWarning>${compile.failOnWarning}</failOnWarning>
                 </configuration>
               </execution>
@@ -825,7 +848,7 @@
             <executions>
               <execution>
                 <id>everywhere</id>
-                <phase>process-classes</phase>
+                <phase>verify</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -843,7 +866,7 @@
               </execution>
               <execution>
                 <id>locale-in-tests</id>
-                <phase>process-test-classes</phase>
+                <phase>verify</phase>
                 <goals>
                   <goal>testCheck</goal>
                 </goals>
@@ -988,12 +1011,98 @@
       </properties>
     </profile>
 
+    <!-- The profiles from here to prebuilt select tests. A later one overrides the properties of an earlier one. -->
+
+    <!-- All tests of a module with this file are in the integration tier, so "mvn test" does not compile them. -->
+    <profile>
+      <id>integration-only</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/integration-only</exists>
+        </file>
+      </activation>
+      <properties>
+        <tests.included/>
+        <tests.compile.phase>prepare-package</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+      </properties>
+    </profile>
+    <!-- -Dtest finds a test in either tier. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.included/>
+        <tests.compile.phase>test-compile</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>test</tests.selected.phase>
+      </properties>
+    </profile>
+    <!-- -Dsubject=WORD runs the tests of both tiers that have the word in the name of their package or class. -->
+    <profile>
+      <id>subject</id>
+      <activation>
+        <property>
+          <name>subject</name>
+        </property>
+      </activation>
+      <properties>
+        <test>%regex[(?i)io/vertxraft/(?=.*(${subject})).*Test\.class]</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <tests.included/>
+        <tests.compile.phase>test-compile</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>test</tests.selected.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Surefire sees one module at a time, and so would let a misspelled subject pass. -->
+                <id>known-subject</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <evaluateBeanshell>
+                      <condition><![CDATA[
+                        boolean hasTest(File file) {
+                          if (file.isFile()) return file.getPath().replace('\\', '/')
+                              .matches("(?i).*/src/test/[a-z]+/io/vertxraft/(?=.*(${subject})).*Test[.](java|kt)");
+                          if (!file.isDirectory() || file.getName().matches("[.].+|target|node_modules")) return false;
+                          for (File child : file.listFiles()) if (hasTest(child)) return true;
+                          return false;
+                        }
+                        hasTest(new File(System.getProperty("maven.multiModuleProjectDirectory") + "/."))
+                      ]]></condition>
+                      <message>No test has '${subject}' in the name of its package or class. Give one word, as in -Dsubject=snapshot, or several, as in -Dsubject='hosts|managed'.</message>
+                    </evaluateBeanshell>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Tests that start processes or wait for real time. -->
     <profile>
       <id>long</id>
       <properties>
         <tests.excluded>${tests.extendedOnly}</tests.excluded>
         <tests.included>long</tests.included>
+        <tests.compile.phase>test-compile</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>test</tests.selected.phase>
       </properties>
     </profile>
     <!-- Searches in virtual time: injected bugs, simulations, the explorer, exhaustive faults. -->
@@ -1002,6 +1111,9 @@
       <properties>
         <tests.excluded/>
         <tests.included>search</tests.included>
+        <tests.compile.phase>test-compile</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>test</tests.selected.phase>
         <!-- CI gives these tests only the CPU time that others leave. -->
         <tests.methodTimeout>60 m</tests.methodTimeout>
         <tests.jvmTimeoutSeconds>7200</tests.jvmTimeoutSeconds>
@@ -1013,6 +1125,9 @@
       <properties>
         <tests.excluded/>
         <tests.included>fuzz</tests.included>
+        <tests.compile.phase>test-compile</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>test</tests.selected.phase>
         <!-- Without verification the JVM drops stack map frames, and Jazzer then redefines classes with illegal code. -->
         <tests.verification/>
       </properties>
@@ -1023,6 +1138,9 @@
       <properties>
         <tests.excluded/>
         <tests.included>root</tests.included>
+        <tests.compile.phase>test-compile</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>test</tests.selected.phase>
       </properties>
     </profile>
     <!-- Pages in Chromium. The variables CHROMIUM and PLAYWRIGHT_NODEJS_PATH override the locations of the programs. -->
@@ -1031,6 +1149,9 @@
       <properties>
         <tests.excluded/>
         <tests.included>browser</tests.included>
+        <tests.compile.phase>test-compile</tests.compile.phase>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.selected.phase>test</tests.selected.phase>
       </properties>
     </profile>
 
@@ -1039,6 +1160,7 @@
       <id>prebuilt</id>
       <properties>
         <enforcer.skip>true</enforcer.skip>
+        <tests.compile.phase>none</tests.compile.phase>
         <!-- Skipped, not unbound: Maven finds the classes of another module only after its compile phase. -->
         <maven.main.skip>true</maven.main.skip>
         <protobuf.skip>true</protobuf.skip>
@@ -1058,26 +1180,6 @@
                 </execution>
                 <execution>
                   <id>default-testResources</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>default-testCompile</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.jetbrains.kotlin</groupId>
-              <artifactId>kotlin-maven-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>corpus</id>
                   <phase>none</phase>
                 </execution>
               </executions>

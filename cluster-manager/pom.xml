@@ -174,11 +174,12 @@
             </configuration>
             <executions>
               <execution>
-                <id>default-test</id>
+                <id>selected</id>
                 <phase>none</phase>
               </execution>
               <execution>
                 <id>disk</id>
+                <phase>${tests.selected.phase}</phase>
                 <goals>
                   <goal>test</goal>
                 </goals>
@@ -191,6 +192,7 @@
               </execution>
               <execution>
                 <id>moving</id>
+                <phase>${tests.selected.phase}</phase>
                 <goals>
                   <goal>test</goal>
                 </goals>
@@ -203,6 +205,7 @@
               </execution>
               <execution>
                 <id>degraded</id>
+                <phase>${tests.selected.phase}</phase>
                 <goals>
                   <goal>test</goal>
                 </goals>

@@ -153,7 +153,7 @@
             <executions>
               <execution>
                 <id>deterministic</id>
-                <phase>process-classes</phase>
+                <phase>verify</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>

@@ -15,7 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.testkit</java.module.name>
-    <tests.forks>3</tests.forks>
+    <tests.forks>2</tests.forks>
     <runnable.name>raft-sim</runnable.name>
     <runnable.mainClass>io.vertxraft.testkit.cli.SimulatorMain</runnable.mainClass>
   </properties>
@@ -50,16 +50,6 @@
       <optional>true</optional>
     </dependency>
 
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-rx-java3</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-opentelemetry</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-harness</artifactId>

@@ -100,6 +100,7 @@
             <executions>
               <execution>
                 <id>corpus</id>
+                <phase>${tests.compile.phase}</phase>
                 <goals>
                   <goal>test-compile</goal>
                 </goals>

@@ -25,6 +25,7 @@ import io.vertxraft.impl.context.StopSequence;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +114,7 @@ class GracefulStopTest {
   }
 
   @Test
+  @Tag("integration")
   void aPlainCloseWaitsForASlowChildBeforeItStopsTheParent() {
     Vertx plain = Vertx.vertx();
     StopSequence.closing(plain);
@@ -169,6 +171,7 @@ class GracefulStopTest {
   }
 
   @Test
+  @Tag("integration")
   void aWebSocketGetsItsPendingAnswerAndIsToldToReconnect() {
     Promise<ServerWebSocket> accepted = Promise.promise();
     int port =

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The life of groups on real event loops. The testkit covers faults in virtual time. */
+@Tag("integration")
 class HostLifecycleTest {
   @Test
   void aGroupIsCreatedReopenedMovedAndDestroyed() {

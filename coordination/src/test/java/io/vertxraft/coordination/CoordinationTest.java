@@ -34,11 +34,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The public API on a real Vert.x, in development mode. */
+@Tag("integration")
 class CoordinationTest {
   private final Vertx vertx = Vertx.vertx();
   private final String cluster = UUID.randomUUID().toString();

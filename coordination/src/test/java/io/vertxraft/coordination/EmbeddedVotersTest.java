@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Voters on disk inside the process, reached over gRPC on loopback. */
+@Tag("integration")
 class EmbeddedVotersTest {
   private final Vertx vertx = Vertx.vertx();
   @TempDir Path directory;

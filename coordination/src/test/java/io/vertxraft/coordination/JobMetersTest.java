@@ -18,9 +18,11 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The metrics of jobs, under the names that Prometheus sees. */
+@Tag("integration")
 class JobMetersTest {
   private static final String PREFIX = "raft_coordination_job_";
   private static final String RARELY = "0 0 29 2 *";

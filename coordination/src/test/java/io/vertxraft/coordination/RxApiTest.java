@@ -10,9 +10,11 @@ import io.vertxraft.rxjava3.coordination.CoordinationMap;
 import io.vertxraft.rxjava3.coordination.MapEntry;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The generated RxJava 3 API. */
+@Tag("integration")
 class RxApiTest {
   private final io.vertx.rxjava3.core.Vertx vertx = io.vertx.rxjava3.core.Vertx.vertx();
   private final Coordination coordination = Coordination.create(vertx);

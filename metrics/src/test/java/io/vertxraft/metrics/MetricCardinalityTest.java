@@ -13,10 +13,12 @@ import io.vertxraft.testkit.bugs.SourceEdit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Q17, the injected bug of hosts that the simulator cannot find because it has no metrics. */
 @SuppressWarnings("deprecation")
+@Tag("integration")
 class MetricCardinalityTest {
   private static final PlantedBug GROUP_LABEL_BY_DEFAULT =
       new PlantedBug(

@@ -12,12 +12,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A start removes every corrupt table, because a compaction that reads it ends all writes. */
+@Tag("integration")
 class CorruptTableTest {
   private static final int PAYLOAD = 100;
   private static final int BATCH = 40;

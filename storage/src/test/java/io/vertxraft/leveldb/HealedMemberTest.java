@@ -26,10 +26,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members on LevelDB, of which one loses its database while it is down. */
+@Tag("integration")
 class HealedMemberTest {
   private static final int COMMANDS = 200;
 

@@ -9,6 +9,7 @@ import io.vertxraft.spi.RecoveredLog.Health;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Large writes take another way to the journal than small ones: what is acknowledged is there all
  * the same, and no files are filled for them.
  */
+@Tag("integration")
 class LargeWritesTest {
   private static final int SEGMENT_BYTES = 4 * 1024 * 1024;
   private static final int PAYLOAD = 1024;

@@ -78,7 +78,6 @@ class LaterFormatTest {
 
     private final String error;
 
-    @SuppressWarnings("ImmutableEnumChecker")
     private final Edit edit;
 
     Data(String error, Edit edit) {

@@ -30,6 +30,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Long runs stay in the journal, and the database has only their places: segments stay as long as
  * something in them is needed, and no longer.
  */
+@Tag("integration")
 class LongRunReaderTest {
   private static final HardState STATE = new HardState(3, "n2");
   private static final GroupIdentity RARE = new GroupIdentity("c", "rare", "n1");

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * uses for a disk: both must find the same, now and after each restart. More with {@code
  * -Dmodel.lives=500}; others with {@code -Dmodel.seed}, which a failure names.
  */
+@Tag("integration")
 class ModelTest {
   private static final int LIVES = Integer.getInteger("model.lives", 15);
   private static final int STEPS_PER_LIFE = 60;

@@ -25,10 +25,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Want of room is told before it hurts, and goes away by itself. */
+@Tag("integration")
 class RoomTest {
   private static final GroupIdentity OTHER = new GroupIdentity("c", "g2", "n1");
   private static final long MIB = 1024 * 1024;

@@ -31,10 +31,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The work on snapshots is shared out fairly, and never keeps a storage from closing. */
+@Tag("integration")
 class SnapshotThreadTest {
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(50);
 

@@ -20,12 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A busy journal overwrites the segments that a compaction has released, if space is ample. */
+@Tag("integration")
 class SpareSegmentsTest {
   private static final int SEGMENT_BYTES = 256 * 1024;
   private static final int PAYLOAD = 1024;

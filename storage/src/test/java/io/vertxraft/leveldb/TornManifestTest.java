@@ -14,10 +14,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process killed while LevelDB notes a new table starts again; damage does not. */
+@Tag("integration")
 class TornManifestTest {
   private static final int COUNT = 3_000;
   private static final int HEADER_BYTES = 7;

@@ -12,9 +12,11 @@ import io.vertxraft.peer.impl.EventLoops;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How the HTTP client of a link closes with Vert.x. */
+@Tag("integration")
 class CallClientTest {
   private final Vertx vertx = Vertx.vertx();
   private final Context context = EventLoops.newContext(vertx);

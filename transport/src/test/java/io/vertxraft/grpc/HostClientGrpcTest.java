@@ -51,6 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients of hosts over real connections. */
+@Tag("integration")
 class HostClientGrpcTest {
   private static final int GROUPS = 12;
   private static final Buffer ONE = Buffer.buffer("1");

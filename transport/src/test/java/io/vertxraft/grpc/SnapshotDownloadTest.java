@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A snapshot of 64 MiB, four pieces under way at a time, over a cable one can cut. */
+@Tag("integration")
 class SnapshotDownloadTest {
   private static final long FILE_BYTES = 64L * 1024 * 1024;
   private static final int PIECE_BYTES = 256 * 1024;

@@ -4,7 +4,9 @@ import io.vertxraft.peer.CertificateRolesContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 
+@Tag("integration")
 class UpgradedCertificateRolesTest extends CertificateRolesContract {
   @Override
   protected PeerTransport transport(Consumer<PeerTransportOptions<?>> settings) {

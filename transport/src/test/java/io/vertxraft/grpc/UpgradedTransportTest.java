@@ -4,7 +4,9 @@ import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
 import io.vertxraft.peer.TransportContract;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 
+@Tag("integration")
 class UpgradedTransportTest extends TransportContract {
   @Override
   protected PeerTransport transport(Consumer<PeerTransportOptions<?>> settings) {

@@ -19,9 +19,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who speaks over plain sockets on the port for gRPC, and who does not. */
+@Tag("integration")
 class UpgradingTest {
   private static final GrpcTransportOptions EARLIER_VERSION =
       new GrpcTransportOptions().setPlainSockets(false);

@@ -12,6 +12,7 @@ import io.vertxraft.peer.ReceivingGroup;
 import io.vertxraft.protocol.Message;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * whatever comes out of them is a message within its bounds, a counted drop or the end of the
  * connection, and nothing is thrown or kept.
  */
+@Tag("integration")
 class SocketNoiseTest {
   private static final int FRAMES_PER_SEED = 400;
   private static final int FRAME_BYTES_MAX = 100_000;

@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A console behind an {@link AccessControl}. */
+@Tag("integration")
 class AccessControlTest {
   private static final String API = "/raft/api/v1/";
   private static final String SECRET = "-secret-0123456789";

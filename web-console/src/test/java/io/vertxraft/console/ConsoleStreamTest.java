@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("the console's event stream")
+@Tag("integration")
 class ConsoleStreamTest {
   private ConsoleServer server;
 

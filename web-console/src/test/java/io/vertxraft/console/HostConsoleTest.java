@@ -32,10 +32,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("the console of a host")
+@Tag("integration")
 class HostConsoleTest {
   private static final String SECRET = "-secret-0123456789";
 

@@ -46,9 +46,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The OpenAPI file describes every field of real responses, and no other. */
+@Tag("integration")
 class OpenApiTest {
   private static final Path FILE = Path.of("../docs/console-openapi.yaml");
 

@@ -158,7 +158,6 @@ enum InjectedBug {
   /** The first seed that found the bug when it was last searched for. */
   final long knownSeed;
 
-  @SuppressWarnings("ImmutableEnumChecker")
   final List<SourceEdit> edits;
 
   InjectedBug(Rule rule, long knownSeed, SourceEdit... edits) {

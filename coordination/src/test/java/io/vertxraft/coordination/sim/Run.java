@@ -74,7 +74,6 @@ final class Run {
   }
 
   /** Ends the run after the current step unless the condition holds. */
-  @SuppressWarnings({"AnnotateFormatMethod", "FormatStringAnnotation"})
   void check(boolean condition, Rule rule, String message, Object... arguments) {
     if (!condition) {
       loop.fail(rule.name(), format(message, arguments), null);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class QuorumVerdictTest {
     "5, 00111, 0, 00111",
     "5, 11001, 00111, 11001"
   })
+  @Tag("integration")
   void agreesWithTheOracleInEveryState(int size, String voters, String outgoing, String target) {
     int kinds = Truth.values().length;
     for (int code = 0; code < Math.pow(kinds, size - 1); code++) {

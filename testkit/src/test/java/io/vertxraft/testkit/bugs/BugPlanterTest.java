@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertxraft.consensus.Quorum;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("deprecation")
+@Tag("integration")
 class BugPlanterTest {
   private static final String QUORUM = "io.vertxraft.consensus.Quorum";
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Exhausts the presets with reduced bounds, and checks that each reaches its subject. */
 @SuppressWarnings("deprecation")
+@Tag("integration")
 class ExchangeSearchTest {
   private static ExchangeSearch search(GroupPreset preset, String bounds) {
     return new ExchangeSearch(

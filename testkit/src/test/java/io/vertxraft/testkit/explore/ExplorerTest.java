@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("deprecation")
+@Tag("integration")
 class ExplorerTest {
   private static final Bounds TINY =
       Bounds.builder().values(1).timeouts(1).restarts(1).slowWrites(1).inFlight(1).build();

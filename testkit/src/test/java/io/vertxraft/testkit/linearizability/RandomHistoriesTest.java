@@ -13,6 +13,7 @@ import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class RandomHistoriesTest {
   private static <S, I, O> CheckResult check(
       Model<S, I, O> model, List<Operation<I, O>> operations) {

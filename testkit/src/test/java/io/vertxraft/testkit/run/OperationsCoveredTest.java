@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every administrative operation and every kind of log entry is part of some profile. */
+@Tag("integration")
 class OperationsCoveredTest {
   /** The fault through which random runs call each administrative method. */
   private static final Map<String, FaultKind> FAULTS =

@@ -12,9 +12,11 @@ import io.vertxraft.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulator's reports about application state machines. */
+@Tag("integration")
 class RaftSimulationTest {
   /** A sum with a configurable bug. */
   private static class Sum implements StateMachine {

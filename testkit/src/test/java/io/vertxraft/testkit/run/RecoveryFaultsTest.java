@@ -6,9 +6,11 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.testkit.run.Trigger.State;
 import io.vertxraft.testkit.sim.WorldMark;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults that wait for a state, and the two cases in which a run demands less. */
+@Tag("integration")
 class RecoveryFaultsTest {
   private static final SimulationPlan CALM =
       Simulation.plan(3, Profile.CALM, 10_000, 3).withChoices(List.of());

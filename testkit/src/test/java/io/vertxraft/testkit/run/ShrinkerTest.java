@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failing plan shrinks, and survives a round trip through JSON. */
+@Tag("integration")
 class ShrinkerTest {
   private static final SimulationPlan PLAN = Simulation.plan(5, Profile.DEFAULT, 30_000);
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * <p>System properties: {@code sim.first} and {@code sim.seeds} choose the batch, {@code
  * sim.seconds} one length for all its runs. For a single seed in detail there is the command line.
  */
+@Tag("integration")
 class SimulationTest {
   private static final long MS = 1_000 * Long.getLong("sim.seconds", 0);
   private static final int THREADS = Runtime.getRuntime().availableProcessors();

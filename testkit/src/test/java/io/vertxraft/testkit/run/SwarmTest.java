@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The distribution of the plans that seeds generate. */
+@Tag("integration")
 class SwarmTest {
   private static List<SimulationPlan> plans(Profile profile) {
     return LongStream.rangeClosed(1, 300)

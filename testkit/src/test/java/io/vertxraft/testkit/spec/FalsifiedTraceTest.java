@@ -11,11 +11,13 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A legal history in which one value is falsified: none may go unchecked. */
+@Tag("integration")
 class FalsifiedTraceTest {
   /** The lines that start the group; the checker accepts any initial state. */
   private static final int STARTS = 3;

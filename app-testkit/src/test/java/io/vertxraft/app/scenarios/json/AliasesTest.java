@@ -26,6 +26,7 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class AliasesTest {
         IndexedSeats.class,
         LastSeat.class
       })
+  @Tag("integration")
   void restartsChangeNoReply(Class<? extends Program> type) {
     ProgramsTest.run(type);
   }
@@ -259,7 +261,6 @@ class AliasesTest {
     }
   }
 
-  @SuppressWarnings("JdkObsolete") // Book declares a SortedMap, as applications do.
   static class ConstantWeights implements Program {
     final Book weights = new Book(new TreeMap<>(Map.of("0", 2, "1", 1, "2", 4, "3", 3)));
     final Set<String> ranked = new TreeSet<>(Comparator.comparing(weights.entries()::get));

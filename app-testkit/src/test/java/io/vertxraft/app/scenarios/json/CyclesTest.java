@@ -38,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cycles load as cycles, and sharing takes no more time or space than its objects. */
@@ -184,6 +185,7 @@ class CyclesTest {
   }
 
   @Test
+  @Tag("integration")
   void aGeneratedGraphKeepsItsStructureAndChecksum() throws Exception {
     RaftModel<State> reordering = migrating(json -> json.put("admin", json.remove("admin")).copy());
     for (int seed = 0; seed < Integer.getInteger("graphs", 150); seed++) {

@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** For random types and values: a state is rejected, or it behaves the same after a load. */
+@Tag("integration")
 class GeneratedStatesTest {
   private static final int TYPES = RandomTypes.PINNED + 20;
   private static final int VALUES_PER_TYPE = 8;

@@ -219,7 +219,6 @@ class InitializedObjectsTest {
     List<Integer> second = NONE;
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // as such programs do
     public Object step(int i) {
       if (i > 1) {
         first = first == NONE ? new ArrayList<>() : first;

@@ -61,7 +61,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot keeps the identities and classes that JSON alone would lose. */
-@SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate"}) // as applications write them
 class ObjectGraphTest {
   enum Flag {
     GIFT
@@ -470,7 +469,6 @@ class ObjectGraphTest {
     assertThat(model.read(new Sorted(true)).names()).containsExactly("b", "aa", "ccc");
   }
 
-  @SuppressWarnings("NonApiType") // as applications write it
   record Bids(
       ConcurrentNavigableMap<Long, Long> sorted,
       ConcurrentSkipListSet<Long> prices,

@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes keep their order, and a handler must not depend on that of a hash table. */
 class OrderTest {
-  @SuppressWarnings("NonApiType") // as applications write it
   static class Pool {
     final HashMap<Integer, Long> load = new HashMap<>(Map.of(1, 0L, 2, 0L, 3, 0L));
     final Set<String> zones = Set.of("a", "b");

@@ -199,7 +199,6 @@ public final class RandomTypes {
     return instance == null ? constructor.newInstance(arguments.toArray()) : instance;
   }
 
-  @SuppressWarnings("JdkObsolete") // applications use LinkedList
   private Object container(ParameterizedType type) {
     Class<?> raw = (Class<?>) type.getRawType();
     if (raw == List.class) {

@@ -512,7 +512,6 @@ class TransientViewsTest {
     }
   }
 
-  @SuppressWarnings("JdkObsolete") // its reversed view is of another kind
   static class ReversedLists implements Program {
     final List<Integer> array = new ArrayList<>();
     final List<Integer> linked = new LinkedList<>();

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -54,6 +55,7 @@ class ConversionTest {
   }
 
   @Test
+  @Tag("integration")
   void aChainOfConversionsSurvivesFaults() {
     AppSimulation.of(scaled(2, CENTS).version(3))
         .writes(random -> new Deposit(1))

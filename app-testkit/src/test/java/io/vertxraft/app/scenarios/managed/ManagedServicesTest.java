@@ -10,10 +10,12 @@ import io.vertxraft.app.testkit.TestModel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three applications give the same results with a managed state as on plain collections. */
+@Tag("integration")
 class ManagedServicesTest {
   private final Random random = new Random(7);
 

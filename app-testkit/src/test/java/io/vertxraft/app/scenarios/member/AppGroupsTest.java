@@ -40,9 +40,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A model as the state machine of many groups. */
+@Tag("integration")
 class AppGroupsTest {
   private final Vertx vertx = PausingClock.install(Vertx.vertx());
 

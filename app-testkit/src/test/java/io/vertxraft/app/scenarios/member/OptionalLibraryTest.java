@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Programs with a JSON model on the module path do not require the persistent collections. */
+@Tag("integration")
 class OptionalLibraryTest {
   /** Schedules a timer, restarts, and counts the events when it fires. */
   public static final class Program implements Callable<Integer> {

@@ -52,6 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three members with real storage and ports, each on a Vert.x of its own. */
+@Tag("integration")
 class StartAndStopTest {
   private static final List<String> IDS = List.of("n1", "n2", "n3");
   private static final int WRITERS = 8;

@@ -22,10 +22,12 @@ import io.vertxraft.app.scenarios.Shop;
 import io.vertxraft.testkit.FreePorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ports of a member in the metrics of the application's Vert.x. */
+@Tag("integration")
 class VertxMetricsTest {
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final MicrometerMetricsOptions metrics =

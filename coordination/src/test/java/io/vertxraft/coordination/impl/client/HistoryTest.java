@@ -11,12 +11,14 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Voters that lose their data or change their format, in virtual time. */
+@Tag("integration")
 class HistoryTest {
   private final SimGroup group = new SimGroup();
 

@@ -8,11 +8,13 @@ import io.vertxraft.coordination.Coordination;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The figures of a job and the report of a wrong clock, in virtual time. */
+@Tag("integration")
 class JobMonitorTest {
   private static final String MINUTELY = "* * * * *";
 

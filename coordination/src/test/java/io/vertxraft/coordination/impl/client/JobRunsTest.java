@@ -12,11 +12,13 @@ import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How runs stop, fail and are requested, in virtual time. The test completes each run. */
+@Tag("integration")
 class JobRunsTest {
   private static final String MINUTELY = "* * * * *";
 

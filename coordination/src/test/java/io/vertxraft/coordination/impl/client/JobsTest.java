@@ -6,9 +6,11 @@ import io.vertx.core.Promise;
 import io.vertxraft.coordination.impl.codec.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A job that is due every minute, in virtual time. */
+@Tag("integration")
 class JobsTest {
   private static final Schedule EVERY_MINUTE = CronSchedule.parse("j", "* * * * *", "UTC");
 

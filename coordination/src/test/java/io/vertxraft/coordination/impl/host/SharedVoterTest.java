@@ -9,9 +9,11 @@ import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class SharedVoterTest {
   @Test
   void aVoterWaitsForAPredecessorThatIsClosing(@TempDir Path directory) throws TimeoutException {

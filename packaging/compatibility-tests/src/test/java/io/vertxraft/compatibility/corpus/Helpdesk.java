@@ -13,7 +13,6 @@ import java.util.Properties;
 import java.util.Stack;
 
 /** Keeps tickets in JavaBeans with the older classes of the JDK. */
-@SuppressWarnings({"JavaUtilDate", "JdkObsolete"})
 public final class Helpdesk implements Sample {
   static class Entity {
     private long id;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Judges command lines without starting a server. */
+@Tag("integration")
 class ExposureTest {
   private static final String HTTPS = " --http-tls-cert FILE --http-tls-key FILE";
   private static final String PEER_TLS = " --tls-cert FILE --tls-key FILE --tls-ca FILE";

@@ -16,8 +16,10 @@ import io.vertxraft.impl.quorum.Observation;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class MemberAssemblyTest {
   private final Vertx vertx = Vertx.vertx();
   private final List<String> closed = new CopyOnWriteArrayList<>();

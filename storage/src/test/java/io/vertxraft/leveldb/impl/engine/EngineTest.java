@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks the Java engine against a sorted map and against the native library. More random runs with
  * {@code -Dengine.seeds=100}.
  */
+@Tag("integration")
 class EngineTest {
   private static final int SEEDS = Integer.getInteger("engine.seeds", 2);
   private static final int BUFFER_BYTES = 64 * 1024;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few seeds of the simulation of hosts; {@code .ci/simulate} runs more. */
+@Tag("integration")
 class HostSimulationTest {
   /** Further seeds, up to the maximum, run only while a mark is missing. */
   private static final int SEEDS_MIN = Integer.getInteger("hosts.seeds", 2);

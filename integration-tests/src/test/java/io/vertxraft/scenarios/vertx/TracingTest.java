@@ -90,7 +90,6 @@ class TracingTest {
   }
 
   /** Handles a request as a Vert.x server does: on a duplicated context with an active span. */
-  @SuppressWarnings("MustBeClosedChecker")
   private <T> Future<Request<T>> request(ContextInternal on, Supplier<Future<T>> handler) {
     Promise<Request<T>> done = Promise.promise();
     ContextInternal context = on.duplicate();
