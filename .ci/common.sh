@@ -16,8 +16,14 @@
 
 extended() { [[ ${CI_EXTENDED:-} == true ]]; }
 
-# Returns whether .ci/run runs the stage.
-selected() { [[ "$CI_STAGES " == *" $1 "* ]]; }
+# Returns whether .ci/run runs any of the stages.
+selected() {
+  local name
+  for name in "$@"; do
+    if [[ "$CI_STAGES " == *" $name "* ]]; then return; fi
+  done
+  return 1
+}
 
 fail() {
   echo "$*" >&2

@@ -8,6 +8,11 @@ module_times() {
     if (seconds >= 10) printf "           %-32s %4d s\n", $1, seconds }'
 }
 
+# Prints the ten slowest test classes of a Maven log.
+slowest_classes() {
+  sed -nE 's/.*Time elapsed: ([0-9.]+) s.* -- in io\.vertxraft\.([^$]+)$/\1 s \2/p' "$1" | LC_ALL=C sort -rn | sed -n 1,10p
+}
+
 # cause_of_failure STAGE LOG: prints the first failed tests and Maven goals, or else the end of the log.
 cause_of_failure() {
   local lines
