@@ -19,6 +19,29 @@ class CoverageTest {
   }
 
   @Test
+  void everyRequiredMarkExistsAndIsListedOnce() {
+    for (Profile profile : Profile.values()) {
+      assertThat(RequiredMarks.of(profile))
+          .as("the marks of %s", profile)
+          .doesNotHaveDuplicates()
+          .isSubsetOf(nothingReached.counts().keySet());
+    }
+  }
+
+  @Test
+  void eitherOutcomeOfAnUnsyncedRenameSuffices() {
+    String[] outcomes = {"SNAPSHOT_NAME_KEPT", "SNAPSHOT_NAME_LOST"};
+    assertThat(nothingReached.missed(Profile.SNAPSHOTS)).contains(outcomes);
+
+    for (String outcome : outcomes) {
+      Coverage coverage = new Coverage();
+      coverage.add(outcome, 1);
+
+      assertThat(coverage.missed(Profile.SNAPSHOTS)).doesNotContain(outcomes);
+    }
+  }
+
+  @Test
   void theProfilesOfCiRequireEveryMarkThatIsNotLeftToScriptedScenarios() {
     Set<String> optional = new TreeSet<>(nothingReached.counts().keySet());
     Stream.of(
@@ -31,6 +54,7 @@ class CoverageTest {
         .forEach(optional::remove);
 
     assertThat(optional)
+        .as("the marks that RequiredMarks lists for no profile of CI")
         .containsExactlyInAnyOrder(
             "OLD_GROUP_IDENTIFIED",
             "SNAPSHOT_OF_LATER_TERM",
