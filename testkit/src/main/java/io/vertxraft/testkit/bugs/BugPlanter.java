@@ -42,11 +42,7 @@ public final class BugPlanter {
               "bug '%s' cannot be injected because it needs the unimplemented feature %s",
               bug.name(), bug.rule()));
     }
-    Map<String, String> changed = new LinkedHashMap<>();
-    for (SourceEdit edit : bug.edits()) {
-      String text = changed.get(edit.className());
-      changed.put(edit.className(), apply(bug, edit, text == null ? sourceOf(bug, edit) : text));
-    }
+    Map<String, String> changed = edit(sources, bug);
     try {
       return new PlantedProduct(
           bug, new PlantedLoader(compiler.compile(changed), BugPlanter.class.getClassLoader()));
@@ -56,7 +52,18 @@ public final class BugPlanter {
     }
   }
 
-  private String sourceOf(PlantedBug bug, SourceEdit edit) {
+  /** Returns the source of each class that a bug changes, with its edits. Needs no compiler. */
+  static Map<String, String> edit(ProductSources sources, PlantedBug bug) {
+    Map<String, String> changed = new LinkedHashMap<>();
+    for (SourceEdit edit : bug.edits()) {
+      String text = changed.get(edit.className());
+      changed.put(
+          edit.className(), apply(bug, edit, text == null ? sourceOf(sources, bug, edit) : text));
+    }
+    return changed;
+  }
+
+  private static String sourceOf(ProductSources sources, PlantedBug bug, SourceEdit edit) {
     String text = sources.find(edit.className());
     if (text == null) {
       throw new PlantingException(

@@ -4,29 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each scenario finds its injected bug, and passes without it. */
+/**
+ * Each scenario finds its injected bug, and passes without it. The property {@code tests.quarter}
+ * selects a {@link Quarter} of the bugs.
+ */
 @SuppressWarnings("deprecation")
 class BugBankTest {
   private static final BugPlanter PLANTER = new BugPlanter();
 
-  static Stream<PlantedBug> plantable() {
-    return BugBank.plantable().stream();
+  static List<PlantedBug> plantable() {
+    return Quarter.of(BugBank.plantable());
+  }
+
+  static List<PlantedBug> notInjectedByBugHuntTest() {
+    return Quarter.of(
+        BugBank.plantable().stream().filter(bug -> !BugHuntTest.injects(bug)).toList());
   }
 
   @ParameterizedTest
-  @MethodSource("plantable")
+  @MethodSource("notInjectedByBugHuntTest")
   @Tag("search")
   void itsScenarioFindsTheBug(PlantedBug bug) {
-    Optional<Finding> found = PLANTER.plant(bug).playScenario();
+    requireThatTheScenarioFindsTheBug(PLANTER.plant(bug));
+  }
 
-    assertThat(found)
+  static void requireThatTheScenarioFindsTheBug(PlantedProduct product) {
+    PlantedBug bug = product.bug();
+
+    assertThat(product.playScenario())
         .as(bug.name() + ": " + bug.description())
         .map(Finding::rule)
         .contains(bug.rule());

@@ -1,6 +1,7 @@
 package io.vertxraft.testkit.bugs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -8,12 +9,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random runs find injected bugs without a scenario. */
+/**
+ * Random runs find injected bugs without a scenario. The scenarios of these bugs are played here
+ * too, so that each bug is compiled and loaded once. The property {@code tests.quarter} selects a
+ * {@link Quarter} of the bugs.
+ */
 @SuppressWarnings("deprecation")
 @Tag("search")
 class BugHuntTest {
@@ -21,60 +28,80 @@ class BugHuntTest {
   private static final int SEEDS_MAX = 300;
   private static final BugPlanter PLANTER = new BugPlanter();
 
+  /** Each bug with a seed that is known to find it. */
+  private static final List<Arguments> SHORT_SEARCHES =
+      List.of(
+          arguments("two-votes-in-a-term", 20),
+          arguments("vote-not-persisted", 22),
+          arguments("term-not-persisted", 1),
+          arguments("term-not-raised", 1),
+          arguments("heartbeat-commits-unproven-entries", 2),
+          arguments("append-commits-unproven-entries", 8),
+          arguments("commit-of-earlier-terms", 4),
+          arguments("commit-without-quorum", 1),
+          arguments("match-index-starts-at-last", 1),
+          arguments("leader-counts-before-its-disk", 1),
+          arguments("reply-before-durable", 1),
+          arguments("repeated-append-confirmed-early", 1),
+          arguments("reply-to-the-wrong-proposal", 3),
+          arguments("stale-vote-counted", 48),
+          arguments("repeated-vote-refused", 8),
+          arguments("pre-vote-against-a-live-leader", 1),
+          arguments("stale-confirmation-counted", 41),
+          arguments("progress-of-an-earlier-reign", 2),
+          arguments("snapshot-ahead-of-log-at-start", 27),
+          arguments("append-before-snapshot-misplaced", 63),
+          arguments("load-not-awaited", 2),
+          arguments("log-cut-although-save-failed", 2),
+          arguments("log-cut-to-the-newest-snapshot", 2),
+          arguments("snapshot-says-a-later-index", 2));
+
+  /** The same, with the rule that the seed violates. */
+  private static final List<Arguments> LONG_SEARCHES =
+      List.of(
+          arguments("wiped-voter-counts-itself", 318, "I5"),
+          arguments("bootstrap-without-listening", 216, "I16"),
+          arguments("existing-group-forgotten", 257, "I16"),
+          arguments("existing-group-not-recorded", 684, "I16"),
+          arguments("lease-by-own-timeout", 89, "I10"),
+          arguments("promise-shortened-by-a-restart", 606, "I10"),
+          arguments("foreign-leader-stops-a-member", 3, "I17"),
+          arguments("non-member-obeyed", 3, "I17"),
+          arguments("removed-node-forwards", 3, "I17"),
+          arguments("distant-member-never-promoted", 688, "L3"),
+          arguments("leaving-full-member-awaited-forever", 3, "L3"),
+          arguments("change-accepted-although-writes-stop", 22, "L3"),
+          arguments("learner-removed-before-its-replacement", 207, "I18"),
+          arguments("unknown-id-accepted", 25, "I18"),
+          arguments("restored-group-unbound", 8, "I22"),
+          arguments("readiness-chases-commit-index", 4, "L6"),
+          arguments("figure-eight-taken-for-restore", 3, "I24"),
+          arguments("waiting-reads-forgotten", 4, "L6"),
+          arguments("failed-member-promoted", 8, "I25"),
+          arguments("session-limit-after-the-log", 4, "I6"));
+
+  /** Returns whether this class injects a bug, and therefore also plays its scenario. */
+  static boolean injects(PlantedBug bug) {
+    return Stream.concat(SHORT_SEARCHES.stream(), LONG_SEARCHES.stream())
+        .anyMatch(search -> search.get()[0].equals(bug.name()));
+  }
+
+  static List<Arguments> shortSearches() {
+    return Quarter.of(SHORT_SEARCHES);
+  }
+
+  static List<Arguments> longSearches() {
+    return Quarter.of(LONG_SEARCHES);
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "two-votes-in-a-term, 20",
-    "vote-not-persisted, 22",
-    "term-not-persisted, 1",
-    "term-not-raised, 1",
-    "heartbeat-commits-unproven-entries, 2",
-    "append-commits-unproven-entries, 8",
-    "commit-of-earlier-terms, 4",
-    "commit-without-quorum, 1",
-    "match-index-starts-at-last, 1",
-    "leader-counts-before-its-disk, 1",
-    "reply-before-durable, 1",
-    "repeated-append-confirmed-early, 1",
-    "reply-to-the-wrong-proposal, 3",
-    "stale-vote-counted, 48",
-    "repeated-vote-refused, 8",
-    "pre-vote-against-a-live-leader, 1",
-    "stale-confirmation-counted, 41",
-    "progress-of-an-earlier-reign, 2",
-    "snapshot-ahead-of-log-at-start, 27",
-    "append-before-snapshot-misplaced, 63",
-    "load-not-awaited, 2",
-    "log-cut-although-save-failed, 2",
-    "log-cut-to-the-newest-snapshot, 2",
-    "snapshot-says-a-later-index, 2"
-  })
+  @MethodSource("shortSearches")
   void oneOfTheFirst300SeedsFindsIt(String name, long knownSeed) {
     assertThat(search(name, knownSeed, SEEDS_MAX, MS)).as(name).isPresent();
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "wiped-voter-counts-itself, 318, I5",
-    "bootstrap-without-listening, 216, I16",
-    "existing-group-forgotten, 257, I16",
-    "existing-group-not-recorded, 684, I16",
-    "lease-by-own-timeout, 89, I10",
-    "promise-shortened-by-a-restart, 606, I10",
-    "foreign-leader-stops-a-member, 3, I17",
-    "non-member-obeyed, 3, I17",
-    "removed-node-forwards, 3, I17",
-    "distant-member-never-promoted, 688, L3",
-    "leaving-full-member-awaited-forever, 3, L3",
-    "change-accepted-although-writes-stop, 22, L3",
-    "learner-removed-before-its-replacement, 207, I18",
-    "unknown-id-accepted, 25, I18",
-    "restored-group-unbound, 8, I22",
-    "readiness-chases-commit-index, 4, L6",
-    "figure-eight-taken-for-restore, 3, I24",
-    "waiting-reads-forgotten, 4, L6",
-    "failed-member-promoted, 8, I25",
-    "session-limit-after-the-log, 4, I6"
-  })
+  @MethodSource("longSearches")
   void oneOfTheFirst2000SeedsFindsIt(String name, long knownSeed, String rule) {
     assertThat(search(name, knownSeed, 2_000, 0)).map(Finding::rule).contains(rule);
   }
@@ -85,6 +112,7 @@ class BugHuntTest {
    */
   private static Optional<Finding> search(String name, long knownSeed, int seedsMax, long ms) {
     PlantedProduct product = PLANTER.plant(BugBank.find(name));
+    BugBankTest.requireThatTheScenarioFindsTheBug(product);
     for (int i = 0; i < seedsMax; i++) {
       long seed = (knownSeed - 1 + i) % seedsMax + 1;
       Optional<Finding> found = product.simulate(seed, ms);

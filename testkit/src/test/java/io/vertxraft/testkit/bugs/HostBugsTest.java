@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each injected bug of hosts is found by its script, and the product passes all scripts. */
+/**
+ * Each injected bug of hosts is found by its script, and the product passes all scripts. The
+ * property {@code tests.quarter} selects a {@link Quarter} of the bugs.
+ */
 @SuppressWarnings("deprecation")
 @Tag("search")
 class HostBugsTest {
@@ -17,9 +20,9 @@ class HostBugsTest {
 
   static List<HostBug> bugs() {
     String only = System.getProperty("hosts.bug");
-    return HostBugs.all().stream()
-        .filter(bug -> only == null || bug.script().equals(only))
-        .toList();
+    return only == null
+        ? Quarter.of(HostBugs.all())
+        : HostBugs.all().stream().filter(bug -> bug.script().equals(only)).toList();
   }
 
   @ParameterizedTest

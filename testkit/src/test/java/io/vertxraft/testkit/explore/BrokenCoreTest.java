@@ -26,75 +26,47 @@ class BrokenCoreTest {
   }
 
   private MutantCore figure8Forgotten() {
-    return MutantCore.of(
-        directory, "Leader.java", "log.termAt(index) != state.term()", "log.termAt(index) < 0");
+    return MutantCore.of(directory, Mutation.OLD_TERM_COMMITTED_BY_COUNTING);
   }
 
   @Test
   void a_member_that_votes_twice_in_a_term_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "Role.java",
-            "state.votedFor() == null || state.votedFor().equals(from);",
-            "true;");
+    MutantCore mutant = MutantCore.of(directory, Mutation.SECOND_VOTE_IN_A_TERM);
 
     assertThat(mutant.explore("beginning")).contains("one vote per term: vote of term 1 changed");
   }
 
   @Test
   void a_voter_that_does_not_compare_logs_elects_a_leader_without_committed_entries() {
-    MutantCore mutant =
-        MutantCore.of(directory, "Role.java", "granted = free && upToDate", "granted = free");
+    MutantCore mutant = MutantCore.of(directory, Mutation.LOGS_NOT_COMPARED);
 
     assertThat(mutant.explore("replication")).contains("leader completeness");
   }
 
   @Test
   void a_vote_that_is_sent_but_not_persisted_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "MemberState.java",
-            "      votedFor = candidate;\n      hardStateChanged = true;",
-            "      votedFor = candidate;");
+    MutantCore mutant = MutantCore.of(directory, Mutation.VOTE_NOT_PERSISTED);
 
     assertThat(mutant.explore("beginning")).contains("sent a vote that is not durable");
   }
 
   @Test
   void a_confirmation_that_leaves_before_the_write_is_durable_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "Effects.java",
-            "new Outbound(to, message).addTo(whenDurable);",
-            "(message instanceof io.vertxraft.protocol.AppendEntriesReply ? sends : whenDurable)"
-                + ".add(new Outbound(to, message));");
+    MutantCore mutant = MutantCore.of(directory, Mutation.ACKNOWLEDGED_BEFORE_DURABLE);
 
     assertThat(mutant.explore("slow-disk")).contains("acknowledged entries that are not durable");
   }
 
   @Test
   void a_leader_that_counts_its_own_copy_before_it_is_durable_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "Leader.java",
-            "reachedValue(log.durableIndex(),",
-            "reachedValue(log.lastIndex(),");
+    MutantCore mutant = MutantCore.of(directory, Mutation.LEADER_COUNTS_BEFORE_DURABLE);
 
     assertThat(mutant.explore("slow-disk")).contains("durability: committed [1-");
   }
 
   @Test
   void a_follower_that_commits_entries_its_leader_has_not_confirmed_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "Follower.java",
-            "commitTo(Math.min(message.leaderCommit(), verifiedIndex));",
-            "commitTo(Math.min(message.leaderCommit(), log.lastIndex()));");
+    MutantCore mutant = MutantCore.of(directory, Mutation.UNVERIFIED_ENTRIES_COMMITTED);
 
     assertThat(mutant.explore("replication", "values=0", "timeouts=2", "restarts=0"))
         .contains("state machine safety");
@@ -102,12 +74,7 @@ class BrokenCoreTest {
 
   @Test
   void a_core_that_breaks_its_own_invariant_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "Follower.java",
-            "log.truncateFrom(entry.index());",
-            "state.requireInvariant(false, \"conflict met\", entry.index());");
+    MutantCore mutant = MutantCore.of(directory, Mutation.OWN_INVARIANT_BROKEN);
 
     assertThat(mutant.explore("figure-8", "restarts=0"))
         .contains("the core failed")

@@ -17,12 +17,7 @@ class BrokenGroupTest {
 
   @Test
   void a_wiped_voter_that_counts_itself_by_its_id_is_elected_without_committed_entries() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "Voters.java",
-            "if (inForce.isKnown()) {",
-            "if (inForce.isKnown() && !id.equals(state.nodeId())) {");
+    MutantCore mutant = MutantCore.of(directory, Mutation.WIPED_VOTER_COUNTS_ITSELF);
 
     assertThat(mutant.explore("refill-restart", "restarts=0"))
         .contains("leader completeness", "restart with an empty disk");
@@ -30,12 +25,7 @@ class BrokenGroupTest {
 
   @Test
   void a_half_refilled_voter_that_campaigns_as_a_learner_and_counts_its_own_vote_is_found() {
-    MutantCore mutant =
-        MutantCore.of(directory, "MemberState.java", " && self.matches(incarnation);", ";")
-            .and(
-                "Ballots.java",
-                "if (state.voters().counts(id, incarnation))",
-                "if (id.equals(state.nodeId()) || state.voters().counts(id, incarnation))");
+    MutantCore mutant = MutantCore.of(directory, Mutation.HALF_REFILLED_VOTER_COUNTS_ITSELF);
 
     assertThat(mutant.explore("disk-loss", "values=2", "cuts=1"))
         .contains("leader completeness", "restart with an empty disk", "LEARNER_CAMPAIGNED");
@@ -43,8 +33,7 @@ class BrokenGroupTest {
 
   @Test
   void a_sole_initial_member_that_bootstraps_whenever_it_is_empty_creates_a_second_group() {
-    MutantCore mutant =
-        MutantCore.of(directory, "MemberState.java", "&& bootstrap.mayBootstrap(now);", ";");
+    MutantCore mutant = MutantCore.of(directory, Mutation.EMPTY_MEMBER_ALWAYS_BOOTSTRAPS);
 
     assertThat(mutant.explore("growth")).contains("second group: a commits [");
     assertThat(mutant.explore("growth", "never=1")).contains("second group: a commits [");
@@ -52,8 +41,7 @@ class BrokenGroupTest {
 
   @Test
   void an_empty_node_that_forgets_the_group_in_a_restart_creates_a_second_group() {
-    MutantCore mutant =
-        MutantCore.of(directory, "BootstrapGuard.java", "state.effects().discovered(group);", "");
+    MutantCore mutant = MutantCore.of(directory, Mutation.GROUP_FORGOTTEN_IN_A_RESTART);
 
     assertThat(mutant.explore("empty-majority"))
         .contains("second group")
@@ -62,12 +50,7 @@ class BrokenGroupTest {
 
   @Test
   void an_empty_node_that_forgets_the_group_after_a_timeout_creates_a_second_group() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "BootstrapGuard.java",
-            "return isWilling() && !isListening(now);",
-            "return isWilling() || state.introductions().isOver(now);");
+    MutantCore mutant = MutantCore.of(directory, Mutation.GROUP_FORGOTTEN_AFTER_A_TIMEOUT);
 
     assertThat(mutant.explore("empty-majority", "handshakes=1", "restarts=0"))
         .contains("second group");
@@ -75,12 +58,7 @@ class BrokenGroupTest {
 
   @Test
   void a_restored_group_that_starts_without_an_identity_counts_the_vote_of_an_emptied_member() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "BootstrapGuard.java",
-            "log.lastIndex() < IndexGap.INDEXES_MIN ||",
-            "true ||");
+    MutantCore mutant = MutantCore.of(directory, Mutation.RESTORED_WITHOUT_IDENTITY);
 
     assertThat(mutant.explore("restore"))
         .contains("election safety: c is the second leader", "restart with an empty disk");
@@ -88,9 +66,7 @@ class BrokenGroupTest {
 
   @Test
   void a_handshake_that_takes_figure_8_for_another_history_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory, "Histories.java", "if (fork <= bound", "if (fork != LogHistory.NO_FORK");
+    MutantCore mutant = MutantCore.of(directory, Mutation.FIGURE_8_TAKEN_FOR_ANOTHER_HISTORY);
 
     assertThat(mutant.explore("divergent-logs"))
         .contains("healthy member reported as foreign", "another history");
@@ -98,12 +74,7 @@ class BrokenGroupTest {
 
   @Test
   void a_member_that_takes_the_group_of_its_own_first_entry_for_another_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "BootstrapGuard.java",
-            "isOfOtherGroup(origin) && origin.groupId() != winningRival && !isRival(from, origin);",
-            "firstEntry().isKnown();");
+    MutantCore mutant = MutantCore.of(directory, Mutation.OWN_GROUP_TAKEN_FOR_ANOTHER);
 
     assertThat(mutant.explore("bootstrap"))
         .contains("healthy member reported as foreign", "another group");
@@ -111,12 +82,7 @@ class BrokenGroupTest {
 
   @Test
   void a_leader_that_commits_without_the_outgoing_voters_is_found() {
-    MutantCore mutant =
-        MutantCore.of(
-            directory,
-            "Quorum.java",
-            "Math.min(incoming, reachedValue(configuration.outgoing(), value))",
-            "incoming");
+    MutantCore mutant = MutantCore.of(directory, Mutation.OUTGOING_VOTERS_IGNORED);
 
     assertThat(mutant.explore("joint-restart", "restarts=0"))
         .contains("leader completeness", "membership request -b-c");

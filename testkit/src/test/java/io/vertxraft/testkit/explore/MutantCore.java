@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -31,40 +30,25 @@ import javax.tools.ToolProvider;
  */
 @SuppressWarnings("deprecation")
 final class MutantCore {
-  private static final Path SOURCES = Path.of("../consensus/src/main/java/io/vertxraft/consensus");
-
   private final Path classes;
 
   private MutantCore(Path classes) {
     this.classes = classes;
   }
 
-  /** Compiles {@code file} of the core into {@code directory} with {@code line} replaced. */
-  static MutantCore of(Path directory, String file, String line, String replacement) {
-    return of(directory, SOURCES.resolve(file), line, replacement);
-  }
-
-  /** The same for any source file of the core or the explorer. */
-  static MutantCore of(Path directory, Path file, String line, String replacement) {
+  /** Compiles the files that a mutation edits into {@code directory}. */
+  static MutantCore of(Path directory, Mutation mutation) {
     try {
-      String source = Files.readString(file);
-      assertThat(source.split(Pattern.quote(line), -1))
-          .as("%s contains once: %s", file, line)
-          .hasSize(2);
-      Path mutant =
-          Files.createDirectories(directory.resolve("source")).resolve(file.getFileName());
-      Files.writeString(mutant, source.replace(line, replacement));
+      Path sources = Files.createDirectories(directory.resolve("source"));
       Path classes = Files.createDirectories(directory.resolve("classes"));
-      compile(mutant, classes);
+      for (Mutation.Edit edit : mutation.edits) {
+        compile(
+            Files.writeString(sources.resolve(edit.file().getFileName()), edit.apply()), classes);
+      }
       return new MutantCore(classes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** Returns this mutant with a line of another file replaced as well. */
-  MutantCore and(String file, String line, String replacement) {
-    return of(classes.getParent(), file, line, replacement);
   }
 
   private static void compile(Path source, Path classes) throws IOException {
