@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Derives the history of a member that sends no lineage. Its terms have no ids. */
-@Since("0.1.0")
+@Since("0.0.6")
 public final class EarlierHistories {
   private EarlierHistories() {}
 

@@ -20,7 +20,7 @@ public enum PeerCapability {
   READ_ONLY_MODE(2),
 
   /** Configurations with a witness. A member without them stops at such an entry. */
-  @Since("0.1.0")
+  @Since("0.0.6")
   WITNESSES(3);
 
   private static final int NEWEST = values()[values().length - 1].level;
@@ -40,7 +40,7 @@ public enum PeerCapability {
   }
 
   /** Returns the level of a follower. Up to 0.0.5, a flag stands for each capability. */
-  @Since("0.1.0")
+  @Since("0.0.6")
   public static int levelOf(HeartbeatReply reply) {
     if (reply.protocolLevel() > 0) {
       return reply.protocolLevel();
@@ -54,7 +54,7 @@ public enum PeerCapability {
    * Returns the flags for leaders that read no level. A leader of 0.0.4 would also raise the format
    * version without a finalization, unless a follower calls its state unsaved.
    */
-  @Since("0.1.0")
+  @Since("0.0.6")
   public static int flags(int formatVersion) {
     return HeartbeatReply.CONFIGURATIONS
         | HeartbeatReply.READ_ONLY_MODE

@@ -18,7 +18,7 @@ public final class EarlierHosts {
   }
 
   /** Returns whether a registry of this format records zones, drains and numbers of replicas. */
-  @Since("0.1.0")
+  @Since("0.0.6")
   public static boolean recordsIntent(int formatVersion) {
     return formatVersion > 0;
   }

@@ -13,7 +13,7 @@ public final class HeadFormat {
   public static final int MARKED = 2;
 
   /** For a JSON state with null keys, and a managed one, whose rows hold the timers. */
-  @Since("0.1.0")
+  @Since("0.0.6")
   public static final int EXTENDED = 3;
 
   private HeadFormat() {}

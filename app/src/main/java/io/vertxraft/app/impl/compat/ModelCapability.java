@@ -36,7 +36,7 @@ public enum ModelCapability {
   DETAILED_CHECKSUM(2),
 
   /** Snapshots of a JSON state hold null keys. Before, a state that has one cannot be saved. */
-  @Since("0.1.0")
+  @Since("0.0.6")
   NULL_KEYS(3);
 
   /** The newest format version. */

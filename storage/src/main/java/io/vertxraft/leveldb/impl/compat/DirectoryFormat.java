@@ -21,7 +21,7 @@ public final class DirectoryFormat {
   public static final int WITH_GAPS = 8;
 
   /** In a witness, and from the first configuration with one on. */
-  @Since("0.1.0")
+  @Since("0.0.6")
   public static final int WITH_WITNESS = 9;
 
   private DirectoryFormat() {}
