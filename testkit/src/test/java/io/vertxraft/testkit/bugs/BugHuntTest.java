@@ -31,11 +31,11 @@ class BugHuntTest {
   /** Each bug with a seed that is known to find it. */
   private static final List<Arguments> SHORT_SEARCHES =
       List.of(
-          arguments("two-votes-in-a-term", 20),
+          arguments("two-votes-in-a-term", 56),
           arguments("vote-not-persisted", 22),
           arguments("term-not-persisted", 1),
           arguments("term-not-raised", 1),
-          arguments("heartbeat-commits-unproven-entries", 2),
+          arguments("heartbeat-commits-unproven-entries", 3),
           arguments("append-commits-unproven-entries", 8),
           arguments("commit-of-earlier-terms", 4),
           arguments("commit-without-quorum", 1),
@@ -50,7 +50,7 @@ class BugHuntTest {
           arguments("stale-confirmation-counted", 41),
           arguments("progress-of-an-earlier-reign", 2),
           arguments("snapshot-ahead-of-log-at-start", 27),
-          arguments("append-before-snapshot-misplaced", 63),
+          arguments("append-before-snapshot-misplaced", 99),
           arguments("load-not-awaited", 2),
           arguments("log-cut-although-save-failed", 2),
           arguments("log-cut-to-the-newest-snapshot", 2),
