@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * The program behind {@code .ci/simulate}: {@code record DIRECTORY}, or {@code check DIRECTORY
- * FIRST_SEED SECONDS}. The directory holds {@code seeds.txt} and {@code plans}.
+ * FIRST_SEED CPU_SECONDS}. The directory holds {@code seeds.txt} and {@code plans}.
  */
 final class SeedRuns implements AutoCloseable {
   /** A strong reference, because a logger that is garbage collected loses its level. */
@@ -97,7 +97,7 @@ final class SeedRuns implements AutoCloseable {
         long seconds = Long.parseLong(arguments[3]);
         runs.replaySeeds();
         runs.replayPlans();
-        runs.runNewSeeds(Long.parseLong(arguments[2]), () -> runs.seconds() >= seconds);
+        runs.runNewSeeds(Long.parseLong(arguments[2]), () -> cpuSeconds() >= seconds);
       }
     } catch (Failure e) {
       if (e.getCause() != null) {
@@ -234,12 +234,14 @@ final class SeedRuns implements AutoCloseable {
     }
   }
 
-  private long seconds() {
-    return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+  /** Returns the processor time used, in which a busy machine gets as far as an idle one. */
+  private static long cpuSeconds() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toSeconds();
   }
 
   private void report(String text) {
-    out.println(format("%4d s  %s", seconds(), text));
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+    out.println(format("%4d s  %s", seconds, text));
   }
 
   @Override
