@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The bugs that are injected for the explorer. */
-@SuppressWarnings("ImmutableEnumChecker")
 enum Mutation {
   OLD_TERM_COMMITTED_BY_COUNTING(
       consensus("Leader.java", "log.termAt(index) != state.term()", "log.termAt(index) < 0")),
