@@ -34,16 +34,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * GracefulStop.install(vertx, httpServer);
  * }</pre>
  *
+ * <p>The node keeps everything until the code that could use it has stopped:
+ *
  * <ol>
- *   <li>The node withdraws. It reports that it is not ready, removes its event bus registrations
- *       and ephemeral entries, passes on the leaderships that have no leader task, and starts no
- *       more jobs. It keeps serving for the {@linkplain #setDelayMs delay}.
- *   <li>The given HTTP servers and the event bus finish their requests, and {@linkplain
- *       #addStream(HttpServerRequest) streams} end.
- *   <li>Job runs and lock actions finish, and then singletons stop. The node keeps their claims and
- *       locks until then.
- *   <li>The application's verticles are undeployed. Those that contain a member stop after it.
- *   <li>Clients finish their calls, members stop, sessions end, and Vert.x closes.
+ *   <li>Announce. Readiness fails, no job run or term begins, and the Raft leaderships without a
+ *       leader task move. Everything else works as before for the {@linkplain #setDelayMs delay}.
+ *   <li>Drain. The given HTTP servers stop accepting, and {@linkplain #addStream(HttpServerRequest)
+ *       streams} end. Open requests, job runs and lock actions finish.
+ *   <li>Stop. Singletons and leaders stop. Event bus consumers are withdrawn, and answer what they
+ *       have. New lock actions are refused, and running ones finish. Verticles are undeployed.
+ *   <li>Close. Clients, members and Vert.x close. The session ends, with its locks and ephemeral
+ *       entries.
  * </ol>
  *
  * <p>A step that fails or is late is logged, and the next one runs. {@code System.exit} blocks its
@@ -54,7 +55,7 @@ public final class GracefulStop {
   /** Default of {@link #setDelayMs}: {@value}. */
   public static final long DEFAULT_DELAY_MS = 1_000;
 
-  /** Default of {@link #setTimeoutMs}: {@value}. Container platforms kill a process after 30 s. */
+  /** Default of {@link #setTimeoutMs}: {@value}. Kubernetes kills a process after 30 s. */
   public static final long DEFAULT_TIMEOUT_MS = StopLimits.DEFAULT_TIMEOUT_MS;
 
   /** What runs on a blocked event loop never stops, so waiting longer gains nothing. */
@@ -129,8 +130,8 @@ public final class GracefulStop {
   }
 
   /**
-   * Sets the time limit for all steps after the delay. Requests get 40% of it. Job runs, singletons
-   * and lock actions get all but the last 16%.
+   * Sets the time limit of the drain, and again that of stopping the verticles. Job runs and lock
+   * actions that are shorter finish. Requests get 40% of it.
    *
    * @throws IllegalArgumentException if it is less than a second or more than a day
    */
@@ -148,9 +149,10 @@ public final class GracefulStop {
   }
 
   /**
-   * Adds a step to the withdrawal, such as leaving a service registry. A step runs on the context
-   * that has added it, and is removed with its verticle. If it is added outside Vert.x, it runs on
-   * a thread of its own and may block.
+   * Adds a step to the withdrawal, such as leaving a service registry or removing an ephemeral
+   * entry. The delay begins when it has ended, or after 40% of the timeout. A step runs on the
+   * context that has added it, and is removed with its verticle. If it is added outside Vert.x, it
+   * runs on a thread of its own and may block.
    */
   public GracefulStop onWithdraw(Callable<Future<?>> step) {
     return add(Phase.WITHDRAW, step);

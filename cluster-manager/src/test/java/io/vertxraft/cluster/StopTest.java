@@ -84,16 +84,51 @@ class StopTest extends ClusterTestBase {
   }
 
   @Test
-  void theWithdrawalHidesOnlyTheConsumersThatAnotherNodeReplaces() {
-    await(leaving.consume("shared").completion());
-    await(leaving.consume("own").completion());
+  void consumersReceivePublishedMessagesUntilTheWorkHasEnded() {
+    await(leaving.vertx.eventBus().consumer("news", accepted::tryComplete).completion());
+    await(staying.consume("news").completion());
+    Promise<Void> working = Promise.promise();
+    StopSequence.of(leaving.vertx)
+        .add(
+            StopSequence.Phase.WORK,
+            limitMs ->
+                Future.succeededFuture(working.tryComplete()).compose(x -> accepted.future()));
+    stop.onDrained(testEnded::future).stop();
+    await(working.future());
+
+    assertThat(consumersInGroup("news")).hasSize(2);
+    staying.vertx.eventBus().publish("news", "price");
+
+    assertThat(await(accepted.future()).body()).isEqualTo("price");
+    until("the withdrawal", () -> staying.consumersOf("news").equals(List.of(staying.id())));
+  }
+
+  @Test
+  void aPlainCloseHidesOnlyTheConsumersThatAnotherNodeReplaces() {
+    TestNode closing = node();
+    Promise<Void> stopping = Promise.promise();
+    await(
+        closing.vertx.deployVerticle(
+            new VerticleBase() {
+              @Override
+              public Future<?> start() {
+                return Future.all(
+                    closing.consume("shared").completion(), closing.consume("own").completion());
+              }
+
+              @Override
+              public Future<?> stop() {
+                stopping.complete();
+                return testEnded.future();
+              }
+            }));
     await(staying.consume("shared").completion());
 
-    await(stop.withdraw());
+    closing.vertx.close();
 
+    await(stopping.future());
     until("the withdrawal", () -> staying.consumersOf("shared").equals(List.of(staying.id())));
-    assertThat(staying.request("own")).isEqualTo(leaving.id());
-    assertThat(leaving.consumersOf("shared")).contains(leaving.id());
+    assertThat(staying.request("own")).isEqualTo(closing.id());
   }
 
   @Test

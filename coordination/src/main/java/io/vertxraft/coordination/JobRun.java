@@ -23,4 +23,13 @@ public interface JobRun {
 
   /** Returns a future that completes as soon as the run is not {@linkplain #isValid() valid}. */
   Future<Void> lost();
+
+  /**
+   * Returns whether this node has begun to stop. The run stays {@linkplain #isValid() valid} while
+   * the stop waits for it, so a long one may end early by itself. If it fails, another node repeats
+   * it, unless the job runs at most once. If it succeeds, it is done.
+   */
+  default boolean isStopping() {
+    return false;
+  }
 }

@@ -73,15 +73,18 @@ class DiscoveryTest {
   }
 
   @Test
-  void theWithdrawalEndsReadinessAndEphemeralEntriesButNotCallsOrWatches() {
+  void theWithdrawalEndsReadinessAndTheEntryThatItsHookRemovesButNothingElse() {
     HealthChecks checks =
         HealthChecks.create(vertx).register("node", 60_000, CoordinationMonitoring.readiness(a));
     result(map(a).put("a", "host:1", new PutOptions().setEphemeral(true)));
     map(a).watch().handler(entry -> seen.add(entry.value()));
     sees("host:1");
+    CoordinationMap<String, String> workers = a.map("workers", Codec.string(), Codec.string());
+    result(workers.put("a", "working", new PutOptions().setEphemeral(true)));
 
-    result(GracefulStop.of(vertx).setDelayMs(0).withdraw());
+    result(GracefulStop.of(vertx).setDelayMs(0).onWithdraw(() -> map(a).remove("a")).withdraw());
 
+    assertThat(result(workers.keys())).containsExactly("a");
     assertThat(result(checks.checkStatus()).getUp()).isFalse();
     sees("host:1", null);
     result(a.withLock("l", 60_000, lock -> map(a).put("b", "host:2")));

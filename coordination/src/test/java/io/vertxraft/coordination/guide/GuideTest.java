@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.Codec;
 import io.vertxraft.Consistency;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationMap;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Query;
@@ -33,7 +36,8 @@ class GuideTest {
   void theGuideShowsEveryExampleAndEveryError() throws IOException {
     String guide = page("coordination.md");
 
-    for (String name : List.of("Invoices", "Mailer", "Billing", "OrderNumbers", "Reports")) {
+    for (String name :
+        List.of("Invoices", "Mailer", "Billing", "OrderNumbers", "Services", "Reports")) {
       String code = Files.readString(SOURCES.resolve(name + ".java"));
       String shown = code.substring(code.indexOf("\n\n", code.lastIndexOf("\nimport ")) + 2);
       assertThat(guide).contains("```java\n" + shown + "```");
@@ -83,6 +87,13 @@ class GuideTest {
       Administration admin = new Administration(result(coordination.voter()));
       Query.Jobs jobs = new Query.Jobs("default", "report");
       until(() -> result(admin.readAll(Consistency.LINEARIZABLE, jobs)).first() != null);
+
+      CoordinationMap<String, String> services =
+          coordination.map("services", Codec.string(), Codec.string());
+      Services.announce(vertx, coordination, "a", "host:1");
+      until(() -> "host:1".equals(result(services.get("a"))));
+      result(GracefulStop.of(vertx).setDelayMs(0).withdraw());
+      assertThat(result(services.keys())).isEmpty();
     } finally {
       result(vertx.close());
     }

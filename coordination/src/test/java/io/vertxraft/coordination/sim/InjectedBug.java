@@ -74,7 +74,7 @@ enum InjectedBug {
   STOP_IN_ORDER_HAS_THE_STOP_TIMEOUT(
       Rule.EXCLUSION,
       1,
-      edit("coordination.impl.client.Campaign", "finishing == null || !isConnected()", "true")),
+      edit("coordination.impl.client.Campaign", "finishMs > 0 && isConnected()", "false")),
 
   INTERRUPTED_RUN_COUNTS_AS_FAILED(
       Rule.STOP,

@@ -211,6 +211,7 @@ final class SimClient {
         .withdraw()
         .compose(withdrawn -> delay(random.below(500)))
         .compose(delayed -> client.finishWork(Run.WORK_LIMIT_MS))
+        .compose(finished -> client.finishTerms(Run.WORK_LIMIT_MS))
         .compose(finished -> client.drainLocks(Run.WORK_LIMIT_MS))
         .compose(drained -> client.close());
   }

@@ -1,35 +1,41 @@
 package io.vertxraft.impl.context;
 
 import io.vertxraft.impl.context.StopSequence.Phase;
-import java.util.EnumSet;
 
 /**
  * The time that each phase of a {@link StopSequence} gets.
  *
  * @param delayMs how long the process keeps serving after it has withdrawn
- * @param timeoutMs the limit for all phases after the delay
- * @param isGraceful false for a plain {@code vertx.close()}, which keeps its own rules. The
- *     withdrawal and requests get little time, because Vert.x has already closed the timers and
- *     clients outside verticles. Verticles take as long as they need, but members soon stop beside
- *     them, which ends a write that waits for a quorum
+ * @param timeoutMs the limit for the work, again for the verticles, and again for each kind of
+ *     object that is closed after them
+ * @param isGraceful false for a plain {@code vertx.close()}, in which verticles take as long as
+ *     they need. Members stop beside them after the timeout, which ends a write that waits for a
+ *     quorum
  */
 public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
-  /** Container platforms kill a process after 30 s. */
-  public static final long DEFAULT_TIMEOUT_MS = 25_000;
+  /** Leaves the verticles 9 s after an endless job, if the process is killed after 30 s. */
+  public static final long DEFAULT_TIMEOUT_MS = 20_000;
 
   static final long NONE = Long.MAX_VALUE;
-  static final long PLAIN_MS = 2_000;
   static final StopLimits PLAIN = new StopLimits(0, DEFAULT_TIMEOUT_MS, false);
 
-  /** Returns the limit of a phase that begins a given time after the end of the delay. */
-  public long of(Phase phase, long elapsedMs) {
+  /** The share of requests, from or to this process, which may never be answered. */
+  private static final int REQUESTS_PERCENT = 40;
+
+  /** Beyond the delay. A member that still leads tries again when it closes. */
+  private static final long TRANSFER_MS = 2_000;
+
+  /** Returns the limit of a phase, of whose timeout earlier phases have used some. */
+  public long of(Phase phase, long usedMs) {
     if (!isGraceful && phase.compareTo(Phase.VERTICLES) > 0) {
       return NONE;
-    } else if (!isGraceful && !EnumSet.of(Phase.WORK, Phase.LOCKS, Phase.DRAINED).contains(phase)) {
-      return PLAIN_MS;
     }
-    long reservedMs = timeoutMs * phase.reservedPercent() / 100;
-    long leftMs = timeoutMs - reservedMs - elapsedMs;
-    return Math.max(1, Math.min(leftMs, timeoutMs * phase.percentMax() / 100));
+    long leftMs = Math.max(1, timeoutMs - usedMs);
+    return switch (phase) {
+      case TRANSFER -> TRANSFER_MS;
+      case WITHDRAW, REQUESTS, ADDRESSES, CLIENTS ->
+          Math.min(leftMs, timeoutMs * REQUESTS_PERCENT / 100);
+      default -> leftMs;
+    };
   }
 }

@@ -12,6 +12,7 @@ import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.logging.Logs;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,45 +32,41 @@ public final class StopSequence implements Shareable {
   private static final System.Logger LOG = Logs.of(StopSequence.class);
 
   /**
-   * The steps of a phase run together. A late phase is left behind, so that later ones still run.
+   * The steps of a phase run together. A late phase is left behind, so that later ones still run. A
+   * node keeps everything until the code that could use it has stopped. A program that needs
+   * another order uses a hook.
    */
   public enum Phase {
     /** Tells everyone else to stop using this process, which keeps serving during the delay. */
-    WITHDRAW("withdrawing the node", 20, 0),
+    WITHDRAW("withdrawing the node"),
     /** Runs during the delay. An election would slow down the writes of the withdrawal. */
-    TRANSFER("transferring leaderships", 10, 0),
-    REQUESTS("finishing requests", 40, 16),
-    WORK("finishing jobs, singletons and lock actions", 100, 16),
-    /** The work may have needed event bus addresses that no other node serves. */
-    ADDRESSES("finishing the last event bus requests", 40, 14),
-    /** Requests and jobs may have needed locks, so only this phase refuses them. */
-    LOCKS("finishing the last lock actions", 100, 13),
-    DRAINED("running the steps of onDrained", 70, 12),
-    VERTICLES("undeploying verticles", 70, 10),
-    CLIENTS("closing clients", 40, 9),
-    MEMBERS("stopping members", 100, 6),
-    OWNERS("undeploying the verticles of members", 70, 5),
-    COORDINATION("closing coordination", 100, 1),
-    VERTX("closing Vert.x", 100, 0);
+    TRANSFER("transferring leaderships"),
+    REQUESTS("finishing requests"),
+    WORK("finishing jobs and lock actions"),
+    LEADERS("stopping singletons and leaders"),
+    ADDRESSES("finishing the last event bus requests"),
+    LOCKS("finishing the last lock actions"),
+    DRAINED("running the steps of onDrained"),
+    VERTICLES("undeploying verticles"),
+    CLIENTS("closing clients"),
+    MEMBERS("stopping members"),
+    OWNERS("undeploying the verticles of members"),
+    COORDINATION("closing coordination"),
+    VERTX("closing Vert.x");
 
     private final String activity;
-    private final int percentMax;
-    private final int reservedPercent;
 
-    Phase(String activity, int percentMax, int reservedPercent) {
+    Phase(String activity) {
       this.activity = activity;
-      this.percentMax = percentMax;
-      this.reservedPercent = reservedPercent;
     }
 
-    /** Returns the largest share of the timeout that this phase may take. */
-    int percentMax() {
-      return percentMax;
-    }
-
-    /** Returns the share of the timeout that this phase leaves to the later ones. */
-    int reservedPercent() {
-      return reservedPercent;
+    /** Returns the first of the phases with which this one shares a timeout. */
+    private Phase first() {
+      return switch (this) {
+        case WORK -> REQUESTS;
+        case ADDRESSES, LOCKS, DRAINED, VERTICLES, OWNERS -> LEADERS;
+        default -> this;
+      };
     }
   }
 
@@ -253,21 +250,25 @@ public final class StopSequence implements Shareable {
   public Future<Void> run() {
     if (running.compareAndSet(false, true)) {
       StopLimits current = limits.get();
-      long delayMs = started ? 0 : current.delayMs();
-      long calledMs = clockMs.getAsLong();
-      withdraw()
-          .compose(over -> drain(current, Math.min(calledMs + delayMs, clockMs.getAsLong())))
-          .onComplete(done -> ended.complete());
+      withdraw().compose(over -> drain(current)).onComplete(done -> ended.complete());
     }
     return ended.future();
   }
 
-  private Future<Void> drain(StopLimits current, long sinceMs) {
+  private Future<Void> drain(StopLimits current) {
+    Map<Phase, Long> usedMs = new ConcurrentHashMap<>();
     Future<Void> last = Future.succeededFuture();
     for (Phase phase : EnumSet.range(Phase.REQUESTS, Phase.VERTX)) {
       last =
           last.compose(
-              done -> run(phase, stepsOf(phase), current.of(phase, clockMs.getAsLong() - sinceMs)));
+              previous -> {
+                long sinceMs = clockMs.getAsLong();
+                long limitMs = current.of(phase, usedMs.getOrDefault(phase.first(), 0L));
+                return run(phase, stepsOf(phase), limitMs)
+                    .andThen(
+                        done ->
+                            usedMs.merge(phase.first(), clockMs.getAsLong() - sinceMs, Long::sum));
+              });
     }
     return last;
   }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StopSequenceTest {
   private final TreeMap<Long, Promise<Void>> timers = new TreeMap<>();
@@ -82,28 +84,65 @@ class StopSequenceTest {
   @Test
   void stepsThatHangLeaveTimeForTheLaterOnes() {
     addSteps(Promise.promise().future());
-    limit(1_000, 25_000);
+    limit(1_000, 20_000);
     Future<Void> stopped = sequence.run();
 
-    advanceTo(25_999);
+    advanceTo(3_600_000);
 
+    assertThat(stopped.succeeded()).isTrue();
     assertThat(begun).containsOnlyKeys(Phase.values());
     assertThat(List.copyOf(begun.values())).isSorted().doesNotHaveDuplicates();
-    assertThat(stopped.isComplete()).isFalse();
-    advanceTo(26_000);
-    assertThat(stopped.succeeded()).isTrue();
+    assertThat(begun.get(Phase.WORK) - begun.get(Phase.REQUESTS)).isEqualTo(8_000);
+    assertThat(begun.get(Phase.LEADERS) - begun.get(Phase.REQUESTS)).isEqualTo(20_000);
+    assertThat(begun.get(Phase.CLIENTS) - begun.get(Phase.LEADERS)).isBetween(20_000L, 20_010L);
+    assertThat(begun.get(Phase.OWNERS) - begun.get(Phase.MEMBERS)).isEqualTo(20_000);
+    assertThat(begun.get(Phase.VERTX) - begun.get(Phase.COORDINATION)).isEqualTo(20_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1_000, 20_000, 630_000})
+  void workGetsTheWholeTimeoutAndTheVerticlesGetItAgain(long timeoutMs) {
+    addSteps(Future.succeededFuture());
+    hang(Phase.WORK);
+    hang(Phase.VERTICLES);
+    limit(1_000, timeoutMs);
+    sequence.run();
+
+    advanceTo(3_600_000);
+
+    assertThat(begun)
+        .containsEntry(Phase.VERTICLES, 1_000 + timeoutMs)
+        .containsEntry(Phase.MEMBERS, 1_000 + 2 * timeoutMs);
   }
 
   @Test
-  void aLongTimeoutAlsoLeavesTheVerticlesMoreTime() {
+  void aHookOrARequestThatIsNeverAnsweredLeavesMostOfTheTimeToTheRest() {
     addSteps(Future.succeededFuture());
-    hang(Phase.WORK);
-    limit(1_000, 720_000);
+    hang(Phase.WITHDRAW);
+    hang(Phase.ADDRESSES);
+    hang(Phase.VERTICLES);
+    limit(1_000, 20_000);
     sequence.run();
 
-    advanceTo(700_000);
+    advanceTo(3_600_000);
 
-    assertThat(begun).containsEntry(Phase.VERTICLES, 605_800L);
+    assertThat(begun)
+        .containsEntry(Phase.REQUESTS, 9_000L)
+        .containsEntry(Phase.VERTICLES, 17_000L)
+        .containsEntry(Phase.MEMBERS, 29_000L);
+  }
+
+  @Test
+  void aVerticleThatHangsIsNotAwaitedAgainAfterTheMembers() {
+    addSteps(Future.succeededFuture());
+    hang(Phase.VERTICLES);
+    hang(Phase.OWNERS);
+    limit(0, 20_000);
+    sequence.run();
+
+    advanceTo(3_600_000);
+
+    assertThat(begun).containsEntry(Phase.COORDINATION, 20_001L);
   }
 
   @Test
@@ -119,11 +158,11 @@ class StopSequenceTest {
     sequence.run();
     advanceTo(100_000);
 
-    assertThat(begun).containsEntry(Phase.WORK, 60_000L).containsEntry(Phase.VERTX, 81_000L);
+    assertThat(begun).containsEntry(Phase.WORK, 60_000L).containsEntry(Phase.VERTX, 85_000L);
   }
 
   @Test
-  void aPlainCloseHurriesRequestsAndMembersAndWaitsForVerticles() {
+  void aPlainCloseHasNoDelayAndWaitsForVerticles() {
     addSteps(Future.succeededFuture());
     hang(Phase.REQUESTS);
     hang(Phase.VERTICLES);
@@ -133,8 +172,8 @@ class StopSequenceTest {
     advanceTo(3_600_000);
 
     assertThat(begun)
-        .containsEntry(Phase.VERTICLES, 2_000L)
-        .containsEntry(Phase.MEMBERS, 4_000L)
+        .containsEntry(Phase.VERTICLES, 8_000L)
+        .containsEntry(Phase.MEMBERS, 28_000L)
         .doesNotContainKey(Phase.COORDINATION);
   }
 

@@ -52,7 +52,8 @@ final class AcceptedRequests {
     this.sweptNanos = clock.getAsLong();
   }
 
-  void observe(EventBus bus) {
+  void observe(Vertx vertx) {
+    EventBus bus = vertx.eventBus();
     bus.addInboundInterceptor(
         delivery -> {
           String replyAddress = delivery.message().replyAddress();
@@ -70,7 +71,7 @@ final class AcceptedRequests {
           String address = delivery.message().address();
           requested(delivery.message().replyAddress());
           try {
-            delivery.next();
+            Sends.proceed(vertx, delivery);
           } finally {
             sent(address);
           }

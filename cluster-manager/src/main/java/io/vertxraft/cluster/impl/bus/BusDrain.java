@@ -20,14 +20,14 @@ import java.util.function.Predicate;
  * The steps of the event bus in the stop sequence. Vert.x drops a consumer before the other nodes
  * know, so they are told first, and the consumer stays until it has answered. Thread-safe.
  *
- * <p>An address that no other node serves is withdrawn last, because work in progress may wait for
- * messages to it.
+ * <p>A withdrawn consumer receives no published messages either, so it is withdrawn only when the
+ * node has finished its work.
  */
 public final class BusDrain {
   /** The time for other nodes to hear of a withdrawal, and for a message to cross the network. */
   private static final long SETTLE_MS = 200;
 
-  /** The same for a singleton, which stops without the delay that protects other consumers. */
+  /** The same for a singleton, which is the only consumer of its addresses. */
   private static final long SINGLETON_SETTLE_MS = 1_000;
 
   private static final int LOOKUPS_MAX = 64;
@@ -57,8 +57,7 @@ public final class BusDrain {
 
   /** Begins to follow the requests, and adds the steps. */
   public void start() {
-    requests.observe(vertx.eventBus());
-    sequence.add(Phase.WITHDRAW, limitMs -> withdrawShared(), host.closed());
+    requests.observe(vertx);
     sequence.add(
         Phase.REQUESTS,
         limitMs -> requests.answered(any -> true, true, limitMs, StopSequence.after(limitMs)),
@@ -81,7 +80,7 @@ public final class BusDrain {
                 moving != null
                     ? moves.begin(address, moving, ids)
                     : own.withdraw(address, ids::contains),
-            sequence.isGraceful() ? SINGLETON_SETTLE_MS : SETTLE_MS)
+            SINGLETON_SETTLE_MS)
         .compose(isWithdrawn -> answered(ids::contains, isWithdrawn, limitMs));
   }
 
@@ -125,7 +124,7 @@ public final class BusDrain {
   /** Vert.x promises that consumers are reachable while their verticles stop in a plain close. */
   private Future<?> drainAll(long limitMs) {
     if (!sequence.isGraceful()) {
-      return idle(any -> true, 0, limitMs);
+      return withdrawShared().compose(shared -> answered(any -> true, false, limitMs));
     }
     return withdraw(address -> own.withdraw(address, any -> true), SETTLE_MS)
         .compose(isWithdrawn -> answered(any -> true, isWithdrawn, limitMs));
@@ -156,39 +155,34 @@ public final class BusDrain {
    * would use up the limit, so only the requests that are open now count.
    */
   private Future<?> answered(Predicate<String> ofDeployment, boolean areWithdrawn, long limitMs) {
+    Future<?> late = StopSequence.after(limitMs);
     if (areWithdrawn) {
-      return idle(ofDeployment, SETTLE_MS, limitMs);
+      Promise<Void> idle = Promise.promise();
+      awaitIdle(ofDeployment, true, limitMs, late, idle);
+      return idle.future();
     }
-    Future<?> answers = requests.answered(ofDeployment, true, limitMs, StopSequence.after(limitMs));
+    Future<?> answers = requests.answered(ofDeployment, true, limitMs, late);
     return answers.isComplete() ? answers : answers.compose(all -> StopSequence.after(SETTLE_MS));
-  }
-
-  /** Waits until the consumers have no open request, and have answered none for {@code idleMs}. */
-  private Future<?> idle(Predicate<String> ofDeployment, long idleMs, long limitMs) {
-    Promise<Void> done = Promise.promise();
-    awaitAnswers(ofDeployment, true, idleMs, limitMs, StopSequence.after(limitMs), done);
-    return done.future();
   }
 
   /**
    * Looks again after a pause, because a consumer receives buffered requests only when it resumes,
    * and a reply may still wait for the connection to its node.
    */
-  private void awaitAnswers(
+  private void awaitIdle(
       Predicate<String> ofDeployment,
       boolean isFirst,
-      long idleMs,
       long limitMs,
       Future<?> late,
       Promise<Void> done) {
     Future<?> answers = requests.answered(ofDeployment, isFirst, limitMs, late);
-    boolean isIdle = answers.isComplete() && !requests.hasAnsweredWithin(ofDeployment, idleMs);
+    boolean isIdle = answers.isComplete() && !requests.hasAnsweredWithin(ofDeployment, SETTLE_MS);
     if (isIdle || late.isComplete()) {
       done.complete();
     } else {
       answers
           .compose(all -> StopSequence.after(SETTLE_MS))
-          .onComplete(settled -> awaitAnswers(ofDeployment, false, idleMs, limitMs, late, done));
+          .onComplete(settled -> awaitIdle(ofDeployment, false, limitMs, late, done));
     }
   }
 }

@@ -100,7 +100,7 @@ final class SingletonMoves {
         return;
       }
     }
-    delivery.next();
+    Sends.proceed(vertx, delivery);
   }
 
   /** Sends under the lock, so that no later message overtakes those that were held. */

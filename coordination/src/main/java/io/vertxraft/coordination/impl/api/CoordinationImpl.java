@@ -36,6 +36,7 @@ import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.Deployments;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
 import io.vertxraft.logging.Logs;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The primitives of one {@link CoordinationHost}, for one application Vert.x. */
@@ -81,6 +83,8 @@ public final class CoordinationImpl implements Coordination {
     stop.add(Phase.WITHDRAW, limitMs -> host.run(CoordinationClient::withdraw), host.closed());
     stop.add(Phase.TRANSFER, limitMs -> host.withdrawVoter(), host.closed());
     stop.add(Phase.WORK, limitMs -> host.run(client -> client.finishWork(limitMs)), host.closed());
+    stop.add(
+        Phase.LEADERS, limitMs -> host.run(client -> client.finishTerms(limitMs)), host.closed());
     stop.add(Phase.LOCKS, limitMs -> host.run(client -> client.drainLocks(limitMs)), host.closed());
     if (ownsHost) {
       stop.add(Phase.COORDINATION, limitMs -> host.close(), host.closed());
@@ -168,9 +172,12 @@ public final class CoordinationImpl implements Coordination {
     return Math.max(stop.limitMs(Phase.WORK), host.client().settings().stopTimeoutMs());
   }
 
-  /** Finishes the requests that a verticle has accepted, if the process is stopping. */
+  /** Finishes the requests and the lock actions of a singleton, if the node is stopping. */
   Future<?> drain(String deploymentId, String moving) {
-    return isStopping() ? verticles.drain(deploymentId, moving) : Future.succeededFuture();
+    Predicate<String> own = Deployments.withDescendants(vertx, deploymentId)::contains;
+    Future<?> requests =
+        isStopping() ? verticles.drain(deploymentId, moving) : Future.succeededFuture();
+    return requests.eventually(() -> host.run(client -> client.drainLocks(own)));
   }
 
   Vertx vertx() {
@@ -282,7 +289,7 @@ public final class CoordinationImpl implements Coordination {
                     unwatched.tryComplete();
                   },
                   unwatched.future());
-              return CallerFutures.guarded(() -> action.apply(lock))
+              return LockCall.runAction(host, vertx, () -> action.apply(lock))
                   .eventually(
                       () -> {
                         unwatched.tryComplete();

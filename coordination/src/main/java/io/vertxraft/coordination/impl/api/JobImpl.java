@@ -97,6 +97,11 @@ final class JobImpl implements ScheduledJob {
     }
 
     @Override
+    public boolean isStopping() {
+      return owner.isStopping() || owner.host().client().isWithdrawn();
+    }
+
+    @Override
     public Future<Void> lost() {
       return owner.run(client -> grant.lost());
     }
@@ -176,11 +181,6 @@ final class JobImpl implements ScheduledJob {
             return owner
                 .host()
                 .adopt(Callers.run(runContext, () -> perform(task, new Run(dueMs, grant))));
-          }
-
-          @Override
-          public String deploymentId() {
-            return context.deploymentID();
           }
 
           @Override

@@ -12,9 +12,7 @@ import io.vertxraft.coordination.LeaderTerm;
 import io.vertxraft.coordination.Singleton;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.impl.context.CallerFutures;
-import io.vertxraft.impl.context.Deployments;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A candidate that deploys a verticle for each term. */
@@ -111,13 +109,6 @@ public final class SingletonImpl extends Leadership implements Singleton {
     current = deployment;
     Supplier<Deployable> instances = deployment::newInstance;
     return vertx.deployVerticle(instances, options).map(id -> deployment.id = id);
-  }
-
-  @Override
-  public Predicate<String> deployments() {
-    String id = current == null ? null : current.id;
-    // The id is not known until the verticle has started.
-    return id == null ? any -> true : Deployments.withDescendants(vertx, id)::contains;
   }
 
   @Override

@@ -12,8 +12,6 @@ import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Runs a candidate while this client holds a lock, and competes for the lock again after losing it.
@@ -37,11 +35,6 @@ public final class Campaign implements ClientListener, Activity {
     /** Stops; called once after each {@link #start}, possibly before that has completed. */
     Future<Void> stop();
 
-    /** Returns a test for the ids of the deployments that its stop ends; an id may be null. */
-    default Predicate<String> deployments() {
-      return any -> false;
-    }
-
     /**
      * Finishes the requests that it has accepted, before a stop that need not hurry.
      *
@@ -57,7 +50,6 @@ public final class Campaign implements ClientListener, Activity {
   private final String name;
   private final Candidate candidate;
   private final Promise<Void> closed = Promise.promise();
-  private final Promise<Void> mayStop = Promise.promise();
   private LockRequest request;
   private Grant grant;
 
@@ -71,8 +63,8 @@ public final class Campaign implements ClientListener, Activity {
   private int failures;
   private boolean closing;
 
-  /** The time limit of a stop in order, from before the candidate drains; otherwise null. */
-  private Work finishing;
+  /** The time that the candidate has to stop in order, from before it drains; otherwise 0. */
+  private long finishMs;
 
   Campaign(CoordinationClient client, LockKind kind, String name, Candidate candidate) {
     this.client = client;
@@ -83,7 +75,7 @@ public final class Campaign implements ClientListener, Activity {
 
   /** Takes the next step towards the state that the campaign should be in. */
   void step() {
-    closing |= run == null && (finishing != null || client.isWithdrawn());
+    closing |= run == null && (finishMs > 0 || client.isWithdrawn());
     if (stopping != null && !isConnected()) {
       stopping.stop();
     }
@@ -161,10 +153,12 @@ public final class Campaign implements ClientListener, Activity {
 
   private void stop() {
     run = null;
-    Work mine = finishing == null ? new Work(client, kind.word(), name) : finishing;
+    Work mine = new Work(client, kind.word(), name);
     stopping = mine;
     client.waits().skipUntil(mine.over());
-    if (finishing == null || !isConnected()) {
+    if (finishMs > 0 && isConnected()) {
+      mine.finishWithin(finishMs);
+    } else {
       mine.stop();
     }
     mine.over().onComplete(done -> overdue(mine));
@@ -207,9 +201,6 @@ public final class Campaign implements ClientListener, Activity {
   }
 
   private void remove() {
-    if (finishing != null) {
-      finishing.finished();
-    }
     if (backoff != null) {
       backoff.cancel();
     }
@@ -241,60 +232,30 @@ public final class Campaign implements ClientListener, Activity {
     return client.whileConnected(waits).map(done -> waits.succeeded() && waits.result());
   }
 
+  /** The candidate has the limit to drain, and then the same again to stop. */
   @Override
   public Future<Void> finish(long limitMs) {
-    return finish(limitMs, () -> hasSuccessor().compose(this::drain));
-  }
-
-  /**
-   * Finishes because the node stops. The term outlasts the candidate's own jobs and lock actions.
-   * If no other node can take over, it also outlasts the others, which may call the candidate.
-   */
-  Future<Void> leave(long limitMs) {
-    return finish(
-        limitMs,
-        () -> {
-          Predicate<String> own = candidate.deployments();
-          return hasSuccessor()
-              .compose(
-                  found ->
-                      client.workEnded(found ? own : any -> true).compose(over -> drain(found)))
-              .eventually(() -> client.drainLocks(own));
-        });
+    if (run == null) {
+      closing = true;
+    } else if (finishMs == 0) {
+      finishMs = Math.max(limitMs, client.settings().stopTimeoutMs());
+      Promise<Void> drained = Promise.promise();
+      RaftScheduler.Timer timer = client.after(limitMs, drained::tryComplete);
+      hasSuccessor().compose(this::drain).onComplete(done -> drained.tryComplete());
+      Future.any(drained.future(), closed.future())
+          .onComplete(
+              now -> {
+                timer.cancel();
+                closing = true;
+                step();
+              });
+    }
+    step();
+    return closed.future();
   }
 
   private Future<Void> drain(boolean hasSuccessor) {
     return run == null ? Future.succeededFuture() : candidate.drain(hasSuccessor);
-  }
-
-  /** The preparation leaves the candidate the stop timeout, so that no successor overlaps it. */
-  private Future<Void> finish(long limitMs, Supplier<Future<?>> preparation) {
-    if (run == null) {
-      closing = true;
-    } else {
-      if (finishing == null) {
-        finishing = new Work(client, kind.word(), name);
-        preparation.get().onComplete(done -> mayStop.tryComplete());
-        mayStop
-            .future()
-            .onComplete(
-                now -> {
-                  closing = true;
-                  step();
-                });
-      }
-      if (limitMs != Work.UNLIMITED) {
-        RaftScheduler.Timer timer =
-            client.after(
-                Math.max(0, limitMs - client.settings().stopTimeoutMs()), mayStop::tryComplete);
-        Future.any(mayStop.future(), closed.future()).onComplete(done -> timer.cancel());
-      }
-    }
-    if (finishing != null) {
-      finishing.finishWithin(limitMs);
-    }
-    step();
-    return closed.future();
   }
 
   @Override

@@ -175,7 +175,7 @@ final class ClaimedRun {
   void stop(JobOutcome why) {
     if (markStopped(why)) {
       if (why == JobOutcome.INTERRUPTED) {
-        revokeBefore(client.settings().stopTimeoutMs());
+        revokeAfter(client.settings().stopTimeoutMs() - noticeMs());
       } else {
         grant.revoke();
       }
@@ -183,18 +183,21 @@ final class ClaimedRun {
     }
   }
 
-  /** Lets the task finish within a limit, and counts it as interrupted unless it succeeds. */
+  /**
+   * Lets the task finish within a limit, and counts it as interrupted unless it succeeds. The run
+   * stays valid for the whole limit, and keeps its claim for the notice after that.
+   */
   void finishWithin(long limitMs) {
     if (markStopped(JobOutcome.INTERRUPTED) && limitMs != Work.UNLIMITED) {
-      revokeBefore(limitMs);
-      work.finishWithin(limitMs).onComplete(done -> end(stoppedAs));
+      revokeAfter(limitMs);
+      work.finishWithin(limitMs + noticeMs()).onComplete(done -> end(stoppedAs));
     }
   }
 
   /** Like {@link #finishWithin}, but tells the task as early as {@link #stop} does. */
   void cancel(long limitMs) {
     finishWithin(limitMs);
-    revokeBefore(client.settings().stopTimeoutMs());
+    revokeAfter(client.settings().stopTimeoutMs() - noticeMs());
   }
 
   /** Returns whether the task is running; otherwise the run ends. */
@@ -208,10 +211,13 @@ final class ClaimedRun {
     return inTask;
   }
 
-  /** Tells the task to stop before its successor can start. */
-  private void revokeBefore(long limitMs) {
-    long noticeMs = Math.min(limitMs, client.settings().stopTimeoutMs()) / 3;
-    RaftScheduler.Timer timer = client.after(limitMs - noticeMs, grant::revoke);
+  /** Returns how long before its successor can start the task is told to stop. */
+  private long noticeMs() {
+    return client.settings().stopTimeoutMs() / 3;
+  }
+
+  private void revokeAfter(long delayMs) {
+    RaftScheduler.Timer timer = client.after(delayMs, grant::revoke);
     ended().onComplete(done -> timer.cancel());
   }
 

@@ -55,13 +55,12 @@ public final class CoordinationClient {
   private final Locks locks = new Locks(this);
   private final JobMonitor jobMonitor = new JobMonitor(this);
   private final GroupWaits waits = new GroupWaits(this);
-  private final EphemeralEntries ephemeral = new EphemeralEntries(this);
   private final Promise<Void> closed = Promise.promise();
 
   /** Why new calls are refused; null while the client is open. */
   private CoordinationException refusal;
 
-  private boolean withdrawn;
+  private volatile boolean withdrawn;
 
   /**
    * Creates a client, which does nothing until {@link #start()}.
@@ -228,9 +227,7 @@ public final class CoordinationClient {
    * @return fails with a {@link CoordinationException}, also for a refusal
    */
   public Future<Reply> submit(Op op) {
-    Future<Reply> reply = commands.submit(op).reply();
-    ephemeral.submitted(op, reply);
-    return reply;
+    return commands.submit(op).reply();
   }
 
   /** Reads the page at a cursor, or the first page if that is null. */
@@ -314,17 +311,11 @@ public final class CoordinationClient {
     return Future.join(List.copyOf(activities).stream().map(action).toList()).mapEmpty();
   }
 
-  /**
-   * Takes no more jobs or terms, and removes the ephemeral entries. Locks are still granted,
-   * because accepted work may need them.
-   */
+  /** Takes no more jobs or terms. Everything else works as before. */
   public Future<Void> withdraw() {
-    if (withdrawn) {
-      return Future.succeededFuture();
-    }
     withdrawn = true;
     List.copyOf(activities).forEach(Activity::withdraw);
-    return whileConnected(ephemeral.withdraw());
+    return Future.succeededFuture();
   }
 
   /** Succeeds with the group's answer to a withdrawal, or when the node loses contact. */
@@ -332,35 +323,32 @@ public final class CoordinationClient {
     return waits.whileConnected(answer);
   }
 
-  boolean isWithdrawn() {
+  /** Returns whether the node has begun to stop. Any thread may call this. */
+  public boolean isWithdrawn() {
     return withdrawn;
   }
 
   /**
-   * Ends all campaigns and jobs, and completes when their work and the lock actions that run now
-   * have ended. Their grants are kept until then, or until the limit.
+   * Ends all jobs, and completes when their runs and the lock actions that run now have ended.
+   * Their grants are kept until then, or until the limit.
    */
   public Future<Void> finishWork(long limitMs) {
-    return Future.join(
-            all(each -> each instanceof Campaign term ? term.leave(limitMs) : each.finish(limitMs)),
-            locks.finishActions(limitMs))
+    return Future.join(finishAll(JobRunner.class, limitMs), locks.finishActions(limitMs))
         .mapEmpty();
   }
 
-  /** Completes when the jobs of some deployments and the actions that they run now have ended. */
-  Future<?> workEnded(Predicate<String> deployments) {
-    return Future.join(
-        all(
-            each ->
-                each instanceof JobRunner job && deployments.test(job.deploymentId())
-                    ? job.finish(Work.UNLIMITED)
-                    : Future.succeededFuture()),
-        locks.actionsEnded(deployments));
+  /** Ends all campaigns, once the runs that are overdue have had their notice. */
+  public Future<Void> finishTerms(long limitMs) {
+    return finishAll(JobRunner.class, limitMs).compose(ended -> finishAll(Campaign.class, limitMs));
   }
 
-  /** See {@link Locks#drain(Predicate)}. */
-  Future<Void> drainLocks(Predicate<String> deployments) {
-    return locks.drain(deployments);
+  private Future<Void> finishAll(Class<? extends Activity> kind, long limitMs) {
+    return all(each -> kind.isInstance(each) ? each.finish(limitMs) : Future.succeededFuture());
+  }
+
+  /** See {@link Locks#drain(Predicate)}; does nothing unless the node stops. */
+  public Future<Void> drainLocks(Predicate<String> deployments) {
+    return withdrawn ? locks.drain(deployments) : Future.succeededFuture();
   }
 
   /** Grants no more locks, waits for the work under them, and ends the watches. */

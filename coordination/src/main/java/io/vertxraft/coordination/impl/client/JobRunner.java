@@ -40,11 +40,6 @@ public final class JobRunner implements ClientListener, Activity {
     /** Performs a run; the future must complete on the client's context. */
     Future<Void> run(long dueMs, Grant grant);
 
-    /** Returns the id of the deployment that has registered the job, or null. */
-    default String deploymentId() {
-      return null;
-    }
-
     /** Returns whether a shutdown has begun, which may break a run before the job is closed. */
     default boolean isStopping() {
       return false;
@@ -253,10 +248,6 @@ public final class JobRunner implements ClientListener, Activity {
   @Override
   public Future<Void> close() {
     return close(last -> last.stop(JobOutcome.INTERRUPTED));
-  }
-
-  String deploymentId() {
-    return task.deploymentId();
   }
 
   @Override

@@ -10,6 +10,11 @@ public interface LockHolder {
     return false;
   }
 
+  /** Returns whether it is part of an action that has begun during the stop, and has not ended. */
+  default boolean isNested() {
+    return false;
+  }
+
   /** Returns the id of its verticle's deployment, or null. */
   default String deploymentId() {
     return null;

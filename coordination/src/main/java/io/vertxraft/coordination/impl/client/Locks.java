@@ -48,7 +48,7 @@ final class Locks implements ClientListener {
     try {
       op.check();
       client.requireOpen();
-      if (isRefused(holder)) {
+      if (!holder.isNested() && isRefused(holder)) {
         throw stopping();
       }
     } catch (CoordinationException e) {
@@ -87,12 +87,6 @@ final class Locks implements ClientListener {
     return forHolders(LockHolder::isAction, work -> work.finishWithin(limitMs));
   }
 
-  /** Completes when the actions that some deployments run now have ended. */
-  Future<Void> actionsEnded(Predicate<String> deployments) {
-    return forHolders(
-        holder -> holder.isAction() && deployments.test(holder.deploymentId()), Work::over);
-  }
-
   /** Refuses the requests of some deployments until they stop, and waits for their actions. */
   Future<Void> drain(Predicate<String> deployments) {
     ending = ending.or(deployments);
@@ -100,15 +94,16 @@ final class Locks implements ClientListener {
   }
 
   private Future<Void> lastActionEnded(Predicate<String> deployments) {
-    Future<Void> ended = actionsEnded(deployments);
+    Future<Void> ended =
+        forHolders(each -> each.isAction() && deployments.test(each.deploymentId()), Work::over);
     return ended.isComplete() ? ended : ended.compose(some -> lastActionEnded(deployments));
   }
 
   /**
-   * Refuses new requests, waits for the work under locks, and then fails the requests that still
-   * wait. Without an action, nothing shows whether work is in progress, so such a lock gets the
-   * stop timeout. Afterwards it refuses only the verticles that would be undeployed under their
-   * locks, because those that stop may need one, on any thread.
+   * Refuses new requests other than those of running actions, waits for the work under locks, and
+   * then fails the requests that still wait. Without an action, nothing shows whether work is in
+   * progress, so such a lock gets the stop timeout. Afterwards it refuses only the verticles that
+   * would be undeployed under their locks, because those that stop may need one, on any thread.
    */
   Future<Void> drain(long limitMs) {
     drained = Promise.promise();

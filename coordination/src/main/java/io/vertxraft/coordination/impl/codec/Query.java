@@ -49,7 +49,7 @@ public sealed interface Query<T> {
       case 15 -> new Runs(in.optionalText(), in.optionalText());
       case 16 -> new Owners();
       case 17 -> new Inspect(new Get(in.text(), in.text(), in.bytes()));
-      case 18 -> new Ephemeral(in.number());
+      // 18 is reserved: some clients send it when they stop, and accept a refusal.
       default -> throw in.malformed("unknown query " + kind);
     };
   }
@@ -310,19 +310,6 @@ public sealed interface Query<T> {
     @Override
     public Views.OwnedEntry readItem(In in) {
       return Views.OwnedEntry.read(in);
-    }
-  }
-
-  /** The entries that end with a session. */
-  record Ephemeral(long sessionId) implements Query<Views.Ephemeral> {
-    @Override
-    public void write(Out out) {
-      out.u8(18).number(sessionId);
-    }
-
-    @Override
-    public Views.Ephemeral readItem(In in) {
-      return Views.Ephemeral.read(in);
     }
   }
 }

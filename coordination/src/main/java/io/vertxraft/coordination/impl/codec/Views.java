@@ -22,17 +22,6 @@ public final class Views {
     }
   }
 
-  /** An entry that ends with a session. */
-  public record Ephemeral(String map, Bytes key, long version) {
-    public void write(Out out) {
-      out.text(map).bytes(key).number(version);
-    }
-
-    static Ephemeral read(In in) {
-      return new Ephemeral(in.text(), in.bytes(), in.number());
-    }
-  }
-
   /**
    * A node with a session.
    *

@@ -39,6 +39,16 @@ public final class Callers {
     return done.future();
   }
 
+  /** Calls an action at once, on a context {@linkplain #forTask for a task} of the caller's. */
+  static <T> Future<T> call(Context task, Callable<Future<T>> action) {
+    ContextInternal previous = ((ContextInternal) task).beginDispatch();
+    try {
+      return CallerFutures.guarded(action);
+    } finally {
+      ((ContextInternal) task).endDispatch(previous);
+    }
+  }
+
   /** Returns whether a context's verticle is being undeployed, or its Vert.x is closing. */
   public static boolean isClosing(Context context) {
     return ((ContextInternal) context).closeFuture().isClosed()
@@ -56,6 +66,6 @@ public final class Callers {
    * Returns a context for one task, which its asynchronous steps keep, as those of a request do.
    */
   public static Context forTask(Context context) {
-    return ((ContextInternal) context).duplicate();
+    return ((ContextInternal) context).duplicate(true);
   }
 }

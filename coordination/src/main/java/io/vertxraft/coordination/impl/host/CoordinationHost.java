@@ -292,13 +292,12 @@ public final class CoordinationHost {
   /** Like {@link #close()}, but first gives jobs, terms and lock actions a time to finish. */
   public Future<Void> closeAfterWork(long limitMs) {
     return close(
-        () -> {
-          Future<Void> finished = client.finishWork(limitMs);
-          if (!finished.isComplete()) {
-            client.withdraw();
-          }
-          return finished.transform(done -> client.close());
-        });
+        () ->
+            client
+                .withdraw()
+                .compose(withdrawn -> client.finishWork(limitMs))
+                .transform(done -> client.finishTerms(limitMs))
+                .transform(done -> client.close()));
   }
 
   /** Closes the client, then the voter, then the threads. Never fails. Idempotent. */

@@ -11,14 +11,21 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.client.LockHolder;
 import io.vertxraft.coordination.impl.client.LockRequest;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Deployments;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * An application's request for a lock. It is withdrawn if the calling verticle is undeployed before
  * it has received the grant, because nobody would release the lock.
  */
 public final class LockCall implements LockHolder {
+  /** The contexts of the running actions that have begun during a stop. */
+  private static final Set<Context> LATE_ACTIONS = ConcurrentHashMap.newKeySet();
+
   private final CoordinationHost host;
   private final Context caller;
   private final String name;
@@ -50,6 +57,25 @@ public final class LockCall implements LockHolder {
       long lockDelayMs,
       boolean isAction) {
     return new LockCall(host, application, name, isAction).start(timeoutMs, lockDelayMs);
+  }
+
+  /**
+   * Runs an action under a lock. A stop grants locks until the earlier actions have ended, so only
+   * one that begins during the stop needs a context by which its further requests are recognized.
+   */
+  public static <T> Future<T> runAction(
+      CoordinationHost host, Vertx application, Callable<Future<T>> action) {
+    if (!host.client().isWithdrawn()) {
+      return CallerFutures.guarded(action);
+    }
+    Context own = Callers.forTask(application.getOrCreateContext());
+    LATE_ACTIONS.add(own);
+    return Callers.call(own, action).andThen(done -> LATE_ACTIONS.remove(own));
+  }
+
+  @Override
+  public boolean isNested() {
+    return LATE_ACTIONS.contains(caller);
   }
 
   @Override

@@ -67,8 +67,6 @@ final class Queries {
           .write(out);
     } else if (query instanceof Query.Grants grants) {
       next = grants(store.session(grants.sessionId()), cursor, out);
-    } else if (query instanceof Query.Ephemeral owned) {
-      next = ephemeral(store.session(owned.sessionId()), cursor, out);
     } else if (!(query instanceof Query.Feed)) {
       next = list(query, cursor == null ? null : Key.read(new In(cursor)), out);
     }
@@ -173,24 +171,6 @@ final class Queries {
         store.get(request.getValue(), Item.Lock.class).grant().write(out);
         if (out.length() >= PAGE_BYTES) {
           return new Out().number(request.getKey()).toBytes();
-        }
-      }
-    }
-    return null;
-  }
-
-  private Bytes ephemeral(Store.Session session, Bytes cursor, Out out) {
-    if (session == null) {
-      return null;
-    }
-    Set<Key> keys =
-        cursor == null ? session.others : session.others.tailSet(Key.read(new In(cursor)), false);
-    for (Key key : keys) {
-      if (isCurrentEntry(key)) {
-        long version = store.get(key, Item.Entry.class).revision();
-        new Views.Ephemeral(Generations.mapOf(key), key.sub(), version).write(out);
-        if (out.length() >= PAGE_BYTES) {
-          return key.write(new Out()).toBytes();
         }
       }
     }

@@ -10,7 +10,6 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.spi.ClientReply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Singletons and leaders under faults, in virtual time. The stop timeout is 3 s. */
@@ -44,13 +43,8 @@ class CampaignsTest {
     }
 
     @Override
-    public Predicate<String> deployments() {
-      return "singleton"::equals;
-    }
-
-    @Override
     public Future<Void> drain(boolean hasSuccessor) {
-      return drained;
+      return drained.compose(requests -> node.client.drainLocks("singleton"::equals));
     }
 
     @Override
@@ -175,9 +169,17 @@ class CampaignsTest {
     return group.await(requestAction("l", "singleton"));
   }
 
+  private Future<Void> stopInOrder(long limitMs) {
+    return first.node.on(
+        client ->
+            client
+                .withdraw()
+                .compose(withdrawn -> client.finishWork(limitMs))
+                .compose(finished -> client.finishTerms(limitMs)));
+  }
+
   private void assertThatAStopWaitsFor(Grant action) {
-    first.node.on(CoordinationClient::withdraw);
-    first.node.on(client -> client.finishWork(600_000));
+    stopInOrder(600_000);
     group.run(100_000);
     assertThat(first.stopRequestedMs).isZero();
 
@@ -187,15 +189,11 @@ class CampaignsTest {
   }
 
   @Test
-  void unrelatedWorkDoesNotDelayItsSuccessor() {
+  void itOutlastsAllWorkAlthoughASuccessorWaits() {
     forbidOverlap();
-    Grant unused = group.await(requestAction("l", "other"));
-    first.node.on(CoordinationClient::withdraw);
 
-    Future<Void> finished = first.node.on(client -> client.finishWork(600_000));
-
-    assertThat(group.until(() -> second.running)).isBetween(2_900L, 3_100L);
-    assertThat(finished.isComplete()).isFalse();
+    assertThatAStopWaitsFor(group.await(requestAction("l", "other")));
+    assertThat(group.until(() -> second.running)).isBetween(2_800L, 3_100L);
   }
 
   @Test
@@ -210,8 +208,7 @@ class CampaignsTest {
   void anActionThatItBeginsDuringItsLastRequestsIsFinishedAndLaterOnesAreRefused() {
     Promise<Void> requests = Promise.promise();
     first.drained = requests.future();
-    first.node.on(CoordinationClient::withdraw);
-    first.node.on(client -> client.finishWork(600_000));
+    stopInOrder(600_000);
     group.run(1_000);
     Grant late = beginAction();
     first.node.on(client -> requests.tryComplete());
@@ -225,13 +222,13 @@ class CampaignsTest {
   }
 
   @Test
-  void requestsThatNeverEndLeaveItTheStopTimeout() {
+  void requestsThatNeverEndTakeNoneOfItsTimeToStop() {
     forbidOverlap();
     first.drained = Promise.<Void>promise().future();
 
-    first.node.on(client -> client.finishWork(21_000));
+    stopInOrder(21_000);
 
-    assertThat(group.until(() -> second.running)).isBetween(20_900L, 21_100L);
+    assertThat(group.until(() -> second.running)).isBetween(23_900L, 24_100L);
   }
 
   @Test
@@ -245,13 +242,13 @@ class CampaignsTest {
   }
 
   @Test
-  void anActionThatNeverEndsLeavesItTheStopTimeout() {
+  void anActionThatNeverEndsTakesNoneOfItsTimeToStop() {
     forbidOverlap();
     Grant unused = beginAction();
 
-    first.node.on(client -> client.finishWork(21_000));
+    stopInOrder(21_000);
 
-    assertThat(group.until(() -> second.running)).isBetween(20_900L, 21_100L);
+    assertThat(group.until(() -> second.running)).isBetween(23_900L, 24_100L);
   }
 
   @Test
@@ -263,7 +260,7 @@ class CampaignsTest {
     group.run(10_000);
 
     assertThat(first.stopRequestedMs).isZero();
-    group.await(first.node.on(client -> client.finishWork(21_000)));
+    group.await(stopInOrder(21_000));
     group.run(1_000);
     assertThat(List.of(first.running, second.running)).containsOnly(false);
   }
@@ -272,7 +269,7 @@ class CampaignsTest {
   void itIsStoppedOnlyAfterItsRequestsUnlessItsNodeIsCutOff() {
     forbidOverlap();
     first.drained = Promise.<Void>promise().future();
-    first.node.on(client -> client.finishWork(600_000));
+    stopInOrder(600_000);
     group.run(30_000);
     assertThat(first.stopRequestedMs).isZero();
 
@@ -285,7 +282,7 @@ class CampaignsTest {
   void aStopInOrderThatHangsEndsAtItsLimit() {
     first.stopMs = 3_600_000;
 
-    Future<Void> finished = first.node.on(client -> client.finishWork(21_000));
+    Future<Void> finished = stopInOrder(21_000);
 
     assertThat(group.until(() -> second.running)).isBetween(21_000L, 21_200L);
     group.await(finished);
@@ -294,7 +291,7 @@ class CampaignsTest {
   @Test
   void aNodeThatIsCutOffWhileItStopsHasOnlyTheStopTimeout() {
     first.stopMs = 3_600_000;
-    Future<Void> finished = first.node.on(client -> client.finishWork(600_000));
+    Future<Void> finished = stopInOrder(600_000);
 
     first.node.requestsLost = true;
 

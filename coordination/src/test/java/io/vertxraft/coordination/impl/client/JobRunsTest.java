@@ -272,7 +272,7 @@ class JobRunsTest {
 
     old.on(client -> client.finishWork(21_000));
 
-    assertThat(group.until(() -> !first.grant.isValid())).isBetween(19_990L, 20_010L);
+    assertThat(group.until(() -> !first.grant.isValid())).isBetween(20_990L, 21_010L);
     assertThat(group.until(() -> calls.size() == 2)).isBetween(990L, 1_200L);
     assertThat(call(1).second).isEqualTo(60);
   }

@@ -126,47 +126,20 @@ class WithdrawalTest {
   }
 
   @Test
-  void theWithdrawalWaitsForASlowGroupButNotForALostOne() {
-    group.await(put(node, "address", true));
-    group.await(put(other, "other", true));
-    group.pauseVoters(2_000);
-    other.requestsLost = true;
-
-    Future<Void> lost = other.on(CoordinationClient::withdraw);
-
-    assertThat(group.until(node.on(CoordinationClient::withdraw)::isComplete)).isGreaterThan(1_900);
-    group.await(lost);
-    assertThat(other.client.isSuspended()).isFalse();
-  }
-
-  @Test
-  void anEphemeralEntryThatWasClaimedStaysUntilTheSessionEnds() {
-    Bytes id = Bytes.of(Buffer.buffer("7"));
+  void ephemeralEntriesStayUntilTheSessionEnds() {
+    Bytes id = Bytes.of(Buffer.buffer("claimed"));
     Op.Put claim = new Op.Put("m", id, id, 0, Condition.ABSENT, false);
     group.await(node.submit(new Op.Bound(true, null, LockKind.LOCK, 0, claim)));
+    group.await(put(node, "announced", true));
+    group.await(put(node, "kept", false));
 
     group.await(node.on(CoordinationClient::withdraw));
+    group.await(node.on(client -> client.finishWork(20_000)));
+    group.await(node.on(client -> client.finishTerms(20_000)));
+    group.await(node.on(client -> client.drainLocks(20_000)));
 
-    assertThat(keys()).containsExactly("7");
+    assertThat(keys()).containsExactly("announced", "claimed", "kept");
     group.await(node.on(CoordinationClient::close));
-    assertThat(keys()).isEmpty();
-  }
-
-  @Test
-  void itsOwnEphemeralEntriesAreRemovedAndDoNotComeBack() {
-    for (int i = 0; i < 20; i++) {
-      group.await(put(node, i + " needs two pages".repeat(1_000), true));
-    }
-    group.await(put(node, "kept", false));
-    group.await(put(node, "taken over", true));
-    group.await(put(other, "taken over", true));
-    put(node, "in flight", true);
-
-    node.on(CoordinationClient::withdraw);
-
-    assertThat(keys()).containsExactly("kept", "taken over");
-    assertThat(group.await(put(node, "in flight", true)).isOk()).isTrue();
-    put(node, "of a request", true);
-    assertThat(keys()).containsExactly("kept", "of a request", "taken over");
+    assertThat(keys()).containsExactly("kept");
   }
 }

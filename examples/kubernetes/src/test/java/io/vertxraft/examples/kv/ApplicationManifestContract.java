@@ -34,7 +34,7 @@ abstract class ApplicationManifestContract extends ManifestContract {
         member.console().getPort(),
         Integer.parseInt(variables.get("HTTP_PORT")),
         Long.parseLong(variables.get("STOP_DELAY_MS"))
-            + Long.parseLong(variables.get("STOP_TIMEOUT_MS")));
+            + 2 * Long.parseLong(variables.get("STOP_TIMEOUT_MS")));
   }
 
   @Override
