@@ -485,6 +485,8 @@
               <configuration>
                 <groups>!integration</groups>
                 <excludedGroups>${tests.optional}</excludedGroups>
+                <!-- A class can have tests in both tiers. -->
+                <reportsDirectory>${project.build.directory}/unit-reports</reportsDirectory>
               </configuration>
             </execution>
             <execution>
