@@ -50,8 +50,9 @@ final class VoteAnswers implements Probe {
         request.lastLogTerm() > lastTerm
             || (request.lastLogTerm() == lastTerm
                 && request.lastLogIndex() >= core.log().lastIndex());
-    // After a restart, it may have learned that its log was longer when it voted.
+    // After a restart, it may have learned that its log was longer, or lacks committed entries.
     return covers
+        && core.histories().awaited().isEmpty()
         && core.introductions().isCoveredBy(request.lastLogTerm(), request.lastLogIndex());
   }
 
