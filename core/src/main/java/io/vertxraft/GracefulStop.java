@@ -59,7 +59,7 @@ public final class GracefulStop {
   public static final long DEFAULT_TIMEOUT_MS = StopLimits.DEFAULT_TIMEOUT_MS;
 
   /** What runs on a blocked event loop never stops, so waiting longer gains nothing. */
-  private static final long BLOCKED_TIMEOUT_MS = 5_000;
+  private static final long BLOCKED_TIMEOUT_MS = 2_000;
 
   private static final long MS_MAX = 86_400_000;
 
@@ -130,8 +130,8 @@ public final class GracefulStop {
   }
 
   /**
-   * Sets the time limit of the drain, and again that of stopping the verticles. Job runs and lock
-   * actions that are shorter finish. Requests get 40% of it.
+   * Sets the time limit of the drain, and again that of each later part of the stop. Job runs and
+   * lock actions that are shorter finish. Requests get 40% of it.
    *
    * @throws IllegalArgumentException if it is less than a second or more than a day
    */

@@ -1,6 +1,7 @@
 package io.vertxraft.cluster;
 
 import static io.vertxraft.cluster.Outcomes.await;
+import static io.vertxraft.examples.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -54,8 +55,12 @@ class UnsendableMessageTest extends ClusterTestBase {
 
     assertThat(await(onContext.future())).hasMessageContaining("LocalDate");
     assertThatThrownBy(() -> bus.send("invoices", refused)).hasMessageContaining("LocalDate");
-    assertThat(context.exceptionHandler()).isSameAs(own);
-    assertThat(node.vertx.exceptionHandler()).isNull();
-    assertThat(reported).isEmpty();
+    RuntimeException other = new IllegalStateException("of a handler");
+    context.runOnContext(
+        now -> {
+          throw other;
+        });
+    until("the report", () -> !reported.isEmpty());
+    assertThat(reported).containsExactly(other);
   }
 }

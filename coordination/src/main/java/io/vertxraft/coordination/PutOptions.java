@@ -68,9 +68,9 @@ public class PutOptions {
   }
 
   /**
-   * Returns whether the entry ends with the writer's session, or when its process begins to stop;
-   * by default it does not. To keep it across sessions, write it whenever the node {@linkplain
-   * Coordination#addStateListener connects}.
+   * Returns whether the entry ends with the writer's session; by default it does not. To keep it
+   * across sessions, write it whenever the node {@linkplain Coordination#addStateListener
+   * connects}.
    */
   public boolean isEphemeral() {
     return ephemeral;

@@ -6,14 +6,13 @@ import io.vertxraft.impl.context.StopSequence.Phase;
  * The time that each phase of a {@link StopSequence} gets.
  *
  * @param delayMs how long the process keeps serving after it has withdrawn
- * @param timeoutMs the limit for the work, again for the verticles, and again for each kind of
- *     object that is closed after them
+ * @param timeoutMs the limit of a phase
  * @param isGraceful false for a plain {@code vertx.close()}, in which verticles take as long as
  *     they need. Members stop beside them after the timeout, which ends a write that waits for a
  *     quorum
  */
 public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
-  /** Leaves the verticles 9 s after an endless job, if the process is killed after 30 s. */
+  /** Leaves the verticles 8 s after an endless job, if the process is killed after 30 s. */
   public static final long DEFAULT_TIMEOUT_MS = 20_000;
 
   static final long NONE = Long.MAX_VALUE;
@@ -25,17 +24,17 @@ public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
   /** Beyond the delay. A member that still leads tries again when it closes. */
   private static final long TRANSFER_MS = 2_000;
 
-  /** Returns the limit of a phase, of whose timeout earlier phases have used some. */
-  public long of(Phase phase, long usedMs) {
+  /** Returns the limit of a phase that begins a given time after the end of the delay. */
+  public long of(Phase phase, long elapsedMs) {
     if (!isGraceful && phase.compareTo(Phase.VERTICLES) > 0) {
       return NONE;
     }
-    long leftMs = Math.max(1, timeoutMs - usedMs);
     return switch (phase) {
       case TRANSFER -> TRANSFER_MS;
-      case WITHDRAW, REQUESTS, ADDRESSES, CLIENTS ->
-          Math.min(leftMs, timeoutMs * REQUESTS_PERCENT / 100);
-      default -> leftMs;
+      case WITHDRAW, REQUESTS, ADDRESSES, CLIENTS -> timeoutMs * REQUESTS_PERCENT / 100;
+      // The work has gone on beside the requests.
+      case WORK -> Math.max(1, timeoutMs - elapsedMs);
+      default -> timeoutMs;
     };
   }
 }

@@ -12,7 +12,6 @@ import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.logging.Logs;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,15 +57,6 @@ public final class StopSequence implements Shareable {
 
     Phase(String activity) {
       this.activity = activity;
-    }
-
-    /** Returns the first of the phases with which this one shares a timeout. */
-    private Phase first() {
-      return switch (this) {
-        case WORK -> REQUESTS;
-        case ADDRESSES, LOCKS, DRAINED, VERTICLES, OWNERS -> LEADERS;
-        default -> this;
-      };
     }
   }
 
@@ -256,19 +246,12 @@ public final class StopSequence implements Shareable {
   }
 
   private Future<Void> drain(StopLimits current) {
-    Map<Phase, Long> usedMs = new ConcurrentHashMap<>();
+    long sinceMs = clockMs.getAsLong();
     Future<Void> last = Future.succeededFuture();
     for (Phase phase : EnumSet.range(Phase.REQUESTS, Phase.VERTX)) {
       last =
           last.compose(
-              previous -> {
-                long sinceMs = clockMs.getAsLong();
-                long limitMs = current.of(phase, usedMs.getOrDefault(phase.first(), 0L));
-                return run(phase, stepsOf(phase), limitMs)
-                    .andThen(
-                        done ->
-                            usedMs.merge(phase.first(), clockMs.getAsLong() - sinceMs, Long::sum));
-              });
+              done -> run(phase, stepsOf(phase), current.of(phase, clockMs.getAsLong() - sinceMs)));
     }
     return last;
   }

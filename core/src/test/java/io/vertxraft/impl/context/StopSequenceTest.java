@@ -94,7 +94,8 @@ class StopSequenceTest {
     assertThat(List.copyOf(begun.values())).isSorted().doesNotHaveDuplicates();
     assertThat(begun.get(Phase.WORK) - begun.get(Phase.REQUESTS)).isEqualTo(8_000);
     assertThat(begun.get(Phase.LEADERS) - begun.get(Phase.REQUESTS)).isEqualTo(20_000);
-    assertThat(begun.get(Phase.CLIENTS) - begun.get(Phase.LEADERS)).isBetween(20_000L, 20_010L);
+    assertThat(begun.get(Phase.CLIENTS) - begun.get(Phase.VERTICLES)).isEqualTo(20_000);
+    assertThat(begun.get(Phase.COORDINATION) - begun.get(Phase.OWNERS)).isEqualTo(20_000);
     assertThat(begun.get(Phase.OWNERS) - begun.get(Phase.MEMBERS)).isEqualTo(20_000);
     assertThat(begun.get(Phase.VERTX) - begun.get(Phase.COORDINATION)).isEqualTo(20_000);
   }
@@ -116,7 +117,7 @@ class StopSequenceTest {
   }
 
   @Test
-  void aHookOrARequestThatIsNeverAnsweredLeavesMostOfTheTimeToTheRest() {
+  void aHookOrARequestThatIsNeverAnsweredGetsTheShareOfRequests() {
     addSteps(Future.succeededFuture());
     hang(Phase.WITHDRAW);
     hang(Phase.ADDRESSES);
@@ -129,20 +130,7 @@ class StopSequenceTest {
     assertThat(begun)
         .containsEntry(Phase.REQUESTS, 9_000L)
         .containsEntry(Phase.VERTICLES, 17_000L)
-        .containsEntry(Phase.MEMBERS, 29_000L);
-  }
-
-  @Test
-  void aVerticleThatHangsIsNotAwaitedAgainAfterTheMembers() {
-    addSteps(Future.succeededFuture());
-    hang(Phase.VERTICLES);
-    hang(Phase.OWNERS);
-    limit(0, 20_000);
-    sequence.run();
-
-    advanceTo(3_600_000);
-
-    assertThat(begun).containsEntry(Phase.COORDINATION, 20_001L);
+        .containsEntry(Phase.MEMBERS, 37_000L);
   }
 
   @Test

@@ -82,7 +82,10 @@ public final class CoordinationImpl implements Coordination {
     this.stop = StopSequence.closing(vertx);
     stop.add(Phase.WITHDRAW, limitMs -> host.run(CoordinationClient::withdraw), host.closed());
     stop.add(Phase.TRANSFER, limitMs -> host.withdrawVoter(), host.closed());
-    stop.add(Phase.WORK, limitMs -> host.run(client -> client.finishWork(limitMs)), host.closed());
+    stop.add(
+        Phase.WORK,
+        limitMs -> host.run(client -> client.finishWork(limitMs, stop.limitMs(Phase.LOCKS))),
+        host.closed());
     stop.add(
         Phase.LEADERS, limitMs -> host.run(client -> client.finishTerms(limitMs)), host.closed());
     stop.add(Phase.LOCKS, limitMs -> host.run(client -> client.drainLocks(limitMs)), host.closed());
@@ -173,10 +176,13 @@ public final class CoordinationImpl implements Coordination {
   }
 
   /** Finishes the requests and the lock actions of a singleton, if the node is stopping. */
-  Future<?> drain(String deploymentId, String moving) {
+  Future<?> drain(String deploymentId, String name) {
     Predicate<String> own = Deployments.withDescendants(vertx, deploymentId)::contains;
     Future<?> requests =
-        isStopping() ? verticles.drain(deploymentId, moving) : Future.succeededFuture();
+        isStopping()
+            ? host.run(client -> client.hasSuccessor(name))
+                .compose(moves -> verticles.drain(deploymentId, moves ? name : null).mapEmpty())
+            : Future.succeededFuture();
     return requests.eventually(() -> host.run(client -> client.drainLocks(own)));
   }
 
@@ -254,18 +260,18 @@ public final class CoordinationImpl implements Coordination {
 
   @Override
   public Future<CoordinationLock> lock(String name, long timeoutMs) {
-    return acquire(name, timeoutMs, 0, false).map(lock -> lock);
+    return acquire(name, timeoutMs, 0, null).map(lock -> lock);
   }
 
   @Override
   public Future<CoordinationLock> lock(String name, LockOptions options) {
-    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), false).map(lock -> lock);
+    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), null).map(lock -> lock);
   }
 
   private Future<LockImpl> acquire(
-      String name, long timeoutMs, long lockDelayMs, boolean isAction) {
+      String name, long timeoutMs, long lockDelayMs, Future<?> action) {
     requireNonNull(name, "name");
-    return LockCall.acquire(host, vertx, name, timeoutMs, lockDelayMs, isAction)
+    return LockCall.acquire(host, vertx, name, timeoutMs, lockDelayMs, action)
         .map(grant -> new LockImpl(this, name, grant));
   }
 
@@ -279,7 +285,8 @@ public final class CoordinationImpl implements Coordination {
   public <T> Future<T> withLock(
       String name, LockOptions options, Function<CoordinationLock, Future<T>> action) {
     requireNonNull(action, "action");
-    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), true)
+    Promise<Void> ended = Promise.promise();
+    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), ended.future())
         .compose(
             lock -> {
               Promise<Void> unwatched = Promise.promise();
@@ -295,7 +302,8 @@ public final class CoordinationImpl implements Coordination {
                         unwatched.tryComplete();
                         return lock.release(RELEASE_WAIT_MS).otherwiseEmpty();
                       });
-            });
+            })
+        .onComplete(done -> ended.complete());
   }
 
   @Override

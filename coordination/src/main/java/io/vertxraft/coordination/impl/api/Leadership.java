@@ -36,7 +36,7 @@ abstract class Leadership implements Campaign.Candidate {
   abstract Future<?> end(LeaderTerm ended);
 
   /** Finishes the requests of the term that has begun last. */
-  Future<?> finishRequests(boolean hasSuccessor) {
+  Future<?> finishRequests() {
     return Future.succeededFuture();
   }
 
@@ -112,10 +112,8 @@ abstract class Leadership implements Campaign.Candidate {
   }
 
   @Override
-  public final Future<Void> drain(boolean hasSuccessor) {
-    return owner
-        .host()
-        .adopt(term.beginning.compose(begun -> finishRequests(hasSuccessor).mapEmpty()));
+  public final Future<Void> drain() {
+    return owner.host().adopt(term.beginning.compose(begun -> finishRequests().mapEmpty()));
   }
 
   @Override

@@ -112,8 +112,8 @@ public final class SingletonImpl extends Leadership implements Singleton {
   }
 
   @Override
-  Future<?> finishRequests(boolean hasSuccessor) {
-    return owner.drain(current.id, hasSuccessor ? name : null);
+  Future<?> finishRequests() {
+    return owner.drain(current.id, name);
   }
 
   @Override

@@ -4,12 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.Consistency;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.LockKind;
-import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 
@@ -35,12 +33,8 @@ public final class Campaign implements ClientListener, Activity {
     /** Stops; called once after each {@link #start}, possibly before that has completed. */
     Future<Void> stop();
 
-    /**
-     * Finishes the requests that it has accepted, before a stop that need not hurry.
-     *
-     * @param hasSuccessor whether another node is known to wait for the lock
-     */
-    default Future<Void> drain(boolean hasSuccessor) {
+    /** Finishes the requests that it has accepted, before a stop that need not hurry. */
+    default Future<Void> drain() {
       return Future.succeededFuture();
     }
   }
@@ -218,20 +212,6 @@ public final class Campaign implements ClientListener, Activity {
     step();
   }
 
-  /** Only a node that stops lets messages wait for a successor. */
-  private Future<Boolean> hasSuccessor() {
-    if (!client.isWithdrawn()) {
-      return Future.succeededFuture(false);
-    }
-    Future<Boolean> waits =
-        client
-            .readAll(Consistency.LINEARIZABLE, new Query.Holders(client.settings().cluster(), name))
-            .map(
-                page ->
-                    page.items().stream().anyMatch(one -> one.kind() == kind && one.waiting() > 0));
-    return client.whileConnected(waits).map(done -> waits.succeeded() && waits.result());
-  }
-
   /** The candidate has the limit to drain, and then the same again to stop. */
   @Override
   public Future<Void> finish(long limitMs) {
@@ -241,7 +221,7 @@ public final class Campaign implements ClientListener, Activity {
       finishMs = Math.max(limitMs, client.settings().stopTimeoutMs());
       Promise<Void> drained = Promise.promise();
       RaftScheduler.Timer timer = client.after(limitMs, drained::tryComplete);
-      hasSuccessor().compose(this::drain).onComplete(done -> drained.tryComplete());
+      candidate.drain().onComplete(done -> drained.tryComplete());
       Future.any(drained.future(), closed.future())
           .onComplete(
               now -> {
@@ -252,10 +232,6 @@ public final class Campaign implements ClientListener, Activity {
     }
     step();
     return closed.future();
-  }
-
-  private Future<Void> drain(boolean hasSuccessor) {
-    return run == null ? Future.succeededFuture() : candidate.drain(hasSuccessor);
   }
 
   @Override

@@ -333,7 +333,12 @@ public final class CoordinationClient {
    * Their grants are kept until then, or until the limit.
    */
   public Future<Void> finishWork(long limitMs) {
-    return Future.join(finishAll(JobRunner.class, limitMs), locks.finishActions(limitMs))
+    return finishWork(limitMs, limitMs);
+  }
+
+  /** Like {@link #finishWork(long)}, with a limit for the actions, which may have just begun. */
+  public Future<Void> finishWork(long limitMs, long actionMs) {
+    return Future.join(finishAll(JobRunner.class, limitMs), locks.finishActions(actionMs))
         .mapEmpty();
   }
 
@@ -344,6 +349,17 @@ public final class CoordinationClient {
 
   private Future<Void> finishAll(Class<? extends Activity> kind, long limitMs) {
     return all(each -> kind.isInstance(each) ? each.finish(limitMs) : Future.succeededFuture());
+  }
+
+  /** Returns whether another node is known to wait for a singleton. */
+  public Future<Boolean> hasSuccessor(String singleton) {
+    Future<Boolean> isAwaited =
+        readAll(Consistency.LINEARIZABLE, new Query.Holders(settings.cluster(), singleton))
+            .map(
+                page ->
+                    page.items().stream()
+                        .anyMatch(one -> one.kind() == LockKind.SINGLETON && one.waiting() > 0));
+    return whileConnected(isAwaited).map(done -> isAwaited.succeeded() && isAwaited.result());
   }
 
   /** See {@link Locks#drain(Predicate)}; does nothing unless the node stops. */

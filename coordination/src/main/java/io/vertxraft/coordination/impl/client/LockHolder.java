@@ -1,5 +1,7 @@
 package io.vertxraft.coordination.impl.client;
 
+import io.vertx.core.Future;
+
 /** What a stop needs to know about the code that has requested a lock. */
 public interface LockHolder {
   /** A holder of which nothing is known. */
@@ -13,6 +15,11 @@ public interface LockHolder {
   /** Returns whether it is part of an action that has begun during the stop, and has not ended. */
   default boolean isNested() {
     return false;
+  }
+
+  /** Completes on the client's context when the caller has handled the outcome of the action. */
+  default Future<?> delivered() {
+    return Future.succeededFuture();
   }
 
   /** Returns the id of its verticle's deployment, or null. */

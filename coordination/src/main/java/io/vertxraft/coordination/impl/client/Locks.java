@@ -74,7 +74,11 @@ final class Locks implements ClientListener {
     Work work = new Work(client, "the holder of lock", name);
     holders.put(work, holder);
     work.over().onComplete(done -> holders.remove(work));
-    grant.onRelease(work::finished);
+    // A caller that repeats its action must be refused before its verticle begins to stop.
+    grant.onRelease(
+        () ->
+            (client.isWithdrawn() ? holder.delivered() : Future.succeededFuture())
+                .onComplete(done -> work.finished()));
   }
 
   /** Completes when the locks that are held now are released, or the stop timeout is over. */

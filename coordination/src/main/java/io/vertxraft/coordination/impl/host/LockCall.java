@@ -29,7 +29,9 @@ public final class LockCall implements LockHolder {
   private final CoordinationHost host;
   private final Context caller;
   private final String name;
-  private final boolean isAction;
+
+  /** Completes with the call of {@code withLock}; null for a lock without an action. */
+  private final Future<?> action;
 
   /** Completed by whichever comes first: the delivery of the outcome, or the undeployment. */
   private final Promise<Void> decided = Promise.promise();
@@ -37,17 +39,17 @@ public final class LockCall implements LockHolder {
   /** Confined to the client's context. */
   private LockRequest request;
 
-  private LockCall(CoordinationHost host, Vertx application, String name, boolean isAction) {
+  private LockCall(CoordinationHost host, Vertx application, String name, Future<?> action) {
     this.host = host;
     this.caller = application.getOrCreateContext();
     this.name = name;
-    this.isAction = isAction;
+    this.action = action;
   }
 
   /**
    * Requests a lock, and completes like {@link CoordinationHost#call}.
    *
-   * @param isAction see {@link LockHolder#isAction()}
+   * @param action completes with the call of {@code withLock}, or is null
    */
   public static Future<Grant> acquire(
       CoordinationHost host,
@@ -55,8 +57,8 @@ public final class LockCall implements LockHolder {
       String name,
       long timeoutMs,
       long lockDelayMs,
-      boolean isAction) {
-    return new LockCall(host, application, name, isAction).start(timeoutMs, lockDelayMs);
+      Future<?> action) {
+    return new LockCall(host, application, name, action).start(timeoutMs, lockDelayMs);
   }
 
   /**
@@ -80,7 +82,14 @@ public final class LockCall implements LockHolder {
 
   @Override
   public boolean isAction() {
-    return isAction;
+    return action != null;
+  }
+
+  @Override
+  public Future<?> delivered() {
+    return action == null
+        ? Future.succeededFuture()
+        : host.adopt(action.compose(ended -> Callers.run(caller, Future::<Void>succeededFuture)));
   }
 
   @Override

@@ -43,7 +43,7 @@ class CampaignsTest {
     }
 
     @Override
-    public Future<Void> drain(boolean hasSuccessor) {
+    public Future<Void> drain() {
       return drained.compose(requests -> node.client.drainLocks("singleton"::equals));
     }
 

@@ -3,6 +3,7 @@ package io.vertxraft.coordination.impl.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Bytes;
@@ -71,6 +72,37 @@ class WithdrawalTest {
     release(second.result());
     group.await(drained);
     group.failure(never, Reason.CLOSED);
+  }
+
+  @Test
+  void theDrainRefusesTheRequestWithWhichACallerRepeatsItsAction() {
+    Promise<Void> handled = Promise.promise();
+    LockHolder repeating =
+        new LockHolder() {
+          @Override
+          public Future<?> delivered() {
+            return handled.future();
+          }
+        };
+    Grant grant = group.await(lock("l", repeating));
+    node.on(CoordinationClient::withdraw);
+    Future<Void> drained = node.on(client -> client.drainLocks(20_000));
+
+    release(grant);
+
+    group.failure(lock("l", ACTION), Reason.CLOSED);
+    assertThat(drained.isComplete()).isFalse();
+    node.on(client -> handled.tryComplete());
+    assertThat(group.until(drained::isComplete)).isLessThan(100);
+  }
+
+  @Test
+  void anActionKeepsItsOwnLimitWhenLittleOfTheDrainIsLeft() {
+    Grant unused = group.await(lock("l", ACTION));
+
+    Future<Void> finished = node.on(client -> client.finishWork(12_000, 20_000));
+
+    assertThat(group.until(finished::isComplete)).isBetween(19_990L, 20_010L);
   }
 
   @Test
