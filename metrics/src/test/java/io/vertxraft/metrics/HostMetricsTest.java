@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The metrics and health checks of a host. */
+@Tag("integration")
 class HostMetricsTest {
   private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final MeterRegistry registry = new SimpleMeterRegistry();

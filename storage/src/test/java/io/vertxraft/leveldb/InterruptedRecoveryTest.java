@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A start may be killed, too, wherever it is, and the next one finds all the same: what comes from
  * the journal is never older than what the database has.
  */
+@Tag("integration")
 class InterruptedRecoveryTest {
   private static final HardState STATE = new HardState(3, "n2");
   private static final GroupIdentity OTHER = new GroupIdentity("c", "other", "n1");

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches across gaps, slow readers and lost sessions, in virtual time. */
+@Tag("integration")
 class WatchesTest {
   private final SimGroup group = new SimGroup();
 
