@@ -49,7 +49,7 @@ spec:
     metadata:
       labels: {app: shop}
     spec:
-      # More than STOP_DELAY_MS plus twice STOP_TIMEOUT_MS, so that the process is not killed while it stops.
+      # More than STOP_DELAY_MS plus twice STOP_TIMEOUT_MS: once for the work, and once for all that stops after it.
       terminationGracePeriodSeconds: 130
       # Service environment variables could be mistaken for options.
       enableServiceLinks: false
@@ -110,7 +110,7 @@ spec:
             - {name: EVENT_BUS_PORT, value: "7102"}
             # How long a terminating pod keeps serving, until no Service or ingress routes to it.
             - {name: STOP_DELAY_MS, value: "5000"}
-            # The time limit for the work, and again for the verticles. Choose more than your longest job takes.
+            # The time limit for the work, and for each later part of the stop. Choose more than your longest job takes.
             - {name: STOP_TIMEOUT_MS, value: "60000"}
             - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
           securityContext:
