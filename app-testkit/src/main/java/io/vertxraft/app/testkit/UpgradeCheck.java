@@ -262,11 +262,11 @@ final class UpgradeCheck {
   private void judge(String type, String path, String change, boolean readsOld, boolean readsNew) {
     changes.add(change);
     String name = type + path;
-    if (type.startsWith(Kind.WRITE.toString()) && readsOld && path.contains("=")) {
+    if (type.startsWith(Kind.WRITE.toString()) && readsOld && readsNew) {
       both(
           name,
           change
-              + ", which stops the members that do not know it: send it only after all are upgraded, and accept this problem");
+              + ", which stops the members that do not know it once it is set: send it only after all are upgraded, and accept this problem");
     } else if (type.startsWith(Kind.WRITE.toString())) {
       both(
           name,

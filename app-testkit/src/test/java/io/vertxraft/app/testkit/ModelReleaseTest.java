@@ -184,7 +184,7 @@ class ModelReleaseTest {
         .contains("write 'deposit' is removed", "cannot be replayed", "no write 'deposit'");
     assertThat(
             release.check(without.write("deposit", WithFee.class, (s, w, ctx) -> null)).toString())
-        .contains("write 'deposit' gains .fee, but");
+        .contains("write 'deposit' gains .fee, which stops the members");
   }
 
   @Test

@@ -62,7 +62,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** The JSON mappers of a model. Immutable and thread-safe. */
 public final class JsonFormat {
@@ -229,12 +228,27 @@ public final class JsonFormat {
    * @throws IllegalArgumentException if the type cannot be read back
    */
   public Codec<Object> inputCodec(JavaType type, String what) {
-    Codec<Object> plain = codec(inputs, type, what, UnaryOperator.identity());
+    Codec<Object> plain = codec(inputs, type, what);
+    JsonMapping<Object> lean = others.computeIfAbsent("lean", name -> leanInputs()).forType(type);
     Codec.Step<Buffer, Object> sorting =
         redacted(type, bytes -> SortedInputs.read(sortingReader().forType(type), bytes.getBytes()));
     return Codec.of(
-        plain::encode,
+        value -> {
+          try {
+            return lean.encode(value);
+          } catch (IOException | RuntimeException needsAllOrFails) {
+            return plain.encode(value);
+          }
+        },
         bytes -> SortedInputs.hasMarks(bytes) ? sorting.apply(bytes) : plain.decode(bytes));
+  }
+
+  private JsonMapping<Object> leanInputs() {
+    SimpleModule omitting =
+        new SimpleModule("vertx-raft-unset")
+            .setSerializerModifier(new UnsetProperties(inputs.extendedMapper()));
+    return mapping(
+        strict(current(base.copy())).registerModule(omitting), new Containers(Use.INPUT));
   }
 
   /** Removes values and map keys from the failures of a decoder. */
@@ -262,8 +276,8 @@ public final class JsonFormat {
   }
 
   /**
-   * Like {@link #inputCodec}, for a reply or event. It ignores unknown properties, because during a
-   * rolling upgrade the value may come from a newer class.
+   * Like {@link #inputCodec}, for a reply or event. During a rolling upgrade the value may come
+   * from another class; see {@link RenamedProperties}.
    */
   public Codec<Object> outputCodec(JavaType type, String what) {
     if (this == Standard.INSTANCE && type.hasRawClass(Long.class)) {
@@ -279,18 +293,16 @@ public final class JsonFormat {
                 "received",
                 name ->
                     mapping(
-                        current(base.copy()),
+                        current(base.copy())
+                            .registerModule(
+                                new SimpleModule("vertx-raft-unknown")
+                                    .setDeserializerModifier(
+                                        new RenamedProperties.ReportingUnknown())),
                         orderedSets().setDeserializerModifier(new OrderedContainers(false))))
             .extendedMapper();
-    return codec(
-        outputs,
-        type,
-        what,
-        reader ->
-            receiver
-                .readerFor(type)
-                .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+    Codec<Object> written = codec(outputs, type, what);
+    RenamedProperties reader = new RenamedProperties(receiver, outputs.extendedMapper(), type);
+    return Codec.of(written::encode, redacted(type, bytes -> reader.read(bytes.getBytes())));
   }
 
   /**
@@ -299,8 +311,7 @@ public final class JsonFormat {
    */
   public Codec<Object> legacyCodec(JavaType type, boolean isInput, String what) {
     Map<JavaType, Codec<Object>> once = new ConcurrentHashMap<>(1);
-    Function<JavaType, Codec<Object>> create =
-        first -> codec(legacyMapping(isInput), type, what, UnaryOperator.identity());
+    Function<JavaType, Codec<Object>> create = first -> codec(legacyMapping(isInput), type, what);
     Supplier<Codec<Object>> codec = () -> once.computeIfAbsent(type, create);
     return Codec.of(value -> codec.get().encode(value), bytes -> codec.get().decode(bytes));
   }
@@ -357,12 +368,11 @@ public final class JsonFormat {
     return mapping(mapper, new Containers(Use.STATE));
   }
 
-  private static Codec<Object> codec(
-      JsonMapping<Object> family, JavaType type, String what, UnaryOperator<ObjectReader> adjust) {
+  private static Codec<Object> codec(JsonMapping<Object> family, JavaType type, String what) {
     ObjectMapper mapper = family.extendedMapper();
     require(mapper, type, what, false);
     ObjectReader reader =
-        adjust.apply(mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS));
+        mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     Codec.Step<Buffer, Object> decoder =
         redacted(type, bytes -> SurrogateReader.readValue(reader, bytes.getBytes()));
     if (LOSSLESS.contains(type.getRawClass())) {
