@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostClient;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.client.ModelClient;
@@ -122,12 +123,12 @@ public final class AppGroups {
   }
 
   /**
-   * Returns the state machine factory of a host whose groups run a model. All groups share four
-   * threads for snapshots and checksums, which are released with the calling verticle or with
-   * Vert.x.
+   * Returns the state machine factory of a host whose groups run a model. All groups share a few
+   * threads for snapshots, checksums and long queries, which are released with the calling verticle
+   * or with Vert.x.
    */
   public static Function<String, StateMachine> stateMachines(Vertx vertx, RaftModel<?> model) {
-    return new HostedModels(vertx, Model.of(model));
+    return new HostedModels(vertx, Model.of(model), new RaftOptions());
   }
 
   /** Returns the typed calls on a host, for the groups of all nodes. */

@@ -110,7 +110,9 @@ public interface RaftModel<S> {
 
   /**
    * Registers a query and its handler, which must neither change the state nor block. The result is
-   * encoded at once, so it may refer to the state. An exception fails only that read.
+   * encoded at once, so it may refer to the state. An exception fails only that read. With a
+   * managed state, a query that reads more than a few hundred rows starts again on a worker thread,
+   * where it sees the same rows while writes continue.
    */
   <R, Q extends Query<R>> RaftModel<S> query(
       String tag, Class<Q> type, BiFunction<S, Q, R> handler);
@@ -155,7 +157,9 @@ public interface RaftModel<S> {
    * switch without it stops.
    *
    * @param earlier the model that the group runs, with a lower version
-   * @param convert fills the empty new state from the old one, on a worker thread. It must be
+   * @param convert fills the new state from the old one, on a worker thread. It finds every
+   *     container empty. One that it does not write keeps the earlier rows of that name, unless it
+   *     is cleared; if they do not fit its types, the member refuses to start. It must be
    *     deterministic, like a handler. An exception stops the member, so a member rehearses the
    *     conversion when it loads a snapshot of the earlier model, and after it has replayed its log
    */

@@ -11,9 +11,10 @@ import java.util.stream.Stream;
  * List<Order> newest = orders.withPrefix(customer).reversed().values().limit(20).toList();
  * }</pre>
  *
- * <p>Entries are decoded as they are consumed. An iterator or stream sees the entries that existed
- * when it was created, so a loop may change the map. Bounds refer to the order of the keys, also in
- * a reversed range, and only ever narrow it.
+ * <p>Entries are decoded as they are consumed, and not at all if {@code skip} is called directly on
+ * a stream. An iterator or stream sees the entries that existed when it was created, so a loop may
+ * change the map. Bounds refer to the order of the keys, also in a reversed range, and only ever
+ * narrow it.
  *
  * <p>Not to be implemented by applications.
  *
@@ -41,6 +42,30 @@ public interface StateRange<K, V> extends Iterable<Map.Entry<K, V>> {
    * @throws IllegalArgumentException if no key can have such a prefix
    */
   StateRange<K, V> withPrefix(Object... prefix);
+
+  /**
+   * Returns the entries {@linkplain #withPrefix with a prefix} and all higher ones. For the key
+   * {@code record Due(Instant at, UUID id)}, {@code atLeastPrefix(from).belowPrefix(to)} selects an
+   * interval, whatever the ids.
+   */
+  default StateRange<K, V> atLeastPrefix(Object... prefix) {
+    throw new UnsupportedOperationException("this range does not support atLeastPrefix");
+  }
+
+  /** Returns the entries that are higher than all keys {@linkplain #withPrefix with a prefix}. */
+  default StateRange<K, V> abovePrefix(Object... prefix) {
+    throw new UnsupportedOperationException("this range does not support abovePrefix");
+  }
+
+  /** Returns the entries {@linkplain #withPrefix with a prefix} and all lower ones. */
+  default StateRange<K, V> atMostPrefix(Object... prefix) {
+    throw new UnsupportedOperationException("this range does not support atMostPrefix");
+  }
+
+  /** Returns the entries that are lower than all keys {@linkplain #withPrefix with a prefix}. */
+  default StateRange<K, V> belowPrefix(Object... prefix) {
+    throw new UnsupportedOperationException("this range does not support belowPrefix");
+  }
 
   /** Returns the same entries in the opposite direction. */
   StateRange<K, V> reversed();

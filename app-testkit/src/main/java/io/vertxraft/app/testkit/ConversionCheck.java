@@ -2,6 +2,7 @@ package io.vertxraft.app.testkit;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
@@ -59,7 +60,11 @@ record ConversionCheck<S>(
     return machine;
   }
 
+  /** A member refuses a conversion that needs a newer format than its group has. */
   private int formatVersion() {
+    if (release.isManaged()) {
+      return ModelCapability.FORMAT_VERSION;
+    }
     return release.log.isEmpty() ? 0 : release.log.get(0).formatVersion();
   }
 

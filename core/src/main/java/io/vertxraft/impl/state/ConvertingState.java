@@ -25,6 +25,8 @@ public interface ConvertingState {
    * Tries the pending conversions without changing the state. Called between batches on the state
    * machine's context, once the member has caught up after its start. The member reports the end of
    * its replay only afterwards, so a failure keeps the group from switching.
+   *
+   * @param formatVersion the group's effective format version
    */
-  Future<Void> rehearse();
+  Future<Void> rehearse(int formatVersion);
 }

@@ -588,9 +588,10 @@ public final class Applier {
       scheduler.execute(() -> guarded(() -> applied(batch, List.of())));
       return;
     }
+    int formatVersion = sessions.versions().effectiveFormat();
     stateMachineContext.call(
         () ->
-            callStateMachine(batch.commands(), conversions)
+            callStateMachine(batch.commands(), conversions, formatVersion)
                 .onComplete(
                     result ->
                         scheduler.execute(
@@ -625,12 +626,12 @@ public final class Applier {
   }
 
   private Future<List<Buffer>> callStateMachine(
-      List<Command> commands, ConvertingState conversions) {
+      List<Command> commands, ConvertingState conversions, int formatVersion) {
     Future<List<Buffer>> applied =
         commands.isEmpty() ? Future.succeededFuture(List.of()) : callStateMachine(commands);
     return conversions == null
         ? applied
-        : applied.compose(replies -> conversions.rehearse().map(replies));
+        : applied.compose(replies -> conversions.rehearse(formatVersion).map(replies));
   }
 
   private Future<List<Buffer>> callStateMachine(List<Command> commands) {

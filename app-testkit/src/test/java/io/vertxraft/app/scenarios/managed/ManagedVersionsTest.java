@@ -85,7 +85,6 @@ class ManagedVersionsTest {
     record B(StateMap<Id, Narrow> accounts) {}
     record C(StateMap<Id, Boxed> accounts) {}
     record D(StateMap<Id, Renamed> accounts) {}
-    record E(StateMap<Id, Filled> accounts) {}
     record F(StateMap<Swapped, Account> accounts) {}
     record G(StateMap<Id, Account> others) {}
     record H(StateValue<Account> accounts) {}
@@ -94,10 +93,20 @@ class ManagedVersionsTest {
     assertMisfit(B.class, "the row accounts[north, 2]");
     assertMisfit(C.class, ".accounts[*].balance has changed from long to Long");
     assertMisfit(D.class, "Renamed has no component balance");
-    assertMisfit(E.class, "the value changes when it is read");
     assertMisfit(F.class, "from (bank, number) to (number, bank)");
     assertMisfit(G.class, "no component accounts for its 2 rows");
     assertMisfit(H.class, "from StateMap to StateValue");
+  }
+
+  @Test
+  void aRowThatWouldNowBeWrittenDifferentlyIsLoadedAndKeepsItsBytes() {
+    record WithTags(StateMap<Id, Filled> accounts) {}
+
+    TestModel<WithTags> upgraded = filled(BANK).upgradeTo(RaftModel.managed(WithTags.class));
+
+    assertThat(upgraded.state().accounts().get(id("1")).tags()).isEmpty();
+    // The first classes would refuse a row with tags.
+    assertThat(upgraded.upgradeTo(BANK).state().accounts().size()).isEqualTo(2);
   }
 
   @Test

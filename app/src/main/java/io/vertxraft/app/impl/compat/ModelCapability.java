@@ -37,7 +37,11 @@ public enum ModelCapability {
 
   /** Snapshots of a JSON state hold null keys. Before, a state that has one cannot be saved. */
   @Since("0.0.6")
-  NULL_KEYS(3);
+  NULL_KEYS(3),
+
+  /** A conversion keeps the containers that it does not write. Before, it empties them. */
+  @Since("0.1.0")
+  KEPT_CONTAINERS(4);
 
   /** The newest format version. */
   public static final int FORMAT_VERSION = values()[values().length - 1].formatVersion;

@@ -33,7 +33,9 @@ record Container(String name, KeyType keyType, ValueType valueType) {
         throw new IllegalArgumentException("the value is null: call remove to delete a row");
       }
       byte[] bytes = valueType.encode(value);
-      requireStable(newKey, bytes);
+      if (!Arrays.equals(bytes, valueType.encode(requireReadable(newKey, bytes)))) {
+        throw unstable("value");
+      }
       return bytes;
     } catch (RuntimeException e) {
       throw new IllegalArgumentException(
@@ -42,26 +44,27 @@ record Container(String name, KeyType keyType, ValueType valueType) {
   }
 
   /**
-   * Checks that a row decodes to a key and a value that have the same bytes.
+   * Checks that a row decodes, and that its key finds it. The value may now have another encoding.
    *
    * @param key null to check only the value
+   * @return the value
    * @throws RuntimeException if it does not
    */
-  void requireStable(byte[] key, byte[] value) {
+  Object requireReadable(byte[] key, byte[] value) {
     if (key != null && !Arrays.equals(key, key(keyType == null ? null : keyType.decode(key)))) {
       throw unstable("key");
     }
     Object decoded = valueType.decode(value);
-    if (decoded == null || !Arrays.equals(value, valueType.encode(decoded))) {
+    if (decoded == null) {
       throw unstable("value");
     }
+    return decoded;
   }
 
   private static IllegalArgumentException unstable(String part) {
     return new IllegalArgumentException(
         format(
-            "the %s changes when it is read: a constructor or codec must keep what it is given, so"
-                + " supply the default of a new component in a method",
+            "the %s changes when it is read: a constructor or codec must keep what it is given",
             part));
   }
 

@@ -53,8 +53,32 @@ class ManagedRange<K, V> implements StateRange<K, V> {
 
   @Override
   public StateRange<K, V> withPrefix(Object... prefix) {
-    byte[] start = rows.container().keyType().prefix(prefix == null ? new Object[1] : prefix);
+    byte[] start = start(prefix);
     return from(start).until(after(start));
+  }
+
+  @Override
+  public StateRange<K, V> atLeastPrefix(Object... prefix) {
+    return from(start(prefix));
+  }
+
+  @Override
+  public StateRange<K, V> abovePrefix(Object... prefix) {
+    return from(after(start(prefix)));
+  }
+
+  @Override
+  public StateRange<K, V> atMostPrefix(Object... prefix) {
+    return until(after(start(prefix)));
+  }
+
+  @Override
+  public StateRange<K, V> belowPrefix(Object... prefix) {
+    return until(start(prefix));
+  }
+
+  private byte[] start(Object[] prefix) {
+    return rows.container().keyType().prefix(prefix == null ? new Object[1] : prefix);
   }
 
   /** Returns a bound just above all keys that begin with these bytes. */
@@ -89,7 +113,8 @@ class ManagedRange<K, V> implements StateRange<K, V> {
 
   private Stream<Map.Entry<byte[], byte[]>> encoded() {
     return StreamSupport.stream(
-        Spliterators.spliterator(tree().entrySet(), Spliterator.ORDERED), false);
+            Spliterators.spliterator(tree().entrySet(), Spliterator.ORDERED), false)
+        .peek(row -> rows.state().budget().visit());
   }
 
   /** Returns the class as which an entry arrives, so that a reply can hold it. */
@@ -111,22 +136,22 @@ class ManagedRange<K, V> implements StateRange<K, V> {
 
   @Override
   public Iterator<Map.Entry<K, V>> iterator() {
-    return entries().iterator();
+    return encoded().map(this::decode).iterator();
   }
 
   @Override
   public Stream<Map.Entry<K, V>> entries() {
-    return encoded().map(this::decode);
+    return DecodingStream.of(encoded(), this::decode);
   }
 
   @Override
   public Stream<K> keys() {
-    return encoded().map(row -> rows.decodeKey(row.getKey()));
+    return DecodingStream.of(encoded(), row -> rows.decodeKey(row.getKey()));
   }
 
   @Override
   public Stream<V> values() {
-    return encoded().map(row -> rows.decodeValue(row.getKey(), row.getValue()));
+    return DecodingStream.of(encoded(), row -> rows.decodeValue(row.getKey(), row.getValue()));
   }
 
   @Override

@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -17,6 +18,7 @@ import java.util.List;
 public final class ManagedState<S> {
   private final Schema<S> schema;
   private final S state;
+  private final ReadBudget budget;
 
   /** By the position of the container. An array is never changed once it is here. */
   private volatile Table[] tables;
@@ -30,17 +32,32 @@ public final class ManagedState<S> {
   /** Null outside tests. */
   private MutationCheck mutations;
 
+  /** The positions of the containers that the latest write has changed or tried to change. */
+  private final BitSet written = new BitSet();
+
   /** Creates an empty state. */
   public ManagedState(Schema<S> schema) {
+    this(
+        schema,
+        Collections.nCopies(schema.containers().size(), Table.EMPTY).toArray(Table[]::new),
+        ReadBudget.UNLIMITED);
+  }
+
+  private ManagedState(Schema<S> schema, Table[] tables, ReadBudget budget) {
     this.schema = schema;
-    this.tables = new Table[schema.containers().size()];
-    Arrays.fill(tables, Table.EMPTY);
+    this.tables = tables;
+    this.budget = budget;
     Object[] views = new Object[tables.length];
     for (int i = 0; i < views.length; i++) {
       ManagedMap<Object, Object> map = new ManagedMap<>(new Rows(this, i));
       views[i] = schema.containers().get(i).keyType() == null ? new ManagedValue<>(map) : map;
     }
     this.state = schema.create(views);
+  }
+
+  /** Returns a copy in constant time, which may be handed to another thread. */
+  public ManagedState<S> fork(ReadBudget limit) {
+    return new ManagedState<>(schema, tables, limit);
   }
 
   /** Returns the application's record. */
@@ -57,6 +74,7 @@ public final class ManagedState<S> {
   public void begin() {
     beforeWrite = tables;
     unreadable = null;
+    written.clear();
   }
 
   /**
@@ -144,6 +162,15 @@ public final class ManagedState<S> {
               "%s can be changed only by the handler of a write, which runs on every member",
               container(position).name()));
     }
+    written.set(position);
+  }
+
+  boolean isWritten(int position) {
+    return written.get(position);
+  }
+
+  ReadBudget budget() {
+    return budget;
   }
 
   /** Returns the check of the current write, or null. */

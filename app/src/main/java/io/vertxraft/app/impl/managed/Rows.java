@@ -10,11 +10,13 @@ record Rows(ManagedState<?> state, int position) {
   }
 
   TreePMap<byte[], byte[]> tree() {
+    state.budget().lookUp();
     return state.table(position).rows();
   }
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // by the container's type
   <K> K decodeKey(byte[] key) {
+    state.budget().decode(key);
     try {
       return (K) container().keyType().decode(key);
     } catch (RuntimeException e) {
@@ -28,6 +30,7 @@ record Rows(ManagedState<?> state, int position) {
     if (bytes == null) {
       return null;
     }
+    state.budget().decode(bytes);
     Object value;
     try {
       value = container().valueType().decode(bytes);

@@ -105,6 +105,16 @@ public final class Schema<S> {
                 kinds -> kinds.contains(narrow) && kinds.indexOf(wide) > kinds.indexOf(narrow));
   }
 
+  /** Returns whether a path is that of a container, or lies within it. */
+  static boolean isWithin(String path, String container) {
+    return path.equals("." + container) || path.startsWith("." + container + "[");
+  }
+
+  /** Returns the position of a container, or -1. */
+  int positionOf(String name) {
+    return containers.stream().map(Container::name).toList().indexOf(name);
+  }
+
   List<Container> containers() {
     return containers;
   }

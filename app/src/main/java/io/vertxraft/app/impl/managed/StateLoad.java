@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds a state from the rows of a snapshot. It checks every row like a new one, so that classes
- * which do not fit fail the start, while a rollback is possible, instead of a later write.
+ * Builds a state from the rows of a snapshot. It decodes every row, so that classes which do not
+ * fit fail the start, while a rollback is possible, instead of a later write.
  *
  * @param <S> the type of the state
  */
@@ -48,7 +48,7 @@ public final class StateLoad<S> implements RowFiles.Sink {
       position = find(saved);
     }
     try {
-      state.container(position).requireStable(key, value);
+      state.container(position).requireReadable(key, value);
     } catch (RuntimeException e) {
       throw new Misfit(
           format("the row %s%s: %s", saved.name(), KeyBytes.parts(key), Container.reason(e)), e);
@@ -57,21 +57,20 @@ public final class StateLoad<S> implements RowFiles.Sink {
   }
 
   private int find(RowIndex.Container saved) {
-    List<String> names = state.schema().containers().stream().map(Container::name).toList();
-    if (!names.contains(saved.name())) {
+    int found = state.schema().positionOf(saved.name());
+    if (found < 0) {
       throw new Misfit(
           format("the state has no component %s for its %d rows", saved.name(), saved.rows()),
           null);
     }
-    String root = "." + saved.name();
     savedKinds.forEach(
         (path, from) -> {
           String to = state.schema().kinds().getOrDefault(path, from);
-          if ((path.equals(root) || path.startsWith(root + "[")) && !Schema.isSameForm(from, to)) {
+          if (Schema.isWithin(path, saved.name()) && !Schema.isSameForm(from, to)) {
             throw new Misfit(format("%s has changed from %s to %s", path, from, to), null);
           }
         });
-    return names.indexOf(saved.name());
+    return found;
   }
 
   /** Returns the state with all rows so far. */

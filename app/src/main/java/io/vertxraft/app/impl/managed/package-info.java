@@ -3,8 +3,8 @@
  *
  * <p><b>The bytes are the state.</b> Each container is a persistent tree of encoded keys and values
  * ({@code Table}). Keeping the old roots undoes a write, and a snapshot is a reference to the
- * current ones. A row enters a tree only if it decodes and then encodes to the same bytes, so every
- * later read succeeds and a restart changes nothing.
+ * current ones. A new row enters a tree only if it decodes and then encodes to the same bytes, and
+ * a loaded one if it decodes. So every later read succeeds, and a restart changes nothing.
  *
  * <p>{@code Schema} derives a {@code KeyType} and a {@code ValueType} for each container from the
  * state's record. {@code docs/managed-format.md} specifies the bytes.

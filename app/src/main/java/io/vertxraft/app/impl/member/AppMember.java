@@ -121,7 +121,7 @@ public final class AppMember {
     configure(given);
     RaftHostOptions limits =
         Objects.requireNonNullElseGet(options.getMultiRaft(), RaftHostOptions::new);
-    HostedModels models = new HostedModels(vertx, model);
+    HostedModels models = new HostedModels(vertx, model, options.getRaft());
     return open()
         .compose(
             opened ->
@@ -210,12 +210,16 @@ public final class AppMember {
    * Has its own threads, because writes would otherwise wait for the application's blocking work.
    */
   private Worker openWorker() {
-    String name = "vertx-raft-snapshots-" + WORKERS.incrementAndGet();
+    long number = WORKERS.incrementAndGet();
+    String name = "vertx-raft-snapshots-" + number;
+    QueryThreads queries =
+        new QueryThreads(vertx, "vertx-raft-queries-" + number, options.getRaft());
     WorkerExecutor ordered = SerialWorker.executor(vertx, name, 1);
     WorkerExecutor aside = SerialWorker.executor(vertx, name + "-verify", 1);
     member.add("the snapshot thread", ordered::close);
     member.add("the verification thread", aside::close);
-    return new SerialWorker(ordered, aside);
+    member.add("the query threads", queries::close);
+    return new SerialWorker(ordered, aside, queries);
   }
 
   /** Publishes in the registry of Vert.x. Only a registry that the options name must exist. */

@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.member;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
@@ -15,16 +16,18 @@ public final class HostedModels implements Function<String, StateMachine> {
   private final Model<?> model;
   private final WorkerExecutor ordered;
   private final WorkerExecutor aside;
+  private final QueryThreads queries;
 
   /** Creates the factory. Its threads start on demand. */
-  public HostedModels(Vertx vertx, Model<?> model) {
+  public HostedModels(Vertx vertx, Model<?> model, RaftOptions options) {
     this.model = model;
     this.ordered = SerialWorker.executor(vertx, "vertx-raft-snapshots", THREADS);
     this.aside = SerialWorker.executor(vertx, "vertx-raft-snapshots-verify", THREADS);
+    this.queries = new QueryThreads(vertx, "vertx-raft-queries", options);
   }
 
   @Override
   public StateMachine apply(String groupId) {
-    return new ModelStateMachine<>(model, new SerialWorker(ordered, aside));
+    return new ModelStateMachine<>(model, new SerialWorker(ordered, aside, queries));
   }
 }

@@ -17,11 +17,13 @@ final class SerialWorker implements Worker {
 
   private final WorkerExecutor ordered;
   private final WorkerExecutor aside;
+  private final QueryThreads queries;
   private Future<?> last = Future.succeededFuture();
 
-  SerialWorker(WorkerExecutor ordered, WorkerExecutor aside) {
+  SerialWorker(WorkerExecutor ordered, WorkerExecutor aside, QueryThreads queries) {
     this.ordered = ordered;
     this.aside = aside;
+    this.queries = queries;
   }
 
   static WorkerExecutor executor(Vertx vertx, String name, int threads) {
@@ -42,5 +44,10 @@ final class SerialWorker implements Worker {
   @Override
   public <T> Future<T> runAside(Callable<T> task) {
     return aside.executeBlocking(task, false);
+  }
+
+  @Override
+  public <T> Future<T> runQuery(Callable<T> query) {
+    return queries.run(query);
   }
 }

@@ -144,7 +144,7 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
   private Future<List<Buffer>> applyRest(List<Command> batch, List<Buffer> replies) {
     for (Command command : batch.subList(replies.size(), batch.size())) {
       if (convertsAt(command.applicationVersion())) {
-        return convert(command.applicationVersion())
+        return convert(command.applicationVersion(), command.formatVersion())
             .compose(done -> applyRest(batch, replies), ModelStateMachine::failedConversion);
       }
       try {
@@ -172,25 +172,26 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
 
   /** A state in the model's own format cannot be copied, so only its snapshots are rehearsed. */
   @Override
-  public Future<Void> rehearse() {
+  public Future<Void> rehearse(int formatVersion) {
     Model<?> running = running();
     if (running == model || !(running.isManaged() || running.isJson())) {
       return Future.succeededFuture();
     }
-    return read(this::convertCopy).recover(ModelStateMachine::failedConversion);
+    return read(() -> convertCopy(formatVersion)).recover(ModelStateMachine::failedConversion);
   }
 
   /** The conversion may drain a JSON state, but cannot change a managed one. */
-  private Void convertCopy() throws IOException {
-    Conversion.rehearse(model, running().isJson() ? copies().load(null).replica : replica);
+  private Void convertCopy(int formatVersion) throws IOException {
+    Replica<?> copy = running().isJson() ? copies().load(null).replica : replica;
+    Conversion.rehearsePending(model, copy, formatVersion);
     return null;
   }
 
-  private Future<?> convert(int version) {
+  private Future<?> convert(int version, int formatVersion) {
     Replica<?> old = replica;
     converting =
         worker
-            .<Replica<?>>run(() -> Conversion.to(model.at(version), old))
+            .<Replica<?>>run(() -> Conversion.to(model.at(version), old, formatVersion))
             .map(
                 converted -> {
                   lossOfLoad = null;
@@ -222,11 +223,12 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
     if (!converting.succeeded()) {
       return converting.compose(converted -> query(query));
     }
-    Reply reply = replica.query(query, running() == model);
-    if (!reply.isLarge()) {
-      return Future.succeededFuture(reply.encode());
+    QueryCall<?> call = new QueryCall<>(replica, query, running() == model);
+    if (running().isManaged()) {
+      return call.answerFromRows(worker);
     }
-    return running().isManaged() ? worker.runAside(reply::encode) : read(reply::encode);
+    Reply reply = call.answer();
+    return reply.isLarge() ? read(reply::encode) : Future.succeededFuture(reply.encode());
   }
 
   @Override

@@ -10,8 +10,6 @@ import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
-import io.vertxraft.logging.Logs;
-import java.lang.System.Logger;
 import java.util.Collection;
 import java.util.List;
 
@@ -22,8 +20,6 @@ import java.util.List;
  * @param <S> the type of the state
  */
 final class Replica<S> {
-  private static final Logger LOG = Logs.of(Replica.class);
-
   /** The log entry that is being applied. */
   record Position(long index, long timeMs, int version, int formatVersion) {}
 
@@ -143,45 +139,6 @@ final class Replica<S> {
       rows.commit();
     }
     return reply;
-  }
-
-  /**
-   * Answers a query; its failure is part of the reply.
-   *
-   * @param isLatest false if this model runs only until the group switches to its successor
-   */
-  Reply query(Buffer query, boolean isLatest) {
-    long revision = revisions.revision();
-    Registered<S> registered;
-    Object decoded;
-    try {
-      Frame frame = Frame.parse(query);
-      if (frame.tag().equals(EventQuery.TAG)) {
-        return Reply.encoded(
-            new EventQuery.Position(revision, events.lost().revision()).toBuffer());
-      }
-      registered = model.tagged(Kind.QUERY, frame.tag());
-      decoded = registered.decode(frame.payload());
-    } catch (RuntimeException e) {
-      String note = isLatest ? "" : "; the earlier model answers until all members are upgraded";
-      return Reply.encoded(Replies.queryFailed(e.getMessage() + note)).atRevision(revision);
-    }
-    return answer(registered, decoded).atRevision(revision);
-  }
-
-  private Reply answer(Registered<S> registered, Object query) {
-    try {
-      return Reply.of(
-          registered,
-          registered.handler().handle(state, query, null),
-          ModelCapability.FORMAT_VERSION);
-    } catch (CommandRefusedException refused) {
-      return Reply.encoded(refused.toReply());
-    } catch (Exception e) {
-      String message = format("the handler of %s threw %s", registered, e);
-      LOG.log(Logger.Level.WARNING, message, e);
-      return Reply.encoded(Replies.queryFailed(message));
-    }
   }
 
   /**

@@ -25,4 +25,9 @@ public interface Worker {
   default <T> Future<T> runAside(Callable<T> task) {
     return run(task);
   }
+
+  /** Runs a long query on rows that do not change, without delaying the other tasks. */
+  default <T> Future<T> runQuery(Callable<T> query) {
+    return runAside(query);
+  }
 }

@@ -1,0 +1,100 @@
+package io.vertxraft.app.impl.model;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.ReadBudget;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.logging.Logs;
+import java.lang.System.Logger;
+
+/**
+ * One query, at the revision that the replica has when this is created. Its failure is part of the
+ * reply.
+ *
+ * @param <S> the type of the state
+ */
+final class QueryCall<S> {
+  private static final Logger LOG = Logs.of(Replica.class);
+
+  private final Replica<S> replica;
+  private final Buffer query;
+  private final boolean isLatest;
+  private final long revision;
+
+  /**
+   * Creates a call on the state machine's context.
+   *
+   * @param isLatest false if the replica's model runs only until the group switches
+   */
+  QueryCall(Replica<S> replica, Buffer query, boolean isLatest) {
+    this.replica = replica;
+    this.query = query;
+    this.isLatest = isLatest;
+    this.revision = replica.revisions().revision();
+  }
+
+  /** Answers from the live state. */
+  Reply answer() {
+    return answer(replica.state(), ReadBudget.UNLIMITED);
+  }
+
+  /**
+   * Answers from the current rows of a managed state. A query that exhausts its budget starts again
+   * on a worker thread, so a short one pays for no thread switch.
+   */
+  Future<Buffer> answerFromRows(Worker worker) {
+    ReadBudget budget = ReadBudget.ofShortQuery();
+    ManagedState<S> rows = replica.managed().fork(budget);
+    try {
+      Reply reply = answer(rows.state(), budget);
+      Buffer bytes = budget.isExhausted() || reply.isLarge() ? null : reply.encode();
+      if (bytes != null && !budget.isExhausted()) {
+        return Future.succeededFuture(bytes);
+      }
+    } catch (ReadBudget.Exhausted repeatedBelow) {
+      // The handler has no effects.
+    }
+    S state = rows.fork(ReadBudget.UNLIMITED).state();
+    return worker.runQuery(() -> answer(state, ReadBudget.UNLIMITED).encode());
+  }
+
+  private Reply answer(S state, ReadBudget budget) {
+    Registered<S> registered;
+    Object decoded;
+    try {
+      Frame frame = Frame.parse(query);
+      if (frame.tag().equals(EventQuery.TAG)) {
+        return Reply.encoded(
+            new EventQuery.Position(revision, replica.events().lost().revision()).toBuffer());
+      }
+      registered = replica.model().tagged(Kind.QUERY, frame.tag());
+      decoded = registered.decode(frame.payload());
+    } catch (RuntimeException e) {
+      String note = isLatest ? "" : "; the earlier model answers until all members are upgraded";
+      return Reply.encoded(Replies.queryFailed(e.getMessage() + note)).atRevision(revision);
+    }
+    return handle(registered, state, decoded, budget).atRevision(revision);
+  }
+
+  private Reply handle(Registered<S> registered, S state, Object decoded, ReadBudget budget) {
+    try {
+      return Reply.of(
+          registered,
+          registered.handler().handle(state, decoded, null),
+          ModelCapability.FORMAT_VERSION);
+    } catch (CommandRefusedException refused) {
+      return Reply.encoded(refused.toReply());
+    } catch (Exception e) {
+      String message = format("the handler of %s threw %s", registered, e);
+      if (!budget.isExhausted()) {
+        LOG.log(Logger.Level.WARNING, message, e);
+      }
+      return Reply.encoded(Replies.queryFailed(message));
+    }
+  }
+}
