@@ -47,13 +47,15 @@ public interface RaftModel<S> {
    * Creates a model whose state the library holds in encoded form. Writes are atomic, a restart
    * changes nothing, and snapshots and checksums do not pause writes.
    *
-   * <p>A key is a string, a whole number, a boolean, a {@code BigDecimal}, {@code UUID}, {@code
-   * Instant}, {@code LocalDate} or enum, or a record of these. A value is one of these, another
-   * primitive, a {@code java.time} value except {@code ZonedDateTime}, a {@code URI}, {@code
-   * Currency} or {@code Locale}, a {@code byte[]}, a record, a sealed interface, an {@code
-   * Optional}, {@code List}, {@code Set} or {@code Map}, or a class with a {@linkplain #codec
-   * codec}. A Kotlin data class counts as a record. Every component is stored, by its name,
-   * whatever its annotations. Any other type fails the registration of the first write or query.
+   * <p>A key is a string, a number, a boolean, a {@code UUID}, {@code Instant}, {@code Duration},
+   * {@code LocalDate}, {@code LocalDateTime}, {@code YearMonth} or enum, or a record of these. A
+   * value is one of these, a {@code char}, a {@code java.time} value except {@code ZonedDateTime},
+   * a {@code URI}, {@code Currency} or {@code Locale}, a {@code byte[]}, a record, a sealed
+   * interface, an optional, a {@code List}, {@code Set}, {@code EnumSet}, {@code Map}, {@code
+   * Queue}, {@code Deque}, {@code JsonObject} or {@code JsonArray}, or a class with a {@linkplain
+   * #codec codec}. Kotlin's data and value classes count as records, as does a class whose
+   * constructor only assigns its final fields. Every component is stored, by its name, whatever its
+   * annotations. Any other type fails the registration of the first write or query.
    *
    * @param type a record whose components are each a {@link StateMap} or a {@link StateValue}
    */
@@ -187,7 +189,8 @@ public interface RaftModel<S> {
   /**
    * Replaces JSON for one class of write, query, reply or event, for example with protobuf. Call it
    * before registering anything that uses the class. A managed state stores values of the class
-   * with it too, so it must then give equal values the same bytes, on every member.
+   * with it too, so it must then give equal values the same bytes, on every member. Within another
+   * class, a managed model's calls use it only if Jackson cannot read the class.
    */
   <T> RaftModel<S> codec(Class<T> type, Codec<T> codec);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.output.RowJson;
 import io.vertxraft.cli.impl.output.StandardStreams;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.backup.HostDirectory;
@@ -27,8 +28,10 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +148,20 @@ class SnapshotRowsTest {
     assertThat(run(new ScriptedStreams(), "snapshot", "export", member(), file, "--group", group))
         .isZero();
     return file;
+  }
+
+  @Test
+  void realNumbersAndTimesInAKeyAreValidJson() {
+    KeyBytes key = new KeyBytes().add(-1.5).add(0.1f).add(Double.NaN).add(Duration.ofSeconds(90));
+    key.add(YearMonth.of(2020, 3)).add(LocalDate.of(2020, 3, 1).atTime(8, 0));
+
+    byte[] line =
+        RowJson.line(
+            container("m", 1, "a", "b", "c", "d", "e", "f"), key.toArray(), new byte[] {'1'});
+
+    assertThat(new String(line, UTF_8))
+        .contains(
+            "{\"a\":-1.5,\"b\":0.1,\"c\":\"NaN\",\"d\":\"PT1M30S\",\"e\":\"2020-03\",\"f\":\"2020-03-01T08:00\"}");
   }
 
   @Test

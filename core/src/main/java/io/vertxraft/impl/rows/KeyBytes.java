@@ -7,8 +7,12 @@ import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +36,12 @@ public final class KeyBytes {
   /** The tags of negative and positive decimals are one below and one above. */
   private static final int DECIMAL_ZERO = 0x09;
 
+  private static final int DOUBLE = 0x0b;
+  private static final int FLOAT = 0x0c;
+  private static final int DURATION = 0x0d;
+  private static final int MONTH = 0x0e;
+  private static final int DATE_TIME = 0x0f;
+
   /** A whole number's tag is below or above this by the count of its bytes. */
   private static final int WHOLE_ZERO = 0x18;
 
@@ -42,8 +52,9 @@ public final class KeyBytes {
   private int length;
 
   /**
-   * Appends a {@code String}, {@code Long}, {@code Boolean}, {@code BigDecimal}, {@code UUID},
-   * {@code Instant} or {@code LocalDate}.
+   * Appends a {@code String}, {@code Long}, {@code Boolean}, {@code BigDecimal}, {@code Double},
+   * {@code Float}, {@code UUID}, {@code Instant}, {@code Duration}, {@code YearMonth}, {@code
+   * LocalDateTime} or {@code LocalDate}.
    *
    * @throws IllegalArgumentException if the key exceeds {@link #BYTES_MAX}
    */
@@ -61,9 +72,19 @@ public final class KeyBytes {
       put(id.getMostSignificantBits() ^ Long.MIN_VALUE, Long.BYTES);
       put(id.getLeastSignificantBits() ^ Long.MIN_VALUE, Long.BYTES);
     } else if (part instanceof Instant instant) {
-      put(INSTANT);
-      addWhole(instant.getEpochSecond());
-      addWhole(instant.getNano());
+      addPair(INSTANT, instant.getEpochSecond(), instant.getNano());
+    } else if (part instanceof Double real) {
+      put(DOUBLE);
+      put(ordered(Double.doubleToLongBits(real)) ^ Long.MIN_VALUE, Long.BYTES);
+    } else if (part instanceof Float real) {
+      put(FLOAT);
+      put(ordered(Float.floatToIntBits(real)) ^ Integer.MIN_VALUE, Integer.BYTES);
+    } else if (part instanceof Duration duration) {
+      addPair(DURATION, duration.getSeconds(), duration.getNano());
+    } else if (part instanceof YearMonth month) {
+      addPair(MONTH, month.getYear(), month.getMonthValue());
+    } else if (part instanceof LocalDateTime time) {
+      addPair(DATE_TIME, time.toLocalDate().toEpochDay(), time.toLocalTime().toNanoOfDay());
     } else {
       put(DATE);
       addWhole(((LocalDate) part).toEpochDay());
@@ -88,6 +109,21 @@ public final class KeyBytes {
       }
     }
     return this;
+  }
+
+  /** Maps IEEE 754 bits to a number with the order of {@link Double#compare}, and back. */
+  private static long ordered(long bits) {
+    return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
+  }
+
+  private static int ordered(int bits) {
+    return bits < 0 ? bits ^ Integer.MAX_VALUE : bits;
+  }
+
+  private void addPair(int tag, long major, long minor) {
+    put(tag);
+    addWhole(major);
+    addWhole(minor);
   }
 
   private void addWhole(long number) {
@@ -172,6 +208,14 @@ public final class KeyBytes {
       case UUID_TAG -> new UUID(in.getLong() ^ Long.MIN_VALUE, in.getLong() ^ Long.MIN_VALUE);
       case INSTANT -> Instant.ofEpochSecond(whole(in.get(), in), whole(in.get(), in));
       case DATE -> LocalDate.ofEpochDay(whole(in.get(), in));
+      case DOUBLE -> Double.longBitsToDouble(ordered(in.getLong() ^ Long.MIN_VALUE));
+      case FLOAT -> Float.intBitsToFloat(ordered(in.getInt() ^ Integer.MIN_VALUE));
+      case DURATION -> Duration.ofSeconds(whole(in.get(), in), whole(in.get(), in));
+      case MONTH ->
+          YearMonth.of(Math.toIntExact(whole(in.get(), in)), Math.toIntExact(whole(in.get(), in)));
+      case DATE_TIME ->
+          LocalDate.ofEpochDay(whole(in.get(), in))
+              .atTime(LocalTime.ofNanoOfDay(whole(in.get(), in)));
       case DECIMAL_ZERO -> BigDecimal.ZERO;
       case DECIMAL_ZERO - 1, DECIMAL_ZERO + 1 -> decimal(tag - DECIMAL_ZERO, in);
       default -> whole(tag, in);

@@ -1,5 +1,6 @@
 package io.vertxraft.compatibility
 
+import io.vertxraft.app.Query
 import io.vertxraft.app.RaftModel
 import io.vertxraft.app.StateMap
 import io.vertxraft.app.StateValue
@@ -73,6 +74,83 @@ class ManagedKotlinTest {
       }
 
     assertThatThrownBy { desk.apply(Step(1)) }.hasMessageContaining("put the value after the change")
+  }
+
+  sealed interface Target
+
+  @JvmInline value class RoomId(val number: Long) : Target
+
+  @JvmInline value class Score(val points: Double)
+
+  @JvmInline value class Owner(val user: UserId)
+
+  @JvmInline value class Members(val users: List<UserId>)
+
+  class Note(val author: UserId, val text: String)
+
+  data class Room(
+    val id: RoomId,
+    val parent: RoomId?,
+    val owner: Owner?,
+    val members: Members,
+    val muted: Set<UserId>,
+    val scores: Map<UserId, Score>,
+    val links: Map<RoomId, List<Target>>,
+    val size: UInt,
+  )
+
+  data class Rank(val room: RoomId, val score: Score, val parent: RoomId?, val owner: Owner)
+
+  data class Chat(
+    val rooms: StateMap<RoomId, Room>,
+    val ranks: StateMap<Rank, UserId>,
+    val note: StateValue<Note>,
+  )
+
+  data class Create(val room: Room, val note: Note) : Write<RoomId>
+
+  @JvmInline value class Find(val id: RoomId) : Query<Room>
+
+  data class Muted(val id: RoomId = RoomId(1)) : Query<Set<UserId>>
+
+  data class Created(val target: Target, val by: UserId?)
+
+  @Test
+  fun valueClassesWorkInRowsAndCallsWithThePlainMapper() {
+    val id = RoomId(1)
+    val model =
+      RaftModel.managed(Chat::class.java)
+        .event("created", Created::class.java)
+        .write("create", Create::class.java) { chat, create, context ->
+          chat.rooms.put(create.room.id, create.room)
+          chat.ranks.put(Rank(id, Score(-0.5), id, Owner(ada)), ada)
+          chat.note.set(create.note)
+          context.emit(Created(create.room.id, ada))
+          create.room.id
+        }
+        .query("find", Find::class.java) { chat, find -> chat.rooms[find.id] }
+        .query("muted", Muted::class.java) { chat, query -> chat.rooms[query.id].muted }
+    val room =
+      Room(
+        id,
+        RoomId(0),
+        Owner(ada),
+        Members(listOf(ada)),
+        hashSetOf(ada, UserId("bob")),
+        hashMapOf(ada to Score(1.5), UserId("bob") to Score(0.0)),
+        mapOf(id to listOf(RoomId(2))),
+        UInt.MAX_VALUE,
+      )
+    val chat = TestModel.of(model)
+
+    for (each in listOf(room.copy(parent = null, owner = null), room)) {
+      assertThat(chat.apply(Create(each, Note(ada, "hello")))).isEqualTo(id)
+      assertThat(chat.takeEvents()).containsExactly(Created(id, ada))
+      assertThat(chat.restart().read(Find(id))).isEqualTo(each)
+    }
+    assertThat(chat.read(Muted())).isEqualTo(room.muted)
+    assertThat(chat.state().note.get().text).isEqualTo("hello")
+    assertThat(chat.state().ranks.withPrefix(id, Score(-0.5), id, Owner(ada)).size()).isEqualTo(1)
   }
 
   data class Cached(val name: String) {

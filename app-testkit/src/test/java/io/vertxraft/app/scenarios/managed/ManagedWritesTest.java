@@ -243,7 +243,7 @@ class ManagedWritesTest {
 
   record Concrete(StateValue<TreeSet<String>> names) {}
 
-  record RealKey(StateMap<Double, String> byWeight) {}
+  record ListKey(StateMap<List<Long>, String> byPath) {}
 
   record Zoned(StateValue<ZonedDateTime> time) {}
 
@@ -253,8 +253,8 @@ class ManagedWritesTest {
   void aTypeThatCannotBeStoredFailsWhenTheModelIsBuilt() {
     Map.<Class<?>, String>of(
             Plain.class, "Plain.balances is a java.util.Map",
-            Concrete.class, "declare it as a List, a Set or a Map",
-            RealKey.class, "RealKey.byWeight[key] is a java.lang.Double, which cannot be a key",
+            Concrete.class, "declare it as a List, a Set, a Map or a Deque",
+            ListKey.class, "byPath[key] is a java.util.List<java.lang.Long>, which cannot be a key",
             Zoned.class, "store an OffsetDateTime",
             Untyped.class, "declare the type of the value",
             Notes.class, "call codec(StringBuilder.class, codec)",

@@ -216,6 +216,16 @@ public final class JsonFormat {
             });
   }
 
+  /** Returns a format that has further mappings. */
+  JsonFormat with(List<SimpleModule> modules) {
+    return new JsonFormat(base.copy().registerModules(modules));
+  }
+
+  /** Returns the mapper of writes and queries, or that of replies and events; do not modify. */
+  ObjectMapper mapper(boolean isInput) {
+    return (isInput ? inputs : outputs).extendedMapper();
+  }
+
   /** Resolves a class. */
   public JavaType typeOf(Class<?> type) {
     return inputs.extendedMapper().constructType(type);

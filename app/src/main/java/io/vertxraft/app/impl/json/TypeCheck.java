@@ -49,7 +49,7 @@ final class TypeCheck {
       "; if it holds no data, make the field static or transient";
 
   static final String IF_OF_LIBRARY =
-      "; if it belongs to a library, pass its Jackson module, such as GuavaModule, to RaftModel.json, or use types of the JDK";
+      "; if it belongs to a library, pass its Jackson module, such as GuavaModule, in the model's mapper, or use types of the JDK";
 
   /** Classes of the JDK whose fields are closed, with what to use instead. */
   private static final Map<Class<?>, String> SUBSTITUTES =
@@ -141,6 +141,11 @@ final class TypeCheck {
     }
   }
 
+  /** Returns the types that the check has reached. */
+  Set<JavaType> seen() {
+    return seen;
+  }
+
   private static String closed(JavaType type, String path) {
     String substitute =
         SUBSTITUTES.getOrDefault(
@@ -212,7 +217,7 @@ final class TypeCheck {
           path,
           type,
           "which has no constructor for Jackson: make it a data class, or pass"
-              + " jacksonObjectMapper() to RaftModel.json");
+              + " jacksonObjectMapper() as the model's mapper");
     }
     boolean isInner = raw.isMemberClass() && !Modifier.isStatic(raw.getModifiers());
     return describe(

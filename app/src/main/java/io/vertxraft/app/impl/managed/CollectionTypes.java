@@ -7,12 +7,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -57,11 +61,39 @@ final class CollectionTypes {
     }
   }
 
+  /** An {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}, like its content. */
+  record OptionalNumberType(OptionalNumber form, ValueType content) implements ValueType {
+    @Override
+    public void write(Object value, JsonText out) {
+      content.write(form.unwrap(value), out);
+    }
+
+    @Override
+    public Object read(JsonParser in) throws IOException {
+      return form.wrap(content.read(in));
+    }
+
+    @Override
+    public int compare(Object one, Object other) {
+      return content.compareNullable(form.unwrap(one), form.unwrap(other));
+    }
+
+    @Override
+    public Object absent() {
+      return form.wrap(null);
+    }
+
+    @Override
+    public String kind() {
+      return content.kind();
+    }
+  }
+
   record ListType(ValueType element) implements ValueType {
     @Override
     public void write(Object value, JsonText out) {
       out.open("[");
-      for (Object each : (List<?>) value) {
+      for (Object each : (Collection<?>) value) {
         element.writeOrNull(each, out.next());
       }
       out.close("]");
@@ -80,6 +112,68 @@ final class CollectionTypes {
     @Override
     public Map<String, ValueType> parts() {
       return Map.of("[*]", element);
+    }
+  }
+
+  /** A {@code Queue} or {@code Deque}, like a list from its head to its tail. */
+  record QueueType(ListType list) implements ValueType {
+    @Override
+    public void write(Object value, JsonText out) {
+      if (value instanceof PriorityQueue || value instanceof PriorityBlockingQueue) {
+        throw new IllegalArgumentException(
+            "a priority queue would lose its order: use a StateMap with the priority in its key");
+      }
+      list.write(value, out);
+    }
+
+    @Override
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque has no equals, and cannot hold null
+    public Object read(JsonParser in) throws IOException {
+      return readAll(list.element(), in, new LinkedList<>());
+    }
+
+    @Override
+    public String kind() {
+      return list.kind();
+    }
+
+    @Override
+    public Map<String, ValueType> parts() {
+      return list.parts();
+    }
+  }
+
+  /** Is written like any set, so the order in which the constants are declared may change. */
+  record EnumSetType(Class<?> constants, SetType set) implements ValueType {
+    @Override
+    public void write(Object value, JsonText out) {
+      set.write(value, out);
+    }
+
+    @Override
+    public Object read(JsonParser in) throws IOException {
+      return copyOf(readAll(set.element(), in, new ArrayList<>()));
+    }
+
+    @SuppressWarnings("unchecked") // the class is an enum
+    private <E extends Enum<E>> Set<E> copyOf(List<Object> elements) {
+      if (elements.contains(null)) {
+        throw new IllegalArgumentException("it has null in an EnumSet: declare a Set");
+      }
+      Class<E> type = (Class<E>) constants;
+      Set<E> copy = EnumSet.noneOf(type);
+      elements.forEach(each -> copy.add(type.cast(each)));
+      return copy;
+    }
+
+    @Override
+    public String kind() {
+      return set.kind();
+    }
+
+    @Override
+    public Map<String, ValueType> parts() {
+      return set.parts();
     }
   }
 

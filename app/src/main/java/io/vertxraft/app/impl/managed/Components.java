@@ -15,10 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A class that its constructor's arguments describe completely: a record, or a Kotlin data class,
- * value class or object.
+ * A class that its constructor's arguments describe completely: a record, an {@link
+ * ImmutableClass}, or a Kotlin data class, value class or object.
  */
-final class Components {
+public final class Components {
   private final JavaType type;
   private final List<Field> fields;
 
@@ -27,11 +27,24 @@ final class Components {
 
   private final Object instance;
 
+  /** Null unless the compiler leaves open which parameter belongs to which field. */
+  private final ImmutableClass immutable;
+
+  private Components(JavaType type, ImmutableClass immutable) {
+    this.type = type;
+    this.fields = immutable.fields();
+    this.instance = null;
+    this.immutable = immutable;
+    this.constructor = open(immutable.constructor());
+    fields.forEach(this::open);
+  }
+
   private Components(JavaType type, List<Field> fields, Object instance)
       throws NoSuchMethodException {
     this.type = type;
     this.fields = fields;
     this.instance = instance;
+    this.immutable = null;
     Class<?>[] parameters = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
     this.constructor =
         instance == null ? open(type.getRawClass().getDeclaredConstructor(parameters)) : null;
@@ -43,11 +56,13 @@ final class Components {
    *
    * @throws IllegalArgumentException if it is, but cannot be stored
    */
-  static Components of(JavaType type) {
+  public static Components of(JavaType type) {
     Class<?> raw = type.getRawClass();
     try {
       if (!raw.isRecord()) {
-        return isKotlin(raw) ? ofKotlin(type) : null;
+        Components kotlin = isKotlin(raw) ? ofKotlin(type) : null;
+        ImmutableClass immutable = kotlin == null ? ImmutableClass.of(raw) : null;
+        return immutable == null ? kotlin : new Components(type, immutable);
       }
       List<Field> fields = new ArrayList<>();
       for (RecordComponent component : raw.getRecordComponents()) {
@@ -115,7 +130,7 @@ final class Components {
     return box != null && box.size() == 1 ? box.get(value, 0) : value;
   }
 
-  private static boolean isStored(Field field) {
+  static boolean isStored(Field field) {
     return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
   }
 
@@ -129,21 +144,27 @@ final class Components {
     return member;
   }
 
-  int size() {
+  /** Returns the number of components. */
+  public int size() {
     return fields.size();
   }
 
-  String name(int component) {
+  /** Returns the name of a component's field. */
+  public String name(int component) {
     return fields.get(component).getName();
   }
 
-  JavaType type(int component) {
+  /** Returns the declared type of a component. */
+  public JavaType type(int component) {
     return TypeFactory.defaultInstance()
         .resolveMemberType(fields.get(component).getGenericType(), type.getBindings());
   }
 
   /** Reads the field, because an accessor may hide or change the value. */
-  Object get(Object owner, int component) {
+  public Object get(Object owner, int component) {
+    if (immutable != null) {
+      immutable.requireExactClass(owner);
+    }
     try {
       return fields.get(component).get(owner);
     } catch (IllegalAccessException e) {
@@ -154,10 +175,13 @@ final class Components {
   /**
    * Calls the constructor.
    *
-   * @throws IllegalArgumentException if it throws an exception
+   * @throws IllegalArgumentException if it throws an exception, or does not keep the values
    */
-  Object create(Object[] values) {
+  public Object create(Object[] values) {
     try {
+      if (immutable != null) {
+        return immutable.create(values);
+      }
       return constructor == null ? instance : constructor.newInstance(values);
     } catch (InvocationTargetException e) {
       // An error, such as a full heap, may occur on one member only, and must stop it.

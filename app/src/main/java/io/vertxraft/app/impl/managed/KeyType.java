@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -35,7 +38,12 @@ final class KeyType {
             String.class,
             Boolean.class,
             BigDecimal.class,
+            Double.class,
+            Float.class,
             UUID.class,
+            Duration.class,
+            YearMonth.class,
+            LocalDateTime.class,
             Instant.class,
             LocalDate.class)) {
       PARTS.put(type, new Part(type.getSimpleName(), type::cast, type::cast));
@@ -96,8 +104,9 @@ final class KeyType {
     if (components == null) {
       throw new IllegalArgumentException(
           format(
-              "%s is a %s, which cannot be a key: use a string, a whole number, a boolean, a"
-                  + " BigDecimal, UUID, Instant, LocalDate or enum, or a record of these",
+              "%s is a %s, which cannot be a key: use a string, a number, a boolean, a UUID,"
+                  + " Instant, Duration, LocalDate, LocalDateTime, YearMonth or enum, or a record"
+                  + " of these",
               path, type.toCanonical()));
     }
     KeyType key = new KeyType(type.getRawClass(), null, components);

@@ -4,17 +4,25 @@ import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Codec;
+import io.vertxraft.app.impl.managed.CollectionTypes.EnumSetType;
 import io.vertxraft.app.impl.managed.CollectionTypes.ListType;
 import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
+import io.vertxraft.app.impl.managed.CollectionTypes.OptionalNumberType;
 import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
+import io.vertxraft.app.impl.managed.CollectionTypes.QueueType;
 import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
 import java.time.ZonedDateTime;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 
 /** Chooses the encoding of each type. This is the complete list of what a value may contain. */
@@ -43,8 +51,17 @@ final class ValueTypes {
       return Scalar.ofCodec(raw, codecs.get(raw));
     } else if (Scalar.of(raw) != null) {
       return Scalar.of(raw);
-    } else if (raw == Optional.class && !first.hasRawClass(Optional.class)) {
+    } else if (raw == Optional.class && !isOptional(first.getRawClass())) {
       return new OptionalType(of(first, path));
+    } else if (OptionalNumber.of(raw) != null) {
+      OptionalNumber form = OptionalNumber.of(raw);
+      return new OptionalNumberType(form, Scalar.of(form.content()));
+    } else if (raw == JsonObject.class || raw == JsonArray.class) {
+      return new JsonTreeType(raw);
+    } else if (raw == Deque.class || raw == Queue.class) {
+      return new QueueType(new ListType(of(first, path + "[*]")));
+    } else if (raw == EnumSet.class && first.getRawClass().isEnum()) {
+      return new EnumSetType(first.getRawClass(), new SetType(of(first, path + "[*]")));
     } else if (raw == List.class) {
       return new ListType(of(first, path + "[*]"));
     } else if (raw == Set.class) {
@@ -61,8 +78,15 @@ final class ValueTypes {
     return ofRecord(type, path);
   }
 
+  /** Returns whether a type has an empty value that is written as null. */
+  private boolean isOptional(Class<?> type) {
+    return type == Optional.class || (OptionalNumber.of(type) != null && !codecs.containsKey(type));
+  }
+
   private boolean isSealed(JavaType type) {
+    // Which classes of the JDK are sealed depends on its version.
     return type.isAbstract()
+        && !ImmutableClass.isOfJdk(type.getRawClass())
         && type.getRawClass().isSealed()
         && !type.isEnumType()
         && !codecs.containsKey(type.getRawClass());
@@ -98,7 +122,7 @@ final class ValueTypes {
     if (type.isArrayType()
         || type.isTypeOrSubTypeOf(Collection.class)
         || type.isTypeOrSubTypeOf(Map.class)) {
-      return "declare it as a List, a Set or a Map";
+      return "declare it as a List, a Set, a Map or a Deque";
     } else if (type.hasRawClass(ZonedDateTime.class)) {
       return "its offset depends on the JDK's time zone data, so store an OffsetDateTime, or an"
           + " Instant and a ZoneId";
@@ -106,8 +130,9 @@ final class ValueTypes {
       return "declare the type of the value";
     }
     return format(
-        "use a record or a sealed interface of records, or call codec(%s.class, codec) before the"
-            + " model's first write or query",
+        "use a record, a class whose constructor takes exactly its final fields, or a sealed"
+            + " interface of these, or call codec(%s.class, codec) before the model's first write"
+            + " or query",
         type.getRawClass().getSimpleName());
   }
 }

@@ -18,6 +18,7 @@ import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.Losses;
+import io.vertxraft.app.impl.json.ManagedFormats;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.Schema;
@@ -59,6 +60,9 @@ public final class Model<S> implements RaftModel<S> {
 
   /** Derived from the type with the first registration, so that codecs can come before it. */
   private Schema<S> schema;
+
+  /** Derived with the schema. */
+  private ManagedFormats formats;
 
   private Conversion<?, S> conversion;
 
@@ -162,6 +166,7 @@ public final class Model<S> implements RaftModel<S> {
   private void deriveSchema() {
     if (isManaged() && schema == null) {
       schema = new Schema<>(managedType, codecs);
+      formats = new ManagedFormats(json, codecs);
     }
   }
 
@@ -171,6 +176,7 @@ public final class Model<S> implements RaftModel<S> {
     copy.codecs.putAll(codecs);
     copy.encoded.addAll(encoded);
     copy.schema = schema;
+    copy.formats = formats;
     copy.conversion = conversion;
     copy.last = last;
     copy.version = version;
@@ -285,7 +291,7 @@ public final class Model<S> implements RaftModel<S> {
     }
     return type.hasRawClass(Optional.class)
         ? encodingOf(type.containedTypeOrUnknown(0), isInput, what).optional()
-        : Encoding.json(json, type, isInput, what);
+        : Encoding.json(isManaged() ? formats.of(type, isInput, what) : json, type, isInput, what);
   }
 
   @Override

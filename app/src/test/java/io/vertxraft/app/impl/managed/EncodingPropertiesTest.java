@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded properties of the encoding, and fuzzing of its decoders. */
+@Tag("integration")
 class EncodingPropertiesTest {
   private static final int ROUNDS = 200 * Integer.getInteger("noise.seeds", 25);
 
@@ -41,11 +44,16 @@ class EncodingPropertiesTest {
     }
   }
 
-  @Test
-  void aValueIsReadAsItWasWritten() {
-    ValueType type = Samples.valueType(Samples.Value.class);
+  static List<Function<Random, Object>> values() {
+    return List.of(Samples::value, Samples::ordinary);
+  }
+
+  @ParameterizedTest
+  @MethodSource("values")
+  void aValueIsReadAsItWasWritten(Function<Random, Object> values) {
+    ValueType type = Samples.valueType(values.apply(random).getClass());
     for (int i = 0; i < ROUNDS; i++) {
-      Samples.Value value = Samples.value(random);
+      Object value = values.apply(random);
       byte[] bytes = type.encode(value);
       Object read = type.decode(bytes);
       assertThat(read).isEqualTo(value);
@@ -53,12 +61,13 @@ class EncodingPropertiesTest {
     }
   }
 
-  @Test
-  void aCorruptValueIsReadOrRefused() {
-    ValueType type = Samples.valueType(Samples.Value.class);
+  @ParameterizedTest
+  @MethodSource("values")
+  void aCorruptValueIsReadOrRefused(Function<Random, Object> values) {
+    ValueType type = Samples.valueType(values.apply(random).getClass());
     int refused = 0;
     for (int i = 0; i < 2 * ROUNDS; i++) {
-      refused += refusals(type.encode(Samples.value(random)), type::decode);
+      refused += refusals(type.encode(values.apply(random)), type::decode);
     }
     assertThat(refused).isBetween(ROUNDS, 2 * ROUNDS - 1);
   }

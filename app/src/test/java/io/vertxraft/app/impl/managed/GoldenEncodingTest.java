@@ -3,10 +3,15 @@ package io.vertxraft.app.impl.managed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.managed.Samples.Circle;
 import io.vertxraft.app.impl.managed.Samples.Colour;
 import io.vertxraft.app.impl.managed.Samples.Group;
 import io.vertxraft.app.impl.managed.Samples.Inner;
+import io.vertxraft.app.impl.managed.Samples.Money;
+import io.vertxraft.app.impl.managed.Samples.Ordinary;
 import io.vertxraft.app.impl.managed.Samples.Value;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -17,18 +22,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.MonthDay;
 import java.time.Period;
 import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.ArrayDeque;
 import java.util.Currency;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -67,7 +78,19 @@ class GoldenEncodingTest {
             Instant.ofEpochSecond(1_000, 5),
             LocalDate.of(1969, 12, 31),
             Colour.RED,
-            new Inner("ada", 7));
+            new Inner("ada", 7),
+            1.5,
+            -1.5,
+            0.0,
+            -0.0,
+            Double.NEGATIVE_INFINITY,
+            Double.longBitsToDouble(-1),
+            1.5f,
+            -1.5f,
+            Duration.ofNanos(-1),
+            YearMonth.of(2020, 3),
+            LocalDateTime.of(1970, 1, 2, 0, 0, 0, 5),
+            new Money("EUR", 7));
     assertGolden(
         "keys.txt",
         keys.map(key -> HexFormat.of().formatHex(Samples.keyType(key.getClass()).encode(key))));
@@ -123,8 +146,48 @@ class GoldenEncodingTest {
                 Set.of("b", "a"),
                 Map.of(new Inner("b", 0), List.of(Optional.empty()), new Inner("a", 1), List.of()),
                 new Group(List.of(new Circle(1)))));
+    assertValues("values.txt", values);
+  }
+
+  @Test
+  void ordinaryValues() throws IOException {
+    JsonObject tree =
+        new JsonObject()
+            .put("real", new JsonArray().add(Double.valueOf("1.0E23")).add(0.1f).add(-0.0).add(2.0))
+            .put("whole", List.of((byte) 1, 2L, BigInteger.TEN.pow(20)))
+            .put("binary", List.of(new byte[] {-1, -2}, Buffer.buffer("a")))
+            .put("map", Map.of("b", TIME.toInstant(), "a", Colour.GREEN))
+            .putNull("Null");
+    assertValues(
+        "ordinary-values.txt",
+        Stream.of(
+            OptionalInt.of(0),
+            OptionalLong.empty(),
+            OptionalDouble.of(Double.NaN),
+            tree,
+            new JsonArray(),
+            new Money("EUR", 7),
+            new Ordinary(
+                OptionalInt.empty(),
+                null,
+                null,
+                EnumSet.noneOf(Colour.class),
+                new ArrayDeque<>(),
+                new JsonObject(),
+                null),
+            new Ordinary(
+                OptionalInt.of(0),
+                List.of(OptionalLong.empty(), OptionalLong.of(1)),
+                OptionalDouble.of(0.5),
+                EnumSet.allOf(Colour.class),
+                new ArrayDeque<>(List.of(2L, 1L)),
+                null,
+                Set.of(new Money("A", 10), new Money("B", 9)))));
+  }
+
+  private static void assertValues(String name, Stream<Object> values) throws IOException {
     assertGolden(
-        "values.txt",
+        name,
         values.map(
             value -> {
               ValueType type = Samples.valueType(value.getClass());

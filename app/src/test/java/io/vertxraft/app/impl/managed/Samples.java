@@ -1,18 +1,31 @@
 package io.vertxraft.app.impl.managed;
 
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -53,6 +66,42 @@ final class Samples {
       Map<Inner, List<Optional<Colour>>> index,
       Shape shape) {}
 
+  /** As Lombok's {@code Value} generates it. */
+  static final class Money {
+    private final String currency;
+    private final long cents;
+
+    Money(String currency, long cents) {
+      this.currency = currency;
+      this.cents = cents;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Money money
+          && Objects.equals(currency, money.currency)
+          && cents == money.cents;
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(currency, cents);
+    }
+  }
+
+  record Ordinary(
+      OptionalInt count,
+      List<OptionalLong> limits,
+      OptionalDouble rate,
+      EnumSet<Colour> colours,
+      Deque<Long> recent,
+      JsonObject settings,
+      Set<Money> prices) {}
+
+  private static final double[] REALS = {
+    0.0, -0.0, Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, -1, 1
+  };
+
   /** A type of key, with the order that its bytes must have. */
   record Keys<K>(Class<K> type, Function<Random, K> random, Comparator<K> order) {
     @Override
@@ -78,6 +127,19 @@ final class Samples {
           natural(UUID.class, random -> new UUID(whole(random), whole(random))),
           natural(Instant.class, Samples::instant),
           natural(LocalDate.class, random -> LocalDate.ofEpochDay(whole(random) % 100_000_000)),
+          natural(Double.class, Samples::real),
+          natural(Float.class, random -> (float) real(random)),
+          natural(Duration.class, random -> Duration.ofSeconds(whole(random), random.nextInt(3))),
+          natural(
+              YearMonth.class,
+              random -> YearMonth.of((int) (whole(random) % 1_000_000), 1 + random.nextInt(12))),
+          natural(
+              LocalDateTime.class,
+              random -> LocalDateTime.ofInstant(instant(random), ZoneOffset.UTC)),
+          new Keys<>(
+              Money.class,
+              Samples::money,
+              Comparator.comparing((Money key) -> key.currency).thenComparing(key -> key.cents)),
           new Keys<>(Colour.class, Samples::colour, Comparator.comparing(Colour::name)),
           new Keys<>(
               Key.class,
@@ -137,6 +199,57 @@ final class Samples {
 
   static Inner inner(Random random) {
     return new Inner(text(random), whole(random));
+  }
+
+  static double real(Random random) {
+    return switch (random.nextInt(3)) {
+      case 0 -> REALS[random.nextInt(REALS.length)];
+      case 1 -> random.nextGaussian();
+      default -> Double.longBitsToDouble(whole(random));
+    };
+  }
+
+  static Money money(Random random) {
+    return new Money(text(random), whole(random));
+  }
+
+  static JsonObject tree(Random random) {
+    JsonObject tree = new JsonObject();
+    for (int i = random.nextInt(4); i > 0; i--) {
+      double real = real(random);
+      Object content =
+          switch (random.nextInt(7)) {
+            case 0 -> tree(random);
+            case 1 -> new JsonArray().add(text(random)).addNull().add(tree(random));
+            case 2 -> whole(random);
+            case 3 -> Double.isFinite(real) ? real : null;
+            case 4 -> random.nextFloat();
+            case 5 -> instant(random);
+            default -> random.nextBoolean();
+          };
+      tree.put(text(random).replaceAll("\\p{Cs}", ""), content);
+    }
+    return tree;
+  }
+
+  @SuppressWarnings("JdkObsolete") // an ArrayDeque has no equals
+  static Ordinary ordinary(Random random) {
+    EnumSet<Colour> colours = EnumSet.noneOf(Colour.class);
+    Deque<Long> recent = new LinkedList<>();
+    Set<Money> prices = new HashSet<>();
+    for (int i = random.nextInt(4); i > 0; i--) {
+      colours.add(colour(random));
+      recent.push(whole(random));
+      prices.add(money(random));
+    }
+    return new Ordinary(
+        random.ints(random.nextInt(2), -1, 2).findFirst(),
+        List.of(OptionalLong.of(whole(random)), OptionalLong.empty()),
+        random.nextBoolean() ? OptionalDouble.of(real(random)) : OptionalDouble.empty(),
+        colours,
+        recent,
+        tree(random),
+        prices);
   }
 
   static Shape shape(Random random) {

@@ -58,7 +58,11 @@ public final class RowJson {
   }
 
   private static void scalar(Object part, StringBuilder json) {
-    if (part instanceof Number || part instanceof Boolean) {
+    // JSON has no number for NaN and the infinities.
+    boolean isReal = part instanceof Double || part instanceof Float;
+    boolean isNumber =
+        part instanceof Number number && (!isReal || Double.isFinite(number.doubleValue()));
+    if (isNumber || part instanceof Boolean) {
       json.append(part);
     } else {
       String text = part.toString().replace("\\", "\\\\").replace("\"", "\\\"");
