@@ -3,6 +3,7 @@ package io.vertxraft.protocol;
 import static io.vertxraft.impl.text.Text.format;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -14,13 +15,14 @@ import java.util.List;
  * <pre>
  *  0  u8   format version (1)
  *  1  u8   kind
- *  2  u8   flags: 1 several commands, 2 deflated
+ *  2  u8   flags: 1 several commands, 2 deflated, 4 evaluated
  *  3  u8   0
  *  4  u64  log time in milliseconds, written by the leader that appends it
  * 12  u64  session id, 0 for none
  * 20  u64  sequence number of the command within its session
  * 28  u64  the lowest sequence number whose reply the client still waits for
- * 36       body
+ * 36  i64  base, only if evaluated
+ *          body
  * </pre>
  *
  * <p>The body is a single command, or several commands that are each prefixed by a u32 length. A
@@ -34,6 +36,9 @@ import java.util.List;
  * @param sessionId the session, 0 for none
  * @param sequence the command's sequence number within the session
  * @param acknowledged the client has received the replies to all lower sequence numbers
+ * @param base for the effects of commands that the leader has evaluated, the index of the evaluated
+ *     entry whose result they have read, 0 for none, or {@link #NO_BASE}; otherwise {@link
+ *     #NOT_EVALUATED}
  * @param bytes the array that contains the body
  * @param bodyAt offset of the body, which extends to the end of {@code bytes}
  */
@@ -46,6 +51,7 @@ public record Envelope(
     long sessionId,
     long sequence,
     long acknowledged,
+    long base,
     byte[] bytes,
     int bodyAt) {
   /** Position of the format version in the sequence of an {@link Kind#APPLICATION_VERSION}. */
@@ -60,10 +66,45 @@ public record Envelope(
   /** Format version written. */
   public static final byte VERSION = 1;
 
+  /** The base of an entry that never takes effect; it only obtains a cached reply. */
+  public static final long NO_BASE = -1;
+
+  /** The base of an entry that has none. */
+  public static final long NOT_EVALUATED = Long.MIN_VALUE;
+
+  /** Bytes that the base adds. */
+  public static final int BASE_BYTES = Long.BYTES;
+
   private static final int SEVERAL = 1;
   private static final int DEFLATED = 2;
+  private static final int EVALUATED = 4;
+  private static final int FLAGS_AT = 2;
   private static final int LOG_TIME_AT = 4;
   private static final List<Kind> KINDS = List.of(Kind.values());
+
+  /** Creates an envelope that is not evaluated. */
+  public Envelope(
+      Kind kind,
+      boolean several,
+      boolean deflated,
+      long logTimeMs,
+      long sessionId,
+      long sequence,
+      long acknowledged,
+      byte[] bytes,
+      int bodyAt) {
+    this(
+        kind,
+        several,
+        deflated,
+        logTimeMs,
+        sessionId,
+        sequence,
+        acknowledged,
+        NOT_EVALUATED,
+        bytes,
+        bodyAt);
+  }
 
   /** The operation in an envelope. The ordinal is part of the disk and wire format. */
   public enum Kind {
@@ -226,6 +267,20 @@ public record Envelope(
     return entry;
   }
 
+  /** Returns a copy of an unsealed command envelope whose body is effects, with a base. */
+  public static byte[] evaluated(byte[] entry, long base) {
+    byte[] copy = Arrays.copyOf(entry, entry.length + BASE_BYTES);
+    System.arraycopy(entry, BODY_AT, copy, BODY_AT + BASE_BYTES, entry.length - BODY_AT);
+    copy[EntryCodec.HEADER_BYTES + FLAGS_AT] |= EVALUATED;
+    ByteBuffer.wrap(copy).putLong(BODY_AT, base);
+    return copy;
+  }
+
+  /** Returns whether the body holds effects instead of commands. */
+  public boolean isEvaluated() {
+    return base != NOT_EVALUATED;
+  }
+
   /**
    * Sets the sequence number of the command that must precede an unsealed entry: its own for the
    * first of a chain, or 0 for none. The value uses the log time field, so it never reaches the
@@ -303,8 +358,13 @@ public record Envelope(
       throw new CorruptEntryException("unknown envelope kind code " + kind);
     }
     int flags = header.getShort() >> Byte.SIZE;
-    if ((flags & ~(SEVERAL | DEFLATED)) != 0) {
+    if ((flags & ~(SEVERAL | DEFLATED | EVALUATED)) != 0) {
       throw new CorruptEntryException("unknown envelope flags " + flags);
+    }
+    boolean isEvaluated = (flags & EVALUATED) != 0;
+    int bodyAt = from + HEADER_BYTES + (isEvaluated ? BASE_BYTES : 0);
+    if (bodyAt > bytes.length) {
+      throw new CorruptEntryException("evaluated envelope without a base");
     }
     return new Envelope(
         KINDS.get(kind),
@@ -314,8 +374,9 @@ public record Envelope(
         header.getLong(),
         header.getLong(),
         header.getLong(),
+        isEvaluated ? ByteBuffer.wrap(bytes).getLong(from + HEADER_BYTES) : NOT_EVALUATED,
         bytes,
-        from + HEADER_BYTES);
+        bodyAt);
   }
 
   /** Returns the stored length of the body in bytes. */

@@ -8,6 +8,7 @@ import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.apply.ReplyChecksum;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.PendingProposals;
+import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
@@ -25,6 +26,7 @@ final class ApplyResults implements Applier.Listener {
   private final Applier applier;
   private final SnapshotExecutor snapshots;
   private final ReplicaChecks replicas;
+  private final ProposalRouter router;
   private final Runnable advanceLogTime;
   private final BiConsumer<StuckEntry, Throwable> onStuck;
   private final GroupMember.FailureSink failureSink;
@@ -38,6 +40,7 @@ final class ApplyResults implements Applier.Listener {
   ApplyResults(
       MemberContext parts,
       WritePath path,
+      ProposalRouter router,
       ReplicaChecks replicas,
       Runnable advanceLogTime,
       BiConsumer<StuckEntry, Throwable> onStuck,
@@ -47,6 +50,7 @@ final class ApplyResults implements Applier.Listener {
     this.proposals = path.proposals();
     this.applier = path.applier();
     this.snapshots = path.snapshots();
+    this.router = router;
     this.replicas = replicas;
     this.advanceLogTime = advanceLogTime;
     this.onStuck = onStuck;
@@ -70,6 +74,7 @@ final class ApplyResults implements Applier.Listener {
   @Override
   public void applied(long index) {
     advanceLogTime.run();
+    router.applied(index);
     proposals.appliedUpTo(index);
     proposals.flush();
     host.step(raft -> raft.applied(index));
@@ -83,6 +88,7 @@ final class ApplyResults implements Applier.Listener {
 
   @Override
   public void restored(long index) {
+    router.restored();
     proposals.appliedUpTo(index);
     proposals.flush();
     // The state may be ahead of a corrupt log.

@@ -20,6 +20,7 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.impl.state.ConvertingState;
+import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
@@ -30,6 +31,7 @@ import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.apply.SessionOrder;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.AppendPolicy;
+import io.vertxraft.runtime.command.Evaluations;
 import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.command.Proposal;
@@ -177,12 +179,13 @@ final class GroupMember {
     this.room = new LogRoom(parts, applier, snapshots, health::witnessLog);
     this.transfers = new TransferCalls(scheduler, options, host, core);
     this.logTime = new LogTime(parts, new AppliedView(applier));
-    this.versions = new VersionGate(parts, new AppliedView(applier), logTime::nowMs);
+    EvaluatingState evaluating = EvaluatingState.of(stateMachine);
+    this.versions = newVersionGate(evaluating);
     this.finalizer = new UpgradeFinalizer(parts, versions, new AppliedView(applier));
     this.replicas =
         new ReplicaChecks(
             parts, applier, snapshots, proposals, this::diverged, this::storageFailed);
-    this.router = newRouter();
+    this.router = newRouter(evaluating);
     this.notices = newNotices();
     this.effects = newEffects();
     this.identity = new MemberIdentity(parts);
@@ -214,7 +217,7 @@ final class GroupMember {
     logWriter.connect(effects::send, router::release);
     applier.connect(
         new ApplyResults(
-            parts, path, replicas, logTime::nowMs, this::stateMachineFailed, failureSink));
+            parts, path, router, replicas, logTime::nowMs, this::stateMachineFailed, failureSink));
   }
 
   private EventHistory newHistory() {
@@ -267,17 +270,32 @@ final class GroupMember {
         parts, applier, logTime, router, transfers, calls.readiness(), health, this::storageFailed);
   }
 
-  private ProposalRouter newRouter() {
+  private VersionGate newVersionGate(EvaluatingState evaluating) {
+    return new VersionGate(
+        parts,
+        new AppliedView(applier),
+        logTime::nowMs,
+        version -> evaluating != null && evaluating.evaluatesAt(version));
+  }
+
+  private ProposalRouter newRouter(EvaluatingState evaluating) {
     SessionOrder order = new SessionOrder();
     AppliedView applied = new AppliedView(applier);
-    return new ProposalRouter(
-        parts,
-        proposals,
-        entry -> order.admits(entry, core.term(), applier.sessions(), applied.index()),
-        versions,
-        new AppendPolicy(parts, applied),
-        logTime,
-        logWriter::writesInFlight);
+    ProposalRouter created =
+        new ProposalRouter(
+            parts,
+            proposals,
+            entry -> order.admits(entry, core.term(), applier.sessions(), applied.index()),
+            versions,
+            new AppendPolicy(parts, applied),
+            logTime,
+            logWriter::writesInFlight);
+    if (evaluating != null && evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {
+      Evaluations.Links links =
+          new Evaluations.Links(health.stateMachine(), order::clear, failureSink);
+      created.evaluateWith(new Evaluations(parts, evaluating, applied, proposals, logTime, links));
+    }
+    return created;
   }
 
   RaftCore core() {
@@ -405,6 +423,7 @@ final class GroupMember {
     host.stop();
     hosted.stop();
     logTime.stop();
+    router.abandonEvaluations();
     health.stop();
     logWriter.stop();
     logReader.stop();
@@ -637,6 +656,7 @@ final class GroupMember {
   private boolean mayQuiesce() {
     return stuck == null
         && finalizer.isIdle()
+        && router.isIdle()
         && core.appliedIndex() >= core.commitIndex()
         && !applier.isLoading()
         && !core.eligibility().isIsolated()

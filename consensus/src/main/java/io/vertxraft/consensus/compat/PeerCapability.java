@@ -21,7 +21,11 @@ public enum PeerCapability {
 
   /** Configurations with a witness. A member without them stops at such an entry. */
   @Since("0.0.6")
-  WITNESSES(3);
+  WITNESSES(3),
+
+  /** Entries with the effects of commands. A data member without them stops at such an entry. */
+  @Since("0.1.0")
+  EVALUATED_ENTRIES(4);
 
   private static final int NEWEST = values()[values().length - 1].level;
 

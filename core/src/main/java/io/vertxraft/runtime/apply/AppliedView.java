@@ -52,6 +52,16 @@ public record AppliedView(Applier applier) implements AppliedState {
   }
 
   @Override
+  public boolean isBetweenBatches() {
+    return applier.isBetweenBatches();
+  }
+
+  @Override
+  public long lastEvaluatedIndex() {
+    return applier.sessions().lastEvaluatedIndex();
+  }
+
+  @Override
   public boolean isReadOnly() {
     return applier.sessions().isReadOnly();
   }

@@ -404,6 +404,11 @@ public final class Applier {
     return restoreIndex > appliedIndex;
   }
 
+  /** Returns whether the state machine and the session table are both at the applied index. */
+  boolean isBetweenBatches() {
+    return givenIndex <= appliedIndex && !isLoading();
+  }
+
   /** Returns the last index of the snapshot being loaded, or 0. */
   public long loadingIndex() {
     return isLoading() ? restoreIndex : 0;

@@ -411,10 +411,10 @@ public final class ChangeFeeds {
     return new LogCompactedException(parts.options().getNodeId(), wantedIndex, firstIndex);
   }
 
-  /** Returns whether it is known if the entry took effect; only session commands are retried. */
+  /** Returns whether it is known if the entry took effect; a plain command always does. */
   private static boolean isKnown(IneffectiveCommands ineffective, long index, Envelope envelope) {
     return envelope.kind() != Envelope.Kind.COMMAND
-        || envelope.sessionId() == 0
+        || (envelope.sessionId() == 0 && !envelope.isEvaluated())
         || index >= ineffective.knownFrom();
   }
 

@@ -169,6 +169,8 @@ final class CommittedBatch {
       withoutEffect.add(entry.index());
     } else if (envelope.kind() == Envelope.Kind.SKIP) {
       requireOmitted(entry, envelope);
+    } else if (envelope.isEvaluated()) {
+      sessions.evaluated(entry.index());
     }
     int ends = 0;
     int own = 0;

@@ -25,6 +25,11 @@ public final class SessionOrder {
 
   private long term;
 
+  /** Forgets the appended commands, some of which have turned out to have no effect. */
+  public void clear() {
+    appended.clear();
+  }
+
   /**
    * Returns whether an entry may be appended now. If so, the caller must append it.
    *

@@ -47,6 +47,9 @@ public final class SessionTable {
   /** The layout of format 2, while read-only mode is on; earlier releases refuse it too. */
   private static final byte FORMAT_READ_ONLY = 3;
 
+  /** Once an evaluated entry has taken effect: its index, followed by format 2 or 3. */
+  private static final byte FORMAT_EVALUATED = 4;
+
   private static final int KEPT_ANYWAY = 1_024;
   private static final Buffer NO_BYTES = Buffer.buffer(0);
 
@@ -153,6 +156,7 @@ public final class SessionTable {
   private final ApplicationVersions versions = new ApplicationVersions();
   private IneffectiveCommands ineffective = IneffectiveCommands.none();
   private long logTimeMs;
+  private long lastEvaluatedIndex;
   private boolean readOnly;
   private int sessionsMax = Integer.MAX_VALUE;
   private long replyBytesMax;
@@ -183,6 +187,16 @@ public final class SessionTable {
   /** Returns whether the group is in read-only mode. */
   public boolean isReadOnly() {
     return readOnly;
+  }
+
+  /** Returns the index of the last evaluated entry that took effect, or 0. */
+  long lastEvaluatedIndex() {
+    return lastEvaluatedIndex;
+  }
+
+  /** Records that an evaluated entry takes effect: it is fresh, and the group does not skip it. */
+  void evaluated(long index) {
+    lastEvaluatedIndex = index;
   }
 
   /** Returns the group's effective application versions. */
@@ -310,8 +324,10 @@ public final class SessionTable {
   }
 
   private void command(long index, Envelope envelope, Admission admission) {
+    boolean isStale = envelope.isEvaluated() && envelope.base() != lastEvaluatedIndex;
     if (envelope.sessionId() == 0) {
-      admission.fresh = true;
+      admission.fresh = !isStale;
+      admission.refusal = isStale ? stale() : null;
       return;
     }
     Session session = touch(envelope, admission);
@@ -330,12 +346,22 @@ public final class SessionTable {
               Rejected.Reason.OVERLOADED,
               format("session %d has too many unacknowledged replies", session.id),
               null);
+    } else if (isStale) {
+      // It takes no slot, so a retry is evaluated again.
+      admission.refusal = stale();
     } else {
       admission.slot = new Slot(index, sequence, null);
       admission.fresh = true;
       session.slots.put(sequence, admission.slot);
       slots++;
     }
+  }
+
+  private static Rejected stale() {
+    return new Rejected(
+        Rejected.Reason.OVERLOADED,
+        "the command was evaluated after one that has been rejected, so it has no effect: retry",
+        null);
   }
 
   private static Rejected skipped(long index) {
@@ -431,12 +457,18 @@ public final class SessionTable {
 
   /** Encodes the table, identically on every member at the same index. Call between batches. */
   public Buffer encode() {
-    boolean versioned = versions.effective() > 0 || versions.effectiveFormat() > 0 || readOnly;
+    boolean isEvaluated = lastEvaluatedIndex > 0;
+    boolean versioned =
+        versions.effective() > 0 || versions.effectiveFormat() > 0 || readOnly || isEvaluated;
     if (sessions.isEmpty() && logTimeMs == 0 && ineffective.isTrivial() && !versioned) {
       return NO_BYTES;
     }
     byte writable = versioned ? FORMAT_WITH_VERSIONS : FORMAT_VERSION;
-    Buffer out = Buffer.buffer().appendByte(readOnly ? FORMAT_READ_ONLY : writable);
+    Buffer out = Buffer.buffer();
+    if (isEvaluated) {
+      out.appendByte(FORMAT_EVALUATED).appendLong(lastEvaluatedIndex);
+    }
+    out.appendByte(readOnly ? FORMAT_READ_ONLY : writable);
     if (versioned) {
       versions.encode(out);
     }
@@ -483,6 +515,10 @@ public final class SessionTable {
 
   private void read(ByteBuffer in) {
     byte version = in.get();
+    if (version == FORMAT_EVALUATED) {
+      lastEvaluatedIndex = in.getLong();
+      version = in.get();
+    }
     readOnly = version == FORMAT_READ_ONLY;
     if (version == FORMAT_WITH_VERSIONS || readOnly) {
       versions.read(in);
@@ -491,7 +527,7 @@ public final class SessionTable {
           format(
               "the session table of a snapshot has format version %d, but only 1 to %d are"
                   + " supported: upgrade this member",
-              version, FORMAT_READ_ONLY));
+              version, FORMAT_EVALUATED));
     }
     logTimeMs = in.getLong();
     sessionsMax = in.getInt();

@@ -40,11 +40,16 @@ final class AppendWindow {
     for (int i = 0; i < batch.size(); i++) {
       bytes += batch.get(i).bytes;
       if (bytes >= SPAN_BYTES || i == batch.size() - 1) {
-        uncommitted.add(new Span(batch.get(i).index, bytes));
-        freeBytes -= bytes;
+        appended(batch.get(i).index, bytes);
         bytes = 0;
       }
     }
+  }
+
+  /** Records entries up to an index. */
+  void appended(long lastIndex, long bytes) {
+    uncommitted.add(new Span(lastIndex, bytes));
+    freeBytes -= bytes;
   }
 
   /** Frees the space of the entries up to {@code index}. */

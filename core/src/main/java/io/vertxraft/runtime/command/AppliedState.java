@@ -31,6 +31,12 @@ public interface AppliedState {
   /** Returns whether the session table will have a slot for a command at the given log index. */
   boolean hasSlotFor(Envelope command, long index);
 
+  /** Returns whether the state machine has finished everything that it was given. */
+  boolean isBetweenBatches();
+
+  /** Returns the index of the last evaluated entry that took effect, or 0. */
+  long lastEvaluatedIndex();
+
   /** Returns whether the group is in read-only mode. */
   boolean isReadOnly();
 

@@ -70,6 +70,9 @@ public final class CommandBodies {
    * @throws CorruptEntryException if it is malformed
    */
   public static void check(Envelope envelope) {
+    if (envelope.isEvaluated()) {
+      throw new CorruptEntryException("an evaluated envelope cannot be forwarded");
+    }
     switch (envelope.kind()) {
       case COMMAND -> {
         if (commandsOf(envelope).isEmpty()) {

@@ -47,6 +47,11 @@ public final class CommandEncoder {
   public byte[] envelope(
       Buffer body, boolean several, long sessionId, long sequence, long acknowledged) {
     requireRoom(body.length());
+    return effects(body, several, sessionId, sequence, acknowledged);
+  }
+
+  /** Like {@link #envelope}, for a body whose evaluation has kept the size limit. */
+  byte[] effects(Buffer body, boolean several, long sessionId, long sequence, long acknowledged) {
     byte[] deflated = isWorthDeflating(body) ? CommandBodies.deflate(body) : null;
     int bytes = deflated == null ? body.length() : deflated.length;
     byte[] entry =

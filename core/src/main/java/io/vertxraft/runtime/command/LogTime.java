@@ -42,6 +42,7 @@ public final class LogTime {
   private long tickMs = -TICK_GAP_MS;
   private RaftScheduler.Timer timer;
   private long timerMs;
+  private Runnable onWakeUp = () -> {};
 
   /** Creates the log time of one member. */
   public LogTime(MemberContext parts, AppliedState applied) {
@@ -50,6 +51,11 @@ public final class LogTime {
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.applied = applied;
+  }
+
+  /** Sets what runs before this leader appends a wake-up. */
+  void onWakeUp(Runnable action) {
+    onWakeUp = action;
   }
 
   /** Continues from the last applied log time. */
@@ -100,7 +106,11 @@ public final class LogTime {
       return;
     }
     if (dueMs <= now) {
-      byte[] tick = Envelope.tick(applied.wakeAtMs() <= now);
+      boolean wakesUp = applied.wakeAtMs() <= now;
+      if (wakesUp) {
+        onWakeUp.run();
+      }
+      byte[] tick = Envelope.tick(wakesUp);
       Envelope.stamp(tick, now);
       tickMs = now;
       parts.host().step(raft -> tickIndex = raft.propose(List.of(tick)));

@@ -434,6 +434,11 @@ public final class PendingProposals {
    * Frees capacity at the next {@link #flush()}; batched, because callers contend for the budget.
    */
   private void release(Proposal proposal) {
+    if (proposal.released) {
+      // It has expired while it was evaluated, and was appended afterwards.
+      return;
+    }
+    proposal.released = true;
     if (proposal.isKeepAlive) {
       keepAlives.release(1, proposal.bytes);
     } else {

@@ -36,6 +36,9 @@ public final class Proposal extends PendingCall {
   /** Whether its deadline is being enforced. */
   boolean watched;
 
+  /** Whether it has returned its share of the budget. */
+  boolean released;
+
   long index;
   long term;
 

@@ -52,6 +52,10 @@ public final class ProposalRouter {
   private final IntSupplier writesInFlight;
   private final GroupCommit waiting = new GroupCommit();
   private final AppendWindow window;
+
+  /** Null unless the state machine evaluates commands before the log. */
+  private Evaluations evaluations;
+
   private Transport.Endpoint endpoint;
   private PeerCalls peerCalls;
   private boolean stopped;
@@ -84,17 +88,52 @@ public final class ProposalRouter {
     this.window = new AppendWindow(options);
   }
 
+  /** Has commands evaluated before the log; call before {@link #start}. */
+  public void evaluateWith(Evaluations queue) {
+    evaluations = queue;
+  }
+
   /** Sets the transport endpoint; call before the first command. */
   public void start(Transport.Endpoint newEndpoint, PeerCalls newPeerCalls) {
     endpoint = newEndpoint;
     peerCalls = newPeerCalls;
     EntrySizeCheck.compare(options, endpoint);
+    if (evaluations != null) {
+      evaluations.start(window, endpoint, this::release);
+    }
   }
 
   /** Rejects all further commands, which the failed state machine would never apply. */
   public void stop() {
     stopped = true;
     time.stop();
+    abandonEvaluations();
+  }
+
+  /** Rejects the commands that wait for their evaluation, and starts no further one. */
+  public void abandonEvaluations() {
+    if (evaluations != null) {
+      evaluations.abandon();
+    }
+  }
+
+  /** Learns that the entries up to an index are applied; call between batches. */
+  public void applied(long index) {
+    if (evaluations != null) {
+      evaluations.applied(index);
+    }
+  }
+
+  /** Learns that a snapshot has replaced the state. */
+  public void restored() {
+    if (evaluations != null) {
+      evaluations.breakChain();
+    }
+  }
+
+  /** Returns whether no evaluation is pending. */
+  public boolean isIdle() {
+    return evaluations == null || evaluations.isIdle();
   }
 
   /** Appends new commands if this member is the leader; otherwise forwards or rejects them. */
@@ -120,6 +159,9 @@ public final class ProposalRouter {
       route(waiting.take());
     }
     while (core.isLeader() && !core.leadership().holdsProposals()) {
+      if (evaluations != null) {
+        evaluations.advance();
+      }
       List<Proposal> due = waiting.takeDue(writesInFlight.getAsInt(), freeBytes(), this::mustWait);
       if (due.isEmpty()) {
         return;
@@ -206,6 +248,7 @@ public final class ProposalRouter {
   private boolean mustWait(Proposal proposal) {
     int version = proposal.requiredVersion;
     return policy.isUndecided(proposal.kind())
+        || (evaluations != null && evaluations.holds(proposal.kind()))
         || versions.awaitsFormat()
         || (!versions.admits(version) && versions.isUndecided(version));
   }
@@ -225,6 +268,7 @@ public final class ProposalRouter {
   public void leadershipLost() {
     proposals.leadershipLost(core.commitIndex(), core.leaderId());
     window.freeUpTo(Long.MAX_VALUE);
+    abandonEvaluations();
   }
 
   /** Returns the status of the commands that are accepted but neither appended nor forwarded. */
@@ -236,12 +280,15 @@ public final class ProposalRouter {
     List<byte[]> commands = new ArrayList<>(batch.size());
     List<Proposal> taken = new ArrayList<>(batch.size());
     long timeMs = time.nowMs();
+    int queued = 0;
     for (Proposal proposal : batch) {
       byte[] entry = proposal.takeEncoded();
       Rejected refusal =
           versions.admits(proposal.requiredVersion)
-              ? policy.refusal(entry, core.log().lastIndex() + taken.size() + 1)
+              ? policy.refusal(entry, core.log().lastIndex() + taken.size() + queued + 1)
               : versions.rejection(proposal.requiredVersion);
+      boolean isQueued = evaluations != null && evaluations.takes(entry, versions.effective());
+      refusal = refusal == null && isQueued ? evaluations.refusal(entry) : refusal;
       if (refusal != null) {
         proposals.fail(proposal, refusal);
         continue;
@@ -253,10 +300,15 @@ public final class ProposalRouter {
         }
         Envelope.stamp(entry, timeMs);
       }
+      if (isQueued) {
+        evaluations.add(proposal, entry);
+        queued++;
+        continue;
+      }
       commands.add(isValidated(proposal) ? EntryCodec.markValidated(entry) : entry);
       taken.add(proposal);
     }
-    if (taken.size() < batch.size()) {
+    if (taken.size() + queued < batch.size()) {
       proposals.flush();
     }
     if (!taken.isEmpty()) {

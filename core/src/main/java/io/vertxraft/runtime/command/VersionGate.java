@@ -6,12 +6,16 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.compat.PeerCapability;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.MemberContext;
+import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,6 +31,8 @@ import java.util.function.LongSupplier;
  * only if the operator has finalized the upgrade, by a request or by the leader's options.
  */
 public final class VersionGate {
+  private static final Logger LOG = Logs.of(VersionGate.class);
+
   /** Marks a raise that converts the state, in the otherwise unused field {@code acknowledged}. */
   private static final long CONVERTS = 1;
 
@@ -34,6 +40,7 @@ public final class VersionGate {
   private final RaftCore core;
   private final int supported;
   private final int supportedFormat;
+  private final IntPredicate evaluatesAt;
   private final AppliedState applied;
   private final LongSupplier logTimeMs;
 
@@ -44,13 +51,19 @@ public final class VersionGate {
   private int appended;
   private int appendedFormat;
 
+  /** The members that were last reported to keep the group from evaluating commands. */
+  private List<String> reported = List.of();
+
   /**
    * Creates the gate of one member.
    *
    * @param applied the state as far as this member has applied the log
    * @param logTimeMs the leader's log time
+   * @param evaluatesAt whether the leader evaluates commands under an application version
    */
-  public VersionGate(MemberContext parts, AppliedState applied, LongSupplier logTimeMs) {
+  public VersionGate(
+      MemberContext parts, AppliedState applied, LongSupplier logTimeMs, IntPredicate evaluatesAt) {
+    this.evaluatesAt = evaluatesAt;
     this.parts = parts;
     this.core = parts.core();
     this.supported = parts.stateMachine().applicationVersion();
@@ -60,7 +73,7 @@ public final class VersionGate {
   }
 
   /** Returns the version that holds, at least, at the end of this leader's log. */
-  private int effective() {
+  int effective() {
     return Math.max(applied.applicationVersion(), term == core.term() ? appended : 0);
   }
 
@@ -127,9 +140,29 @@ public final class VersionGate {
         commonFormat = Math.min(commonFormat, counts ? follower.formatVersion() : 0);
       }
     }
-    if (mayRaise()) {
-      raise(common, commonFormat);
+    List<String> older = lackingEvaluation(common);
+    if (!older.isEmpty() && !older.equals(reported) && !isNew()) {
+      reported = older;
+      LOG.log(
+          Logger.Level.WARNING,
+          format(
+              "group '%s' cannot switch to application version %d (%s): upgrade all members",
+              parts.options().getGroupId(), common, String.join(", ", older)));
     }
+    if (mayRaise()) {
+      raise(older.isEmpty() ? common : 0, commonFormat);
+    }
+  }
+
+  /** Returns the members that keep the group from a version at which it starts to evaluate. */
+  private List<String> lackingEvaluation(int version) {
+    if (!evaluatesAt.test(version) || evaluatesAt.test(effective())) {
+      return List.of();
+    }
+    return core.followers().stream()
+        .filter(follower -> follower.lacks(PeerCapability.EVALUATED_ENTRIES))
+        .map(follower -> follower.nodeId() + " runs an earlier release of vertx-raft")
+        .toList();
   }
 
   private void enterTerm(long now) {
@@ -253,7 +286,7 @@ public final class VersionGate {
   /** Returns the rejection of a command that is not admitted. */
   Rejected rejection(int required) {
     long now = parts.scheduler().nanoTime();
-    List<String> lagging = new ArrayList<>();
+    List<String> lagging = new ArrayList<>(lackingEvaluation(required));
     if (supported < required) {
       lagging.add(format("%s supports only version %d", core.nodeId(), supported));
     }

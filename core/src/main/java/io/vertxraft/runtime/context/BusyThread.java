@@ -11,7 +11,20 @@ import java.util.stream.Stream;
  */
 final class BusyThread {
   private static final List<String> NOT_THE_APPLICATION =
-      List.of("java.", "javax.", "jdk.", "sun.", "io.vertx.", "io.netty.", "io.vertxraft.runtime.");
+      List.of(
+          "java.",
+          "javax.",
+          "jdk.",
+          "sun.",
+          "io.vertx.",
+          "io.netty.",
+          "io.vertxraft.runtime.",
+          "io.vertxraft.impl.",
+          "io.vertxraft.app.impl.",
+          "org.pcollections.",
+          "com.fasterxml.");
+
+  private static final int FRAMES_MAX = 8;
 
   private static final String FUTURE = "java.util.concurrent.CompletableFuture";
 
@@ -32,8 +45,10 @@ final class BusyThread {
         Stream.of(stack)
             .filter(
                 frame -> NOT_THE_APPLICATION.stream().noneMatch(frame.getClassName()::startsWith))
-            .findFirst()
+            .limit(FRAMES_MAX)
             .map(BusyThread::text)
+            .reduce((inner, outer) -> inner + ", called from " + outer)
+            .map(frames -> ": its thread is at " + frames)
             .orElse("");
     boolean waits = Stream.of(stack).anyMatch(frame -> frame.getClassName().equals(FUTURE));
     return waits
@@ -45,7 +60,7 @@ final class BusyThread {
 
   private static String text(StackTraceElement at) {
     return format(
-        ": its thread is at %s.%s (%s:%d)",
+        "%s.%s (%s:%d)",
         at.getClassName(), at.getMethodName(), at.getFileName(), at.getLineNumber());
   }
 }

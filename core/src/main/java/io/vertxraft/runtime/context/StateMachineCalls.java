@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Wraps the application's state machine to detect slow calls. The calls run on the state machine's
@@ -26,6 +27,7 @@ public final class StateMachineCalls extends DelegatingStateMachine {
     APPLY(5, "StateMachine.apply has not finished the commands from index %d on"),
     QUERY(5, "StateMachine.query has not answered a query after index %d"),
     CHANGES(5, "StateMachine.changes has not returned after index %d"),
+    EVALUATE(5, "%2$s has not returned on the leader, after index %1$d"),
     SAVE(5, "StateMachine.saveSnapshot has not returned at index %d"),
     LOAD(
         30,
@@ -53,6 +55,9 @@ public final class StateMachineCalls extends DelegatingStateMachine {
     /** The thread's location when the call was first described. */
     private String place;
 
+    /** Names what an evaluation is running. */
+    private volatile Supplier<String> subject = () -> "";
+
     private Call(Kind kind, long index, long since) {
       this.kind = kind;
       this.index = index;
@@ -69,7 +74,7 @@ public final class StateMachineCalls extends DelegatingStateMachine {
       if (place == null) {
         place = BusyThread.describe(thread);
       }
-      return String.format(Locale.ROOT, kind.words, index) + place;
+      return String.format(Locale.ROOT, kind.words, index, subject.get()) + place;
     }
 
     private boolean isSlow(long now) {
@@ -151,6 +156,17 @@ public final class StateMachineCalls extends DelegatingStateMachine {
     Call call = begin(Kind.CHANGES, lastIndex);
     try {
       return super.changes(query, fromIndex, bytesMax);
+    } finally {
+      end(call);
+    }
+  }
+
+  /** Runs a slice of evaluations. */
+  public void evaluate(Supplier<String> subject, Runnable slice) {
+    Call call = begin(Kind.EVALUATE, lastIndex);
+    call.subject = subject;
+    try {
+      slice.run();
     } finally {
       end(call);
     }

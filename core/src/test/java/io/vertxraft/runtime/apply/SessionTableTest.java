@@ -9,6 +9,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.Envelope.Kind;
 import io.vertxraft.protocol.Envelope.SessionTerms;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -206,15 +207,41 @@ class SessionTableTest {
     assertThat(SessionTable.decode(Buffer.buffer()).encode().length()).isZero();
   }
 
+  /** Returns the reply, or the reason of the rejection. */
+  private String evaluated(long session, long sequence, long base) {
+    byte[] entry = Envelope.allocate(Kind.COMMAND, false, false, session, sequence, 1, 0);
+    SessionTable.Admission admission =
+        table.admit(++index, Envelope.ofUnsealed(Envelope.evaluated(entry, base)));
+    if (admission.fresh()) {
+      table.evaluated(index);
+    }
+    Buffer answer = table.settle(admission, Buffer.buffer("reply at " + index));
+    return admission.refusal() == null ? answer.toString() : admission.refusal().reasonName();
+  }
+
+  @Test
+  void anEvaluatedEntryNeedsTheLastEffectiveOneAsItsBase() {
+    long session = open(0);
+
+    assertThat(evaluated(session, 1, 0)).isEqualTo("reply at 2");
+    assertThat(evaluated(session, 2, 0)).isEqualTo("OVERLOADED");
+    assertThat(evaluated(0, 0, 3)).isEqualTo("OVERLOADED");
+    assertThat(evaluated(session, 1, Envelope.NO_BASE)).isEqualTo("reply at 2");
+    assertThat(evaluated(session, 2, 2)).isEqualTo("reply at 6");
+    assertThat(SessionTable.decode(table.encode()).lastEvaluatedIndex()).isEqualTo(6);
+    assertThat(HexFormat.of().formatHex(table.encode().getBytes(0, 10)))
+        .isEqualTo("04000000000000000602");
+  }
+
   @Test
   void aNewerOrTruncatedTableIsRefused() {
     long session = open(0);
     command(1, session, 1, 1);
     Buffer encoded = table.encode();
 
-    assertThatThrownBy(() -> SessionTable.decode(encoded.copy().setByte(0, (byte) 4)))
+    assertThatThrownBy(() -> SessionTable.decode(encoded.copy().setByte(0, (byte) 5)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("version 4");
+        .hasMessageContaining("version 5");
     assertThatThrownBy(() -> SessionTable.decode(encoded.slice(0, encoded.length() - 1)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("truncated");

@@ -1,0 +1,367 @@
+package io.vertxraft.runtime.command;
+
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.context.StateMachineCalls;
+import io.vertxraft.spi.Transport;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Has a leader's commands evaluated by an {@link EvaluatingState}, and appends their effects.
+ * Confined to the node's context.
+ *
+ * <p>The entries that were evaluated on one fork form a <em>chain</em>: each has the index of its
+ * predecessor as its base. The session table rejects an entry whose base is not the last one that
+ * took effect, so safety does not depend on this class. A chain breaks if the table rejects one of
+ * its entries, usually because the session has just ended. The next chain starts from the applied
+ * state.
+ *
+ * <p>Invariant: queued entries are appended in their order and in their term, or never. The order
+ * of sessions and read-only mode were checked before the queue, and rely on that.
+ */
+public final class Evaluations {
+  /** What the queue needs from the rest of the member. */
+  public record Links(
+      StateMachineCalls calls, Runnable forgetSessionOrder, Consumer<Throwable> failed) {}
+
+  private static final long NO_CHAIN = -1;
+
+  private record CommandId(long sessionId, long sequence) {}
+
+  /** An appended entry of the chain; {@code id} is null without a session. */
+  private record Link(long index, CommandId id) {}
+
+  private static final class Queued {
+    final Proposal proposal;
+    final byte[] entry;
+
+    /** Null for an entry that only keeps its place among the commands. */
+    final Envelope command;
+
+    final CommandId id;
+
+    /** Whether it is a duplicate, or follows an entry that has broken the chain. */
+    boolean isVoid;
+
+    Queued(Proposal proposal, byte[] entry, Envelope command) {
+      this.proposal = proposal;
+      this.entry = entry;
+      this.command = command;
+      boolean hasSession = command != null && command.sessionId() != 0;
+      this.id = hasSession ? new CommandId(command.sessionId(), command.sequence()) : null;
+    }
+  }
+
+  private final MemberContext parts;
+  private final RaftCore core;
+  private final EvaluatingState state;
+  private final AppliedState applied;
+  private final PendingProposals proposals;
+  private final LogTime time;
+  private final Links links;
+  private final CommandEncoder encoder;
+  private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+
+  /** The entries of the chain that are not applied yet. */
+  private final ArrayDeque<Link> chain = new ArrayDeque<>();
+
+  /** The commands in {@link #chain}, and those in the queue that will join it. */
+  private final Set<CommandId> ids = new HashSet<>();
+
+  private AppendWindow window;
+  private Transport.Endpoint endpoint;
+  private Runnable onProgress;
+
+  /** The base of the next entry. */
+  private long tip = NO_CHAIN;
+
+  /** The slice that is running or waits to be appended, or null. */
+  private Slice slice;
+
+  private boolean isSliceDone;
+  private boolean isDue;
+
+  /** Stays the same until the queue is empty, so that timers cannot hold it back for ever. */
+  private Moment moment;
+
+  private long term;
+
+  /** Creates the queue of a member whose state machine evaluates under its own version. */
+  public Evaluations(
+      MemberContext parts,
+      EvaluatingState state,
+      AppliedState applied,
+      PendingProposals proposals,
+      LogTime time,
+      Links links) {
+    this.parts = parts;
+    this.core = parts.core();
+    this.state = state;
+    this.applied = applied;
+    this.proposals = proposals;
+    this.time = time;
+    this.links = links;
+    this.encoder = new CommandEncoder(parts.options());
+  }
+
+  /**
+   * Connects the queue to the router.
+   *
+   * @param progress is called when {@link #advance} has work to do
+   */
+  void start(AppendWindow newWindow, Transport.Endpoint newEndpoint, Runnable progress) {
+    window = newWindow;
+    endpoint = newEndpoint;
+    onProgress = progress;
+    time.onWakeUp(this::wakeUp);
+  }
+
+  private static boolean isOrdered(Envelope.Kind kind) {
+    return kind == Envelope.Kind.COMMAND
+        || kind == Envelope.Kind.CLOSE_SESSION
+        || kind == Envelope.Kind.READ_ONLY;
+  }
+
+  /**
+   * Returns whether an entry must stay before the queue. Until a leader is ready, it knows neither
+   * the version at the end of its log nor which commands are duplicates.
+   */
+  boolean holds(Envelope.Kind kind) {
+    return isOrdered(kind) && !(queue.isEmpty() && core.isReady());
+  }
+
+  /** Returns whether an entry goes through the queue if the log ends with the given version. */
+  boolean takes(byte[] entry, int version) {
+    EntryType type = EntryCodec.typeOf(entry);
+    return state.evaluatesAt(version)
+        && (type == EntryType.COMMAND
+            || (type == EntryType.ENVELOPE && isOrdered(Envelope.kindOfUnsealed(entry))));
+  }
+
+  /** Returns why not even the refusals of a compressed entry might fit into the log, or null. */
+  Rejected refusal(byte[] entry) {
+    return EntryCodec.typeOf(entry) == EntryType.ENVELOPE
+        ? EntrySizeCheck.refusal(
+            CommandBodies.bytesOf(Envelope.ofUnsealed(entry))
+                + Envelope.BODY_AT
+                + Envelope.BASE_BYTES,
+            endpoint)
+        : null;
+  }
+
+  /** Queues an entry that has passed all checks. */
+  void add(Proposal proposal, byte[] entry) {
+    enterTerm();
+    Envelope envelope =
+        EntryCodec.typeOf(entry) == EntryType.COMMAND ? plain(entry) : Envelope.ofUnsealed(entry);
+    Queued next =
+        new Queued(proposal, entry, envelope.kind() == Envelope.Kind.COMMAND ? envelope : null);
+    next.isVoid =
+        next.id != null
+            && (applied.isSettled(next.id.sessionId(), next.id.sequence()) || !ids.add(next.id));
+    queue.add(next);
+  }
+
+  private static Envelope plain(byte[] entry) {
+    return new Envelope(
+        Envelope.Kind.COMMAND, false, false, 0, 0, 0, 0, entry, EntryCodec.HEADER_BYTES);
+  }
+
+  private void wakeUp() {
+    enterTerm();
+    isDue = state.evaluatesAt(applied.applicationVersion());
+  }
+
+  private void enterTerm() {
+    if (term != core.term()) {
+      abandon();
+      term = core.term();
+    }
+  }
+
+  /** Appends the finished slice, and starts the next. The leader must be able to append. */
+  void advance() {
+    enterTerm();
+    if (isSliceDone) {
+      append();
+    }
+    if (slice == null
+        && (isDue || !queue.isEmpty())
+        && window.freeBytes() > 0
+        && !core.eligibility().isIsolated()) {
+      evaluate();
+    }
+  }
+
+  private void evaluate() {
+    boolean restarts = tip == NO_CHAIN;
+    if (restarts && !(applied.isBetweenBatches() && isSwitchApplied())) {
+      return;
+    } else if (restarts) {
+      tip = applied.lastEvaluatedIndex();
+    }
+    if (moment == null) {
+      int carried = endpoint.entryLimit().bytesMax() - Envelope.BODY_AT - Envelope.BASE_BYTES;
+      int bytesMax = Math.min(parts.options().getCommandBytesMax(), carried);
+      moment =
+          new Moment(
+              term, time.nowMs(), applied.applicationVersion(), applied.formatVersion(), bytesMax);
+    }
+    List<Envelope> commands = new ArrayList<>();
+    for (Queued each : queue) {
+      if (commands.size() == Slice.CALLS_MAX) {
+        break;
+      }
+      commands.add(each.isVoid ? null : each.command);
+    }
+    Slice started = new Slice(moment, encoder, commands);
+    slice = started;
+    isDue = false;
+    parts.stateMachineContext().call(() -> run(started, restarts));
+  }
+
+  private boolean isSwitchApplied() {
+    return state.evaluatesAt(applied.applicationVersion());
+  }
+
+  /** Runs on the state machine's context. */
+  private void run(Slice started, boolean restarts) {
+    try {
+      links
+          .calls()
+          .evaluate(
+              state::evaluating,
+              () -> {
+                if (restarts) {
+                  state.restart();
+                }
+                started.run(state);
+              });
+      parts.scheduler().execute(() -> evaluated(started));
+    } catch (Throwable t) {
+      parts.scheduler().execute(() -> failed(started, t));
+    }
+  }
+
+  private void evaluated(Slice finished) {
+    if (finished == slice) {
+      isSliceDone = true;
+      onProgress.run();
+    }
+  }
+
+  private void failed(Slice finished, Throwable cause) {
+    if (finished == slice) {
+      links.failed().accept(cause);
+    }
+  }
+
+  private void append() {
+    long first = core.log().lastIndex() + 1;
+    List<byte[]> entries = new ArrayList<>();
+    List<Proposal> taken = new ArrayList<>();
+    for (byte[] effects : slice.due()) {
+      entries.add(linked(effects, first + entries.size(), null));
+    }
+    for (byte[] effects : slice.results()) {
+      Queued next = queue.remove();
+      taken.add(next.proposal);
+      entries.add(
+          effects == null ? unevaluated(next) : linked(effects, first + entries.size(), next.id));
+    }
+    isDue |= slice.hasMoreDue();
+    moment = slice.hasMoreDue() || !queue.isEmpty() ? moment : null;
+    slice = null;
+    isSliceDone = false;
+    if (!entries.isEmpty()) {
+      long timeMs = time.nowMs();
+      long bytes = 0;
+      for (byte[] entry : entries) {
+        Envelope.stamp(entry, timeMs);
+        bytes += entry.length;
+      }
+      int due = entries.size() - taken.size();
+      parts.host().step(raft -> proposals.appended(taken, raft.propose(entries) + due, term));
+      window.appended(first + entries.size() - 1, bytes);
+    }
+  }
+
+  private byte[] linked(byte[] effects, long index, CommandId id) {
+    byte[] entry = Envelope.evaluated(effects, tip);
+    chain.add(new Link(index, id));
+    tip = index;
+    return entry;
+  }
+
+  private static byte[] unevaluated(Queued next) {
+    Envelope command = next.command;
+    if (command == null) {
+      return next.entry;
+    }
+    return Envelope.evaluated(
+        Envelope.allocate(
+            Envelope.Kind.COMMAND,
+            false,
+            false,
+            command.sessionId(),
+            command.sequence(),
+            command.acknowledged(),
+            0),
+        Envelope.NO_BASE);
+  }
+
+  /** Learns that the entries up to an index are applied or loaded; call between batches. */
+  void applied(long index) {
+    long last = NO_CHAIN;
+    while (!chain.isEmpty() && chain.peek().index() <= index) {
+      Link link = chain.remove();
+      ids.remove(link.id());
+      last = link.index();
+    }
+    if (last != NO_CHAIN && last != applied.lastEvaluatedIndex()) {
+      breakChain();
+    }
+    if (tip == NO_CHAIN && !isIdle()) {
+      onProgress.run();
+    }
+  }
+
+  /** No queued command may take effect now, because it could overtake a rejected one. */
+  void breakChain() {
+    queue.forEach(each -> each.isVoid = true);
+    links.forgetSessionOrder().run();
+    chain.clear();
+    ids.clear();
+    tip = NO_CHAIN;
+    slice = null;
+    isSliceDone = false;
+  }
+
+  /** Rejects the queued entries, because this member's term or its state machine has ended. */
+  void abandon() {
+    for (Queued each; (each = queue.poll()) != null; ) {
+      proposals.fail(each.proposal, Rejections.notLeader(parts.options(), core));
+    }
+    proposals.flush();
+    breakChain();
+    isDue = false;
+    moment = null;
+  }
+
+  /** Returns whether nothing waits for its evaluation. */
+  boolean isIdle() {
+    return queue.isEmpty() && slice == null && !isDue;
+  }
+}

@@ -1,0 +1,99 @@
+package io.vertxraft.runtime.command;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.client.JoinedBuffers;
+import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
+import io.vertxraft.protocol.Envelope;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One task on the state machine's context: evaluates what is due, and then commands, until it has
+ * done enough to let other tasks run. Its results are read on the node's context afterwards.
+ */
+final class Slice {
+  static final int CALLS_MAX = 256;
+  private static final int BYTES_MAX = 1024 * 1024;
+
+  private final Moment at;
+  private final CommandEncoder encoder;
+
+  /** Null for an entry that is appended without an evaluation. */
+  private final List<Envelope> commands;
+
+  private final List<byte[]> due = new ArrayList<>();
+  private final List<byte[]> results = new ArrayList<>();
+  private boolean hasMoreDue = true;
+  private int calls;
+  private long bytes;
+
+  Slice(Moment at, CommandEncoder encoder, List<Envelope> commands) {
+    this.at = at;
+    this.encoder = encoder;
+    this.commands = commands;
+  }
+
+  void run(EvaluatingState state) {
+    while (hasMoreDue && hasRoom()) {
+      Buffer effects = state.evaluateDue(at);
+      hasMoreDue = effects != null;
+      if (hasMoreDue) {
+        count(effects);
+        due.add(encoder.effects(effects, false, 0, 0, 0));
+      }
+    }
+    while (results.size() < commands.size() && hasRoom()) {
+      Envelope next = commands.get(results.size());
+      results.add(next == null ? null : evaluate(state, next));
+    }
+  }
+
+  private boolean hasRoom() {
+    return calls < CALLS_MAX && bytes < BYTES_MAX;
+  }
+
+  private void count(Buffer effects) {
+    calls++;
+    bytes += effects.length();
+  }
+
+  private byte[] evaluate(EvaluatingState state, Envelope envelope) {
+    List<CommandBodies.Part> parts = CommandBodies.commandsOf(envelope);
+    List<Buffer> all = new ArrayList<>(parts.size());
+    // Each command keeps enough room for its refusal.
+    long spare =
+        at.entryBytesMax()
+            - (long) parts.size()
+                * (EvaluatingState.EFFECTS_BYTES_MIN + (envelope.several() ? Integer.BYTES : 0));
+    for (CommandBodies.Part part : parts) {
+      Buffer command =
+          Buffer.buffer(part.length()).appendBytes(part.bytes(), part.from(), part.length());
+      int bytesMax = EvaluatingState.EFFECTS_BYTES_MIN + (int) Math.max(0, spare);
+      Buffer effects = state.evaluate(at, envelope.sessionId(), command, bytesMax);
+      spare -= effects.length() - EvaluatingState.EFFECTS_BYTES_MIN;
+      count(effects);
+      all.add(effects);
+    }
+    return encoder.effects(
+        envelope.several() ? JoinedBuffers.of(all) : all.get(0),
+        envelope.several(),
+        envelope.sessionId(),
+        envelope.sequence(),
+        envelope.acknowledged());
+  }
+
+  /** Returns the entries of the work that was due, without their bases. */
+  List<byte[]> due() {
+    return due;
+  }
+
+  /** Returns the entries of the first commands, without their bases; null where there was none. */
+  List<byte[]> results() {
+    return results;
+  }
+
+  boolean hasMoreDue() {
+    return hasMoreDue;
+  }
+}
