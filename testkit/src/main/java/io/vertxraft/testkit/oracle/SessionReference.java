@@ -36,6 +36,7 @@ final class SessionReference {
 
   private final Map<Long, Session> sessions = new TreeMap<>();
   private long nowMs;
+  private long lastEvaluatedIndex;
 
   /** Returns whether the commands of the next committed envelope are applied. */
   boolean takesEffect(LogEntry entry) {
@@ -56,9 +57,17 @@ final class SessionReference {
         // These concern no session.
       }
     }
-    if (envelope.kind() != Envelope.Kind.COMMAND || envelope.sessionId() == 0) {
-      return envelope.kind() == Envelope.Kind.COMMAND;
+    boolean takesEffect =
+        envelope.kind() == Envelope.Kind.COMMAND
+            && (!envelope.isEvaluated() || envelope.base() == lastEvaluatedIndex)
+            && (envelope.sessionId() == 0 || takesSlot(session, envelope));
+    if (takesEffect && envelope.isEvaluated()) {
+      lastEvaluatedIndex = entry.index();
     }
+    return takesEffect;
+  }
+
+  private static boolean takesSlot(Session session, Envelope envelope) {
     return session != null
         && envelope.sequence() >= session.acknowledged
         && envelope.sequence() < session.acknowledged + WINDOW

@@ -183,6 +183,7 @@ final class GuardedCommands {
       }
       Predicate<LogEntry> isLegal = conditions.get(ledger.payloadHashAt(checkedUpTo));
       if (ledger.isCommand(checkedUpTo)
+          && !(isLegal == null && mayBeDueWork(entry))
           && (isReadOnly || (isLegal != null && !isLegal.test(entry)))) {
         throw cluster.violation(
             "I23",
@@ -195,6 +196,13 @@ final class GuardedCommands {
                     : "although it was rejected, or is invalid, or needs another term or version"));
       }
     }
+  }
+
+  /** Work that a leader evaluates without a command also takes effect in read-only mode. */
+  private static boolean mayBeDueWork(LogEntry entry) {
+    return entry.type() == EntryType.ENVELOPE
+        && Envelope.of(entry).isEvaluated()
+        && Envelope.of(entry).sessionId() == 0;
   }
 
   private void note(Envelope envelope) {

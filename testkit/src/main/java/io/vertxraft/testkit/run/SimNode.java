@@ -242,7 +242,7 @@ public final class SimNode implements NodeProbe {
     runtime =
         new NodeRuntime(
             options,
-            stateMachine,
+            isWitness ? stateMachine : ExposedStateMachine.of(stateMachine, application),
             StateMachineContext.of(life.scheduler()),
             newer ? NewerVersion.storage(life.storage()) : life.storage(),
             newer ? NewerVersion.transport(life.transport()) : life.transport(),
