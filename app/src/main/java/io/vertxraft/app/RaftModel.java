@@ -22,7 +22,7 @@ import java.util.function.ToLongFunction;
  * <pre>{@code
  * record Accounts(StateMap<String, Long> balances) {}
  *
- * static final RaftModel<Accounts> BANK = RaftModel.managed(Accounts.class)
+ * static final RaftModel<Accounts> BANK = RaftModel.transactional(Accounts.class)
  *     .write("deposit", Deposit.class, (s, d, ctx) -> s.balances().merge(d.account(), d.amount(), Long::sum))
  *     .query("balance", Balance.class, (s, q) -> s.balances().getOrDefault(q.account(), 0L));
  * }</pre>
@@ -44,8 +44,13 @@ public interface RaftModel<S> {
   int DEFAULT_RETAIN_EVENT_BYTES = 4 * 1024 * 1024;
 
   /**
-   * Creates a model whose state the library holds in encoded form. Writes are atomic, a restart
-   * changes nothing, and snapshots and checksums do not pause writes.
+   * Creates a model whose writes are transactions: the leader runs a handler, and the log carries
+   * the rows that it has changed, its timers, its events and its reply. Handlers may therefore read
+   * clocks, and change between releases. They must have no effect outside the state, because a call
+   * may run again after a failover. Records may gain and lose components.
+   *
+   * <p>The library holds the state in encoded form. Writes are atomic, a restart changes nothing,
+   * and snapshots and checksums do not pause writes.
    *
    * <p>A key is a string, a number, a boolean, a {@code UUID}, {@code Instant}, {@code Duration},
    * {@code LocalDate}, {@code LocalDateTime}, {@code YearMonth} or enum, or a record of these. A
@@ -56,6 +61,25 @@ public interface RaftModel<S> {
    * #codec codec}. Kotlin's data and value classes count as records, as does a class whose
    * constructor only assigns its final fields. Every component is stored, by its name, whatever its
    * annotations. Any other type fails the registration of the first write or query.
+   *
+   * @param type a record whose components are each a {@link StateMap} or a {@link StateValue}
+   */
+  static <S> RaftModel<S> transactional(Class<S> type) {
+    return Model.transactional(JsonFormat.standard(), type);
+  }
+
+  /**
+   * Like {@link #transactional(Class)}, with a mapper for writes, queries, replies and events, as
+   * in {@link #json(ObjectMapper, Class, Supplier)}. It has no effect on the state.
+   */
+  static <S> RaftModel<S> transactional(ObjectMapper mapper, Class<S> type) {
+    return Model.transactional(new JsonFormat(mapper), type);
+  }
+
+  /**
+   * Creates a model with the state of a {@linkplain #transactional(Class) transactional} one, whose
+   * log carries the writes instead of their effects. Every member runs every handler, also in each
+   * replay, so handlers must be deterministic, and may change only with the {@link #version}.
    *
    * @param type a record whose components are each a {@link StateMap} or a {@link StateValue}
    */
@@ -73,7 +97,7 @@ public interface RaftModel<S> {
 
   /**
    * Creates a model whose state is a graph of objects, which snapshots and checksums read as JSON
-   * while writes wait. Prefer {@link #managed(Class)} for a new model.
+   * while writes wait. Prefer {@link #transactional(Class)} for a new model.
    *
    * @param type the state's class
    * @param initial returns a new initial state, the same each time and on every member
@@ -167,6 +191,30 @@ public interface RaftModel<S> {
    */
   default <E> RaftModel<S> after(RaftModel<E> earlier, BiConsumer<E, S> convert) {
     throw new UnsupportedOperationException("this model does not support after");
+  }
+
+  /**
+   * Makes this transactional model the successor of a managed one, from the {@link #version} that
+   * was set before this call. Until all members support that version, the managed model runs, so
+   * they can be rolled back. The rows, timers, events and revisions then continue without a pause.
+   *
+   * <p>The rules of {@link #after(RaftModel, BiConsumer)} for registrations and for removing the
+   * call apply. Later releases keep the version.
+   */
+  default RaftModel<S> after(RaftModel<?> earlier) {
+    throw new UnsupportedOperationException("this model does not support after");
+  }
+
+  /**
+   * Declares that the values of a removed component of a transactional state are no longer needed.
+   * Otherwise rows keep them, so that an earlier release can return. Keep the declaration in later
+   * releases.
+   *
+   * @param owner the record that had the component. For the state's own class, the component is a
+   *     container, whose rows are deleted when this release first leads a write
+   */
+  default RaftModel<S> discard(Class<?> owner, String component) {
+    throw new UnsupportedOperationException("this model does not support discard");
   }
 
   /**

@@ -4,9 +4,9 @@ import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
- * A sorted map in a {@linkplain RaftModel#managed managed state}. It holds its entries in encoded
- * form: {@link #put} stores a copy, and every read returns a new value with unmodifiable
- * collections. To change a value, put a changed one.
+ * A sorted map in the state of a {@linkplain RaftModel#transactional transactional} or managed
+ * model. It holds its entries in encoded form: {@link #put} stores a copy, and every read returns a
+ * new value with unmodifiable collections. To change a value, put a changed one.
  *
  * <p>Keys are in their natural order, except that enums are ordered by name. A record is ordered by
  * its components, from first to last. Decimals that differ only in trailing zeros are the same key,

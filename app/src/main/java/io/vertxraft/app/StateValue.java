@@ -4,8 +4,9 @@ import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
- * A single value in a {@linkplain RaftModel#managed managed state}, such as a counter. It is unset
- * at first, and follows the rules of a value in a {@link StateMap}.
+ * A single value in the state of a {@linkplain RaftModel#transactional transactional} or managed
+ * model, such as a counter. It is unset at first, and follows the rules of a value in a {@link
+ * StateMap}.
  *
  * <p>Not to be implemented by applications.
  *

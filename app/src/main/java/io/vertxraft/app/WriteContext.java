@@ -4,13 +4,15 @@ import java.time.Duration;
 import java.util.Random;
 
 /**
- * Gives a handler time, randomness, timers and events that are the same on every member and in
- * every replay. It is valid only until the handler returns.
+ * Gives a handler time, randomness, timers and events that agree with the group's history. It is
+ * valid only until the handler returns.
  */
 public interface WriteContext {
   /**
    * Returns the log index of the write, which the writes of one {@link AppClient#applyEach} share.
    * A timer has the index of the write that scheduled it.
+   *
+   * @throws IllegalStateException in a transactional model, whose handlers run before the log
    */
   long index();
 
@@ -25,8 +27,9 @@ public interface WriteContext {
   long sessionId();
 
   /**
-   * Returns the log time in milliseconds, or the due time for a timer. Log time starts at 0, never
-   * decreases, and stops while the group has no leader. It is not wall-clock time.
+   * Returns the log time in milliseconds, or the due time for a timer unless the model is
+   * transactional. Log time starts at 0, never decreases, and stops while the group has no leader.
+   * It is not wall-clock time.
    */
   long timeMs();
 
@@ -38,7 +41,8 @@ public interface WriteContext {
 
   /**
    * Applies a write once the log time has advanced by {@code delay}. Its reply or refusal is
-   * discarded. Timers survive failovers and restarts, and fire in the order of their due times.
+   * discarded. Timers survive failovers and restarts, and fire in the order of their due times. In
+   * a transactional model, a timer whose handler fails runs again after a minute.
    *
    * @param delay at least one millisecond is used
    * @param write a registered write; it is encoded at once

@@ -3,8 +3,11 @@ package io.vertxraft.app;
 import io.vertxraft.CommandRefusedException;
 
 /**
- * Applies one type of write. It runs on every member, in log order, and again when the log is
- * replayed. It must therefore be deterministic, have no effect outside the state, and not block.
+ * Applies one type of write. It must have no effect outside the state, and must not block.
+ *
+ * <p>In a {@linkplain RaftModel#transactional transactional} model it runs on the leader, and again
+ * if the call is retried before it has taken effect. In any other model it runs on every member and
+ * in every replay of the log, so it must also be deterministic.
  *
  * @param <S> the type of the state
  * @param <W> the type of the write
@@ -12,17 +15,18 @@ import io.vertxraft.CommandRefusedException;
  */
 @FunctionalInterface
 public interface WriteHandler<S, W, R> {
-  /** The kind of the refusal that a caller receives if a managed model's handler has thrown. */
+  /** The kind of the refusal that a caller receives if a handler has thrown and is undone. */
   String FAILED = "HANDLER_FAILED";
 
   /**
-   * Changes the state. With a {@linkplain RaftModel#managed managed state}, any other exception
-   * undoes the call, fails it with the kind {@link #FAILED} and raises an alarm; an {@link Error}
-   * stops the member. With any other state, every exception but a refusal does.
+   * Changes the state. In a transactional or {@linkplain RaftModel#managed managed} model, an
+   * exception undoes the call, fails it with the kind {@link #FAILED} and raises an alarm. So does
+   * an {@link Error} in a transactional one. Otherwise anything but a refusal stops the member.
    *
    * @return the reply, which is encoded at once and so may refer to the state
    * @throws CommandRefusedException to fail only this call. Its timers and events are discarded,
-   *     and so are its changes to a managed state. Any other state keeps them, so validate first
+   *     and so are its changes to a transactional or managed state. Any other state keeps them, so
+   *     validate first
    */
   R handle(S state, W write, WriteContext context);
 

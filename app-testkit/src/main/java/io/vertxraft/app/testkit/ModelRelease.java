@@ -53,6 +53,8 @@ public final class ModelRelease {
   /** The kind of a managed state among the {@link #types}. */
   private static final String MANAGED = "managed";
 
+  private static final String TRANSACTIONAL = "transactional";
+
   final int version;
 
   /** The paths in the state and in each write, query, reply and event, with their kinds. */
@@ -91,7 +93,7 @@ public final class ModelRelease {
         describe(model, Description::types),
         jsonPaths,
         log,
-        checksumsOf(model, log),
+        model.isTransactional() ? Map.of() : checksumsOf(model, log),
         snapshot);
   }
 
@@ -142,12 +144,16 @@ public final class ModelRelease {
       return Objects.requireNonNullElse(model.stateDescription(), Description.OPAQUE);
     }
     TreeMap<String, String> kinds = new TreeMap<>(model.schema().kinds());
-    kinds.put("", MANAGED);
+    kinds.put("", model.isTransactional() ? TRANSACTIONAL : MANAGED);
     return new Description(kinds, new TreeMap<>(), Map.of());
   }
 
   boolean isManaged() {
     return MANAGED.equals(types.get(STATE).get(""));
+  }
+
+  boolean isTransactional() {
+    return TRANSACTIONAL.equals(types.get(STATE).get(""));
   }
 
   static String replyOf(String request) {
@@ -240,6 +246,9 @@ public final class ModelRelease {
    * and its snapshots must pass the load rules of this release. The types are compared too, which
    * covers values that no recorded call produces. A {@linkplain RaftModel#after conversion} runs on
    * the recorded state.
+   *
+   * <p>The handlers of a transactional model may change freely, so only its types are compared, and
+   * the snapshot is loaded.
    */
   public UpgradeReport check(RaftModel<?> next) {
     return new UpgradeCheck(this, Model.of(next)).run();

@@ -26,10 +26,10 @@ import java.util.List;
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
  * through their codecs, as they do in a group. Not thread-safe.
  *
- * <p>With a managed state, a write fails if it changes a value in place without storing it. With a
- * JSON state, it checks after a write that a snapshot would load as the same state, and repeats
- * writes and queries on a loaded copy whose hash tables iterate in reverse. The larger that state,
- * the more calls of one kind pass between these checks.
+ * <p>With a transactional or managed state, a write fails if it changes a value in place without
+ * storing it. With a JSON state, it checks after a write that a snapshot would load as the same
+ * state, and repeats writes and queries on a loaded copy whose hash tables iterate in reverse. The
+ * larger that state, the more calls of one kind pass between these checks.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);
@@ -117,7 +117,13 @@ public final class TestModel<S> {
       throw new IllegalArgumentException(
           format("duration is %s, but log time never decreases", duration));
     }
-    timeMs += duration.toMillis();
+    long endMs = timeMs + duration.toMillis();
+    // A transactional timer sees the leader's time, which would be close to its due time.
+    while (stateMachine.evaluatesAt(version) && stateMachine.wakeAtMs() < endMs) {
+      timeMs = Math.max(timeMs, stateMachine.wakeAtMs());
+      execute(null, 0);
+    }
+    timeMs = endMs;
     execute(null, 0);
     return this;
   }
@@ -206,6 +212,9 @@ public final class TestModel<S> {
   private <T> ModelStateMachine<T> loaded(Model<T> loader) {
     ModelStateMachine<T> fresh = new ModelStateMachine<>(loader, Worker.INLINE).checkingMutations();
     Outcomes.require(fresh.loadSnapshot(save().reader()), "the snapshot cannot be loaded");
+    if (fresh.running().isTransactional()) {
+      Outcomes.require(fresh.rehearse(fresh.formatVersion()), "a member would stop");
+    }
     return fresh;
   }
 

@@ -88,12 +88,23 @@ final class UpgradeCheck {
           "version", format("the version must not fall: call version(%d)", release.version));
     }
     compareTypes();
-    if (isConverted()) {
+    if (release.isTransactional() || (next.isTransactional() && !isConverted())) {
+      checkLoad();
+    } else if (isConverted()) {
       checkConversion(next.at(release.version));
     } else {
       compareStates(next);
     }
     return new UpgradeReport(changes, named(upgrade), named(rollback));
+  }
+
+  /** Applies the checks with which a member of a transactional model starts. */
+  private void checkLoad() {
+    ModelStateMachine<?> machine = new ModelStateMachine<>(next, Worker.INLINE);
+    Throwable misfit = load(machine) ? machine.rehearse(machine.formatVersion()).cause() : null;
+    if (misfit != null) {
+      upgrade.put(STATE, misfit.getMessage());
+    }
   }
 
   private boolean isConverted() {
@@ -115,6 +126,10 @@ final class UpgradeCheck {
     before.run();
     before.upgrade.forEach(upgrade::putIfAbsent);
     before.rollback.forEach(rollback::putIfAbsent);
+    if (next.isTransactional()) {
+      // Its handlers need not repeat the results, so only the steps before it are run.
+      return;
+    }
     new ConversionCheck<>(
             release,
             next,
@@ -187,7 +202,10 @@ final class UpgradeCheck {
     for (Registered<?> each : next.all()) {
       if (!recordedTypes.containsKey(each.toString())) {
         changes.add(each + " is new");
-        if (each.kind() == Kind.WRITE && each.since() <= release.version && !isConverted()) {
+        if (each.kind() == Kind.WRITE
+            && each.since() <= release.version
+            && !isConverted()
+            && !next.isTransactional()) {
           both(
               each.toString(),
               format(
@@ -201,7 +219,9 @@ final class UpgradeCheck {
           if (name.equals(STATE) && isConverted()) {
             return;
           }
-          if (name.equals(STATE) && release.isManaged() != next.isManaged()) {
+          if (name.equals(STATE) && next.isTransactional()) {
+            compare(name, before, types.get(name));
+          } else if (name.equals(STATE) && release.isManaged() != next.isManaged()) {
             changes.add("state changes its form");
             both(
                 STATE,
@@ -262,6 +282,15 @@ final class UpgradeCheck {
   private void judge(String type, String path, String change, boolean readsOld, boolean readsNew) {
     changes.add(change);
     String name = type + path;
+    if (next.isTransactional()) {
+      // A member rejects what it cannot decode, and the load judges the state.
+      if (!readsOld && !type.equals(STATE)) {
+        both(
+            name,
+            change + ", but callers and timers have the old form: keep it, and add a new one");
+      }
+      return;
+    }
     if (type.startsWith(Kind.WRITE.toString()) && readsOld && readsNew) {
       both(
           name,

@@ -7,12 +7,14 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Changes;
 import io.vertxraft.Command;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.app.impl.model.EventLog;
 import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -41,13 +43,10 @@ public record RecordedCall(
    * @throws AssertionError if it would stop a member
    */
   public RecordedCall applyTo(Model<?> model, ModelStateMachine<?> stateMachine) {
-    Command command =
-        command()
-            .withTimeMs(timeMs)
-            .withApplicationVersion(version)
-            .withFormatVersion(formatVersion);
     Buffer result =
-        Outcomes.require(stateMachine.apply(List.of(command)), "a member would stop").get(0);
+        stateMachine.evaluatesAt(version)
+            ? evaluate(stateMachine)
+            : apply(stateMachine, command(write == null ? null : write.toBuffer()));
     List<Frame> emitted = new ArrayList<>();
     if (model.hasEvents()) {
       Buffer query = new EventQuery(0, model.eventTags(Object.class)).toBuffer();
@@ -62,12 +61,39 @@ public record RecordedCall(
         index, timeMs, sessionId, version, formatVersion, write, result, emitted);
   }
 
-  private Command command() {
+  /** Does what a leader does, and applies the bytes of the effects like a follower. */
+  private Buffer evaluate(ModelStateMachine<?> machine) {
+    Moment at =
+        new Moment(1, timeMs, version, formatVersion, RaftOptions.DEFAULT_COMMAND_BYTES_MAX);
+    // A notification, which also makes a pending switch.
+    Buffer reply = apply(machine, write == null ? command(null) : Command.wakeUp(index, 0));
+    machine.restart();
+    List<Buffer> effects = new ArrayList<>();
+    for (Buffer due; (due = machine.evaluateDue(at)) != null; ) {
+      effects.add(due);
+    }
+    if (write != null) {
+      effects.add(machine.evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
+    }
+    machine.restart();
+    for (Buffer each : effects) {
+      reply = apply(machine, command(each));
+    }
+    return reply;
+  }
+
+  private Buffer apply(ModelStateMachine<?> machine, Command command) {
+    Command placed =
+        command.withTimeMs(timeMs).withApplicationVersion(version).withFormatVersion(formatVersion);
+    return Outcomes.require(machine.apply(List.of(placed)), "a member would stop").get(0);
+  }
+
+  private Command command(Buffer payload) {
     LogEntry entry = new EntryCodec("test").encode(index, 1, EntryType.COMMAND, new byte[0]);
-    if (write == null) {
+    if (payload == null) {
       return sessionId == 0 ? Command.wakeUp(entry) : Command.sessionEnded(entry, sessionId);
     }
-    byte[] bytes = write.toBuffer().getBytes();
+    byte[] bytes = payload.getBytes();
     return new Command(entry, bytes, 0, bytes.length, sessionId);
   }
 

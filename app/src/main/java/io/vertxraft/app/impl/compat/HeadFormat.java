@@ -16,6 +16,10 @@ public final class HeadFormat {
   @Since("0.0.6")
   public static final int EXTENDED = 3;
 
+  /** For a transactional state, which no managed model may continue. */
+  @Since("0.1.0")
+  public static final int TRANSACTIONAL = 4;
+
   private HeadFormat() {}
 
   /**

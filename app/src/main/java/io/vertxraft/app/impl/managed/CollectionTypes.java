@@ -59,6 +59,11 @@ final class CollectionTypes {
     public Map<String, ValueType> parts() {
       return content.parts();
     }
+
+    @Override
+    public RecordType record() {
+      return content.record();
+    }
   }
 
   /** An {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}, like its content. */

@@ -144,6 +144,10 @@ public final class Components {
     return member;
   }
 
+  Class<?> rawClass() {
+    return type.getRawClass();
+  }
+
   /** Returns the number of components. */
   public int size() {
     return fields.size();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertxraft.impl.rows.RowFiles;
 import java.util.HexFormat;
+import java.util.function.BiConsumer;
 
 /**
  * The JSON of one value while it is written, within the limits of a row. It uses no generator of a
@@ -17,9 +18,24 @@ final class JsonText {
   private final StringBuilder text = new StringBuilder(64);
   private int depth;
 
+  private final BiConsumer<RecordType, Object> visitor;
+
+  JsonText() {
+    this((record, value) -> {});
+  }
+
+  /** Creates a text that reports each record that is written. */
+  JsonText(BiConsumer<RecordType, Object> visitor) {
+    this.visitor = visitor;
+  }
+
+  void visit(RecordType record, Object value) {
+    visitor.accept(record, value);
+  }
+
   /** Returns an empty text at the same depth, for an element whose position is not known yet. */
   JsonText sibling() {
-    JsonText sibling = new JsonText();
+    JsonText sibling = new JsonText(visitor);
     sibling.depth = depth;
     return sibling;
   }

@@ -30,9 +30,9 @@ final class KeyType {
   static {
     UnaryOperator<Object> toLong = number -> ((Number) number).longValue();
     whole(Long.class, toLong, Long.class::cast);
-    whole(Integer.class, toLong, part -> ((Long) part).intValue());
-    whole(Short.class, toLong, part -> ((Long) part).shortValue());
-    whole(Byte.class, toLong, part -> ((Long) part).byteValue());
+    whole(Integer.class, toLong, part -> Math.toIntExact((Long) part));
+    whole(Short.class, toLong, part -> BigInteger.valueOf((Long) part).shortValueExact());
+    whole(Byte.class, toLong, part -> BigInteger.valueOf((Long) part).byteValueExact());
     for (Class<?> type :
         List.of(
             String.class,

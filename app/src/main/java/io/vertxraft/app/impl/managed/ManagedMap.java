@@ -20,7 +20,7 @@ final class ManagedMap<K, V> extends ManagedRange<K, V> implements StateMap<K, V
   public V getOrDefault(K key, V absent) {
     V value = get(key);
     if (value == null && absent != null && rows.state().mutations() != null) {
-      rows.state().mutations().addDefault(rows, rows.container().key(key), absent);
+      rows.state().mutations().add(rows, rows.container().key(key), null, absent);
     }
     return value == null ? absent : value;
   }

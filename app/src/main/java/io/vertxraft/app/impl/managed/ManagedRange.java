@@ -105,9 +105,7 @@ class ManagedRange<K, V> implements StateRange<K, V> {
 
   /** Returns the current rows of this range as a tree of their own, in logarithmic time. */
   private TreePMap<byte[], byte[]> tree() {
-    TreePMap<byte[], byte[]> tree = rows.tree();
-    tree = low == null ? tree : tree.tailMap(low, true);
-    tree = high == null ? tree : tree.headMap(high, false);
+    TreePMap<byte[], byte[]> tree = Table.range(rows.tree(), low, high);
     return isReversed ? tree.descendingMap() : tree;
   }
 
@@ -156,7 +154,7 @@ class ManagedRange<K, V> implements StateRange<K, V> {
 
   @Override
   public void clear() {
-    rows.removeAll(tree());
+    rows.clear(low, high);
   }
 
   @Override

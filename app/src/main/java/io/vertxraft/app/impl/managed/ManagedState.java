@@ -7,7 +7,10 @@ import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.pcollections.TreePMap;
 
 /**
  * One member's rows, and the record through which handlers see them. Confined to the state
@@ -15,13 +18,36 @@ import java.util.List;
  *
  * @param <S> the type of the state
  */
-public final class ManagedState<S> {
+public final class ManagedState<S> implements RowChanges {
+  /** All rows at one time. */
+  public static final class Version {
+    private final Table[] tables;
+    private final TreePMap<String, Table> unknown;
+
+    private Version(Table[] tables, TreePMap<String, Table> unknown) {
+      this.tables = tables;
+      this.unknown = unknown;
+    }
+  }
+
   private final Schema<S> schema;
   private final S state;
   private final ReadBudget budget;
 
   /** By the position of the container. An array is never changed once it is here. */
   private volatile Table[] tables;
+
+  /** The containers of other releases that have rows. Only a transactional state has any. */
+  private volatile TreePMap<String, Table> unknown = TreePMap.empty();
+
+  /** Null unless the state is transactional. */
+  private StoredTypes types;
+
+  /** Receives the changes of the current write, or is null. */
+  private RowChanges recorder;
+
+  /** Null unless the current write may meet unknown components. */
+  private RowMerge merge;
 
   /** The tables before the current write; null between writes. */
   private Table[] beforeWrite;
@@ -41,6 +67,7 @@ public final class ManagedState<S> {
         schema,
         Collections.nCopies(schema.containers().size(), Table.EMPTY).toArray(Table[]::new),
         ReadBudget.UNLIMITED);
+    this.types = schema.isEvolving() ? new StoredTypes(schema, Map.of()) : null;
   }
 
   private ManagedState(Schema<S> schema, Table[] tables, ReadBudget budget) {
@@ -57,7 +84,64 @@ public final class ManagedState<S> {
 
   /** Returns a copy in constant time, which may be handed to another thread. */
   public ManagedState<S> fork(ReadBudget limit) {
-    return new ManagedState<>(schema, tables, limit);
+    ManagedState<S> copy = new ManagedState<>(schema, tables, limit);
+    copy.unknown = unknown;
+    copy.types = types;
+    copy.mutations = mutations == null ? null : new MutationCheck();
+    return copy;
+  }
+
+  /** Returns the current rows, in constant time. */
+  public Version version() {
+    return new Version(tables, unknown);
+  }
+
+  /** Returns whether the rows are the same objects as those of a version of a fork. */
+  @SuppressWarnings({"ReferenceEquality", "ArrayEquals"})
+  public boolean isAt(Version version) {
+    return tables == version.tables && unknown == version.unknown;
+  }
+
+  /** Shares the rows of a fork. */
+  public void adopt(Version version) {
+    tables = version.tables;
+    unknown = version.unknown;
+  }
+
+  /** Shares all rows and types of the managed state that this transactional one succeeds. */
+  public void inherit(ManagedState<?> earlier) {
+    earlier.byName().forEach(this::replace);
+    declare(earlier.schema.kinds());
+  }
+
+  /** Returns the types of a transactional state; otherwise null. */
+  public StoredTypes types() {
+    return types;
+  }
+
+  /** Adds to the {@link #types}. */
+  public void declare(Map<String, String> kinds) {
+    types = types.with(kinds);
+  }
+
+  /** Returns the removed containers that still have rows, although the model discards them. */
+  public List<String> discardedContainers() {
+    return unknown.isEmpty()
+        ? List.of()
+        : unknown.keySet().stream()
+            .filter(name -> schema.discardedPaths().contains("." + name))
+            .toList();
+  }
+
+  @Override
+  public void put(String container, byte[] key, byte[] value) {
+    Table table = table(container);
+    replace(container, table.with(key, table.rows().get(key), value));
+  }
+
+  @Override
+  public void clear(String container, byte[] low, byte[] high) {
+    replace(container, table(container).without(low, high));
   }
 
   /** Returns the application's record. */
@@ -72,24 +156,32 @@ public final class ManagedState<S> {
 
   /** Allows changes until {@link #commit} or {@link #rollBack}. */
   public void begin() {
+    begin(null);
+  }
+
+  /** Like {@link #begin()}, and passes each change to a recorder before it is made. */
+  public void begin(RowChanges changes) {
+    recorder = changes;
+    merge = types != null && types.hasUnknown() ? new RowMerge() : null;
     beforeWrite = tables;
     unreadable = null;
     written.clear();
   }
 
   /**
-   * Keeps the changes.
+   * Keeps the changes. If this throws, they can still be undone.
    *
    * @throws IllegalStateException if the write has met a row that this member cannot decode
    */
   public void commit() {
-    end();
-    if (mutations != null) {
+    if (unreadable == null && mutations != null) {
       mutations.requireStored();
     }
+    requireReadable();
+    end();
   }
 
-  /** Undoes the changes; throws like {@link #commit}. */
+  /** Undoes the changes. */
   public void rollBack() {
     tables = beforeWrite;
     end();
@@ -100,6 +192,12 @@ public final class ManagedState<S> {
 
   private void end() {
     beforeWrite = null;
+    recorder = null;
+    merge = null;
+  }
+
+  /** Throws like {@link #commit} if the latest write has met such a row. */
+  public void requireReadable() {
     if (unreadable != null) {
       throw unreadable;
     }
@@ -108,9 +206,9 @@ public final class ManagedState<S> {
   /** Returns a sum over all rows, to which an empty container adds nothing. */
   public long checksum() {
     long sum = 0;
-    for (int i = 0; i < tables.length; i++) {
+    for (Map.Entry<String, Table> each : byName().entrySet()) {
       sum +=
-          tables[i].checksum() * (Table.hash(container(i).name().getBytes(UTF_8), new byte[0]) | 1);
+          each.getValue().checksum() * (Table.hash(each.getKey().getBytes(UTF_8), new byte[0]) | 1);
     }
     return sum;
   }
@@ -127,14 +225,45 @@ public final class ManagedState<S> {
 
   /** Returns the sizes of the containers; may be called on any thread. */
   public List<ObservedState.Container> sizes() {
-    Table[] current = tables;
     List<ObservedState.Container> sizes = new ArrayList<>();
-    for (int i = 0; i < current.length; i++) {
-      sizes.add(
-          new ObservedState.Container(
-              container(i).name(), current[i].rows().size(), current[i].bytes()));
-    }
+    byName()
+        .forEach(
+            (name, table) ->
+                sizes.add(new ObservedState.Container(name, table.rows().size(), table.bytes())));
     return sizes;
+  }
+
+  /** Returns the containers of the schema in their order, and then the unknown ones. */
+  Map<String, Table> byName() {
+    Table[] current = tables;
+    Map<String, Table> all = new LinkedHashMap<>();
+    for (int i = 0; i < current.length; i++) {
+      all.put(container(i).name(), current[i]);
+    }
+    all.putAll(unknown);
+    return all;
+  }
+
+  private Table table(String name) {
+    int position = schema.positionOf(name);
+    return position >= 0 ? tables[position] : unknown.getOrDefault(name, Table.EMPTY);
+  }
+
+  void replace(String name, Table table) {
+    int position = schema.positionOf(name);
+    if (position >= 0) {
+      replace(position, table);
+    } else {
+      unknown = table.rows().isEmpty() ? unknown.minus(name) : unknown.plus(name, table);
+    }
+  }
+
+  RowChanges recorder() {
+    return recorder;
+  }
+
+  RowMerge merge() {
+    return merge;
   }
 
   Schema<S> schema() {
@@ -158,9 +287,7 @@ public final class ManagedState<S> {
   void requireWritable(int position) {
     if (beforeWrite == null) {
       throw new IllegalStateException(
-          format(
-              "%s can be changed only by the handler of a write, which runs on every member",
-              container(position).name()));
+          format("%s can be changed only by the handler of a write", container(position).name()));
     }
     written.set(position);
   }

@@ -25,17 +25,11 @@ final class MutationCheck {
   /** Has only the last row of each object, so that a template may be changed between puts. */
   private final IdentityHashMap<Object, Copy> latest = new IdentityHashMap<>();
 
-  void add(Rows rows, byte[] key, byte[] bytes, Object value) {
-    add(new Copy(rows, key, bytes, bytes, value));
-  }
-
-  private void add(Copy copy) {
+  /** Adds a value; a row of another release may have other bytes than its value has now. */
+  void add(Rows rows, byte[] key, byte[] row, Object value) {
+    Copy copy = new Copy(rows, key, row, rows.container().valueType().encode(value), value);
     copies.add(copy);
     latest.put(copy.value(), copy);
-  }
-
-  void addDefault(Rows rows, byte[] key, Object value) {
-    add(new Copy(rows, key, null, rows.container().valueType().encode(value), value));
   }
 
   void clear() {

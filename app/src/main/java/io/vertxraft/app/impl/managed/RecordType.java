@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 
@@ -20,8 +21,35 @@ final class RecordType implements ValueType {
   private Component[] sorted;
   private Object[] absent;
 
-  RecordType(Components components) {
+  /** The removed components whose values need not be kept; null if no other one is read. */
+  private final Set<String> discarded;
+
+  RecordType(Components components, Set<String> discarded) {
     this.components = components;
+    this.discarded = discarded;
+  }
+
+  Class<?> type() {
+    return components.rawClass();
+  }
+
+  Set<String> discarded() {
+    return discarded == null ? Set.of() : discarded;
+  }
+
+  /** Returns the type of a component, or null. */
+  ValueType typeOf(String name) {
+    return byName.containsKey(name) ? byName.get(name).type() : null;
+  }
+
+  /** Returns whether the class lacks a stored component, whose value must be kept. */
+  boolean isUnknown(String name) {
+    return !byName.containsKey(name) && !discarded().contains(name);
+  }
+
+  @Override
+  public RecordType record() {
+    return this;
   }
 
   /** Sets the types of the components, which may refer to this one. */
@@ -37,6 +65,7 @@ final class RecordType implements ValueType {
 
   @Override
   public void write(Object value, JsonText out) {
+    out.visit(this, value);
     out.open("{");
     for (Component each : sorted) {
       Object component = components.get(value, each.position());
@@ -53,11 +82,15 @@ final class RecordType implements ValueType {
     Object[] values = absent.clone();
     for (String name; (name = in.nextFieldName()) != null; ) {
       Component component = byName.get(name);
-      if (component == null) {
+      if (component == null && discarded == null) {
         throw new IllegalArgumentException(format("%s has no component %s", components, name));
       }
       in.nextToken();
-      values[component.position()] = read(component, in);
+      if (component == null) {
+        in.skipChildren();
+      } else {
+        values[component.position()] = read(component, in);
+      }
     }
     return components.create(values);
   }

@@ -37,6 +37,9 @@ record Rows(ManagedState<?> state, int position) {
     } catch (RuntimeException e) {
       throw state.unreadable(position, e);
     }
+    if (mayHaveUnknown()) {
+      state.merge().read(container(), key, bytes, value);
+    }
     if (state.mutations() != null) {
       state.mutations().add(this, key, bytes, value);
     }
@@ -46,13 +49,28 @@ record Rows(ManagedState<?> state, int position) {
   void put(byte[] key, Object value) {
     state.requireWritable(position);
     byte[] current = tree().get(key);
-    byte[] next = container().value(current == null ? key : null, value);
+    byte[] own = container().value(current == null ? key : null, value);
+    byte[] next =
+        state.merge() == null
+            ? own
+            : state.merge().store(container(), key, mayHaveUnknown() ? current : null, value, own);
     if (!Arrays.equals(current, next)) {
-      state.replace(position, state.table(position).with(key, current, next));
+      change(key, current, next);
     }
     if (state.mutations() != null) {
       state.mutations().add(this, key, next, value);
     }
+  }
+
+  private boolean mayHaveUnknown() {
+    return state.merge() != null && state.types().hasUnknownIn(container().name());
+  }
+
+  private void change(byte[] key, byte[] current, byte[] next) {
+    if (state.recorder() != null) {
+      state.recorder().put(container().name(), key, next);
+    }
+    state.replace(position, state.table(position).with(key, current, next));
   }
 
   /** Returns the bytes that the key had, or null. */
@@ -60,18 +78,17 @@ record Rows(ManagedState<?> state, int position) {
     state.requireWritable(position);
     byte[] current = tree().get(key);
     if (current != null) {
-      state.replace(position, state.table(position).with(key, current, null));
+      change(key, current, null);
     }
     return current;
   }
 
-  /** Removes some of the rows. */
-  void removeAll(TreePMap<byte[], byte[]> some) {
+  /** Removes a {@linkplain Table#range range}. */
+  void clear(byte[] low, byte[] high) {
     state.requireWritable(position);
-    if (some.size() == tree().size()) {
-      state.replace(position, Table.EMPTY);
-    } else {
-      some.entrySet().forEach(row -> remove(row.getKey()));
+    if (state.recorder() != null) {
+      state.recorder().clear(container().name(), low, high);
     }
+    state.replace(position, state.table(position).without(low, high));
   }
 }

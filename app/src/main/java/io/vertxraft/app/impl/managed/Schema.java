@@ -9,10 +9,14 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The containers of a managed state, and their types. Immutable and thread-safe.
@@ -33,6 +37,10 @@ public final class Schema<S> {
   private final Components components;
   private final List<Container> containers = new ArrayList<>();
   private final SortedMap<String, String> kinds = new TreeMap<>();
+  private final Map<String, Integer> positions = new HashMap<>();
+  private final Set<String> discardedPaths = new TreeSet<>();
+  private final Set<Class<?>> records = new HashSet<>();
+  private final boolean isEvolving;
 
   /**
    * Derives the schema from the state's class.
@@ -40,7 +48,42 @@ public final class Schema<S> {
    * @throws IllegalArgumentException if it has anything that cannot be stored
    */
   public Schema(Class<S> type, Map<Class<?>, Codec<Object>> codecs) {
+    this(type, codecs, null);
+  }
+
+  /**
+   * Derives the schema of a transactional state, whose rows may come from other releases.
+   *
+   * @param discarded the names of the removed components whose values need not be kept
+   */
+  public static <S> Schema<S> evolving(
+      Class<S> type, Map<Class<?>, Codec<Object>> codecs, Map<Class<?>, Set<String>> discarded) {
+    Schema<S> schema = new Schema<>(type, codecs, discarded);
+    discarded.getOrDefault(type, Set.of()).forEach(name -> schema.discardedPaths.add("." + name));
+    for (Class<?> owner : discarded.keySet()) {
+      if (owner != type && !schema.records.contains(owner)) {
+        throw new IllegalArgumentException(
+            format(
+                "discard names %s, which is no record in the values of %s: pass the class that had"
+                    + " the component",
+                owner.getName(), type.getSimpleName()));
+      }
+    }
+    for (String path : schema.discardedPaths) {
+      if (schema.kinds.containsKey(path)) {
+        throw new IllegalArgumentException(
+            format(
+                "discard names %s%s, which still exists: remove the component or the call",
+                type.getSimpleName(), path));
+      }
+    }
+    return schema;
+  }
+
+  private Schema(
+      Class<S> type, Map<Class<?>, Codec<Object>> codecs, Map<Class<?>, Set<String>> discarded) {
     this.type = type;
+    this.isEvolving = discarded != null;
     this.components = Components.of(TypeFactory.defaultInstance().constructType(type));
     if (components == null) {
       throw new IllegalArgumentException(
@@ -48,10 +91,11 @@ public final class Schema<S> {
               "the state %s is no record: declare a record of StateMap and StateValue components",
               type.getName()));
     }
-    ValueTypes values = new ValueTypes(codecs);
+    ValueTypes values = new ValueTypes(codecs, discarded);
     for (int i = 0; i < components.size(); i++) {
       Container container = container(components.name(i), components.type(i), values);
       containers.add(container);
+      positions.put(container.name(), i);
       String path = "." + container.name();
       kinds.put(path, container.keyType() == null ? "StateValue" : "StateMap");
       if (container.keyType() != null) {
@@ -82,6 +126,10 @@ public final class Schema<S> {
     kinds.put(path, value.kind());
     if (!enclosing.contains(value) && kinds.size() < PATHS_MAX) {
       enclosing.add(value);
+      if (value.record() != null) {
+        records.add(value.record().type());
+        value.record().discarded().forEach(name -> discardedPaths.add(path + "." + name));
+      }
       new TreeMap<>(value.parts()).forEach((step, part) -> describe(part, path + step, enclosing));
       enclosing.remove(value);
     }
@@ -112,7 +160,20 @@ public final class Schema<S> {
 
   /** Returns the position of a container, or -1. */
   int positionOf(String name) {
-    return containers.stream().map(Container::name).toList().indexOf(name);
+    return positions.getOrDefault(name, -1);
+  }
+
+  boolean isEvolving() {
+    return isEvolving;
+  }
+
+  /** Returns whether {@link #kinds} omits paths, because there are too many. */
+  boolean isTruncated() {
+    return kinds.size() >= PATHS_MAX;
+  }
+
+  Set<String> discardedPaths() {
+    return discardedPaths;
   }
 
   List<Container> containers() {

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 
 /** A sealed type: an object whose only property has the simple name of the value's class. */
 final class SealedType implements ValueType {
+  static final String KIND = "sealed";
+
   private record Subtype(Class<?> type, ValueType encoding) {}
 
   private final Class<?> type;
@@ -59,7 +61,7 @@ final class SealedType implements ValueType {
 
   @Override
   public String kind() {
-    return "sealed";
+    return KIND;
   }
 
   @Override

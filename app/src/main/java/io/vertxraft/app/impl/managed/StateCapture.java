@@ -3,13 +3,12 @@ package io.vertxraft.app.impl.managed;
 import io.vertxraft.impl.rows.RowIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
 
 /**
  * The rows of a state at one time, in the order of a snapshot. Capturing them takes constant time,
@@ -23,20 +22,22 @@ public final class StateCapture implements Iterator<Map.Entry<byte[], byte[]>> {
   public StateCapture(
       ManagedState<?> state, int timers, Iterator<Map.Entry<byte[], byte[]>> timerRows) {
     List<RowIndex.Container> containers = new ArrayList<>();
-    IntStream.range(0, state.schema().containers().size())
-        .boxed()
-        .sorted(Comparator.comparing(position -> state.container(position).name()))
+    new TreeMap<>(state.byName())
         .forEach(
-            position -> {
-              Container container = state.container(position);
-              Map<byte[], byte[]> rows = state.table(position).rows();
-              containers.add(
-                  new RowIndex.Container(container.name(), rows.size(), container.keyParts()));
-              rest.add(rows.entrySet().iterator());
+            (name, table) -> {
+              int position = state.schema().positionOf(name);
+              List<String> keyParts =
+                  position < 0
+                      ? state.types().keyParts(name)
+                      : state.container(position).keyParts();
+              containers.add(new RowIndex.Container(name, table.rows().size(), keyParts));
+              rest.add(table.rows().entrySet().iterator());
             });
     containers.add(new RowIndex.Container(RowIndex.TIMERS, timers, List.of()));
     rest.add(timerRows);
-    this.index = new RowIndex(containers, state.schema().kinds());
+    this.index =
+        new RowIndex(
+            containers, state.types() == null ? state.schema().kinds() : state.types().kinds());
   }
 
   /** Returns what the rows are. */

@@ -11,7 +11,8 @@ import java.util.Map;
 
 /**
  * Builds a state from the rows of a snapshot. It decodes every row, so that classes which do not
- * fit fail the start, while a rollback is possible, instead of a later write.
+ * fit fail the start, while a rollback is possible, instead of a later write. The rows of a
+ * transactional state are not decoded: a row that does not fit fails only the calls that read it.
  *
  * @param <S> the type of the state
  */
@@ -28,12 +29,22 @@ public final class StateLoad<S> implements RowFiles.Sink {
   private final ManagedState<S> state;
   private final Map<String, String> savedKinds;
   private final List<Map.Entry<byte[], byte[]>> rows = new ArrayList<>();
-  private int position = -1;
+  private String container;
 
-  /** Begins with an empty state. */
+  /**
+   * Begins with an empty state.
+   *
+   * @throws Misfit if the classes have changed a type of a transactional state
+   */
   public StateLoad(Schema<S> schema, RowIndex index) {
     this.state = new ManagedState<>(schema);
     this.savedKinds = index.types();
+    if (schema.isEvolving()) {
+      state.declare(savedKinds);
+      if (state.types().conflict() != null) {
+        throw new Misfit(state.types().conflict(), null);
+      }
+    }
   }
 
   /**
@@ -43,12 +54,18 @@ public final class StateLoad<S> implements RowFiles.Sink {
    */
   @Override
   public void row(RowIndex.Container saved, byte[] key, byte[] value) {
-    if (position < 0 || !state.container(position).name().equals(saved.name())) {
+    boolean isChecked = !state.schema().isEvolving();
+    if (!saved.name().equals(container)) {
       finish();
-      position = find(saved);
+      container = saved.name();
+      if (isChecked) {
+        requireSameTypes(saved);
+      }
     }
     try {
-      state.container(position).requireReadable(key, value);
+      if (isChecked) {
+        state.container(state.schema().positionOf(container)).requireReadable(key, value);
+      }
     } catch (RuntimeException e) {
       throw new Misfit(
           format("the row %s%s: %s", saved.name(), KeyBytes.parts(key), Container.reason(e)), e);
@@ -56,9 +73,8 @@ public final class StateLoad<S> implements RowFiles.Sink {
     rows.add(Map.entry(key, value));
   }
 
-  private int find(RowIndex.Container saved) {
-    int found = state.schema().positionOf(saved.name());
-    if (found < 0) {
+  private void requireSameTypes(RowIndex.Container saved) {
+    if (state.schema().positionOf(saved.name()) < 0) {
       throw new Misfit(
           format("the state has no component %s for its %d rows", saved.name(), saved.rows()),
           null);
@@ -70,13 +86,12 @@ public final class StateLoad<S> implements RowFiles.Sink {
             throw new Misfit(format("%s has changed from %s to %s", path, from, to), null);
           }
         });
-    return found;
   }
 
   /** Returns the state with all rows so far. */
   public ManagedState<S> finish() {
     if (!rows.isEmpty()) {
-      state.replace(position, Table.ofSorted(rows));
+      state.replace(container, Table.ofSorted(rows));
       rows.clear();
     }
     return state;

@@ -47,6 +47,25 @@ record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum) {
         checksum - hash(key, current) + hash(key, next));
   }
 
+  /** Returns the rows from one key up to, but excluding, another; null is no bound. */
+  static TreePMap<byte[], byte[]> range(TreePMap<byte[], byte[]> all, byte[] low, byte[] high) {
+    TreePMap<byte[], byte[]> tail = low == null ? all : all.tailMap(low, true);
+    return high == null ? tail : tail.headMap(high, false);
+  }
+
+  /** Returns the table without a {@link #range}; this one if that is empty. */
+  Table without(byte[] low, byte[] high) {
+    TreePMap<byte[], byte[]> some = range(rows, low, high);
+    if (!some.isEmpty() && some.size() == rows.size()) {
+      return EMPTY;
+    }
+    Table rest = this;
+    for (Map.Entry<byte[], byte[]> row : some.entrySet()) {
+      rest = rest.with(row.getKey(), row.getValue(), null);
+    }
+    return rest;
+  }
+
   private static long size(byte[] key, byte[] value) {
     return value == null ? 0 : key.length + value.length;
   }

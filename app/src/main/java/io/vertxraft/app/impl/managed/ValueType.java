@@ -39,6 +39,11 @@ interface ValueType {
     return Map.of();
   }
 
+  /** Returns the record that this type is written as, or null. */
+  default RecordType record() {
+    return null;
+  }
+
   /** Orders two values that are not null; 0 if the type has no natural order. */
   default int compare(Object one, Object other) {
     return 0;

@@ -32,8 +32,16 @@ final class ValueTypes {
   /** Has a record or a sealed type before its parts are resolved, which may refer to it. */
   private final Map<JavaType, ValueType> known = new HashMap<>();
 
+  /** Null unless records may have unknown components; see {@link Schema#evolving}. */
+  private final Map<Class<?>, Set<String>> discarded;
+
   ValueTypes(Map<Class<?>, Codec<Object>> codecs) {
+    this(codecs, null);
+  }
+
+  ValueTypes(Map<Class<?>, Codec<Object>> codecs, Map<Class<?>, Set<String>> discarded) {
     this.codecs = codecs;
+    this.discarded = discarded;
   }
 
   /**
@@ -112,7 +120,10 @@ final class ValueTypes {
       throw new IllegalArgumentException(
           format("%s is a %s, which cannot be stored: %s", path, type.toCanonical(), remedy(type)));
     }
-    RecordType record = new RecordType(components);
+    RecordType record =
+        new RecordType(
+            components,
+            discarded == null ? null : discarded.getOrDefault(type.getRawClass(), Set.of()));
     known.put(type, record);
     record.resolve(i -> of(components.type(i), path + "." + components.name(i)));
     return record;

@@ -1,14 +1,10 @@
 package io.vertxraft.app.impl.member;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import io.vertx.micrometer.backends.BackendRegistries;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHost;
@@ -20,9 +16,9 @@ import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.client.Subscriptions;
-import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.impl.memory.InMemoryNetwork;
@@ -183,19 +179,8 @@ public final class AppMember {
 
   private void showPayloads(RaftConsoleBuilder console) {
     if (options.getConsole().isShowPayloads()) {
-      console.showPayloads(AppMember::describe);
+      console.showPayloads(Payloads::describe);
     }
-  }
-
-  private static Object describe(Buffer command) {
-    Frame frame = Frame.parse(command);
-    Object content;
-    try {
-      content = frame.payload().toJsonValue();
-    } catch (RuntimeException notJson) {
-      content = format("%d bytes", frame.payload().length());
-    }
-    return new JsonObject().put(frame.tag(), content);
   }
 
   /** Finishes the calls in flight and ends the sessions. Without a quorum they expire instead. */

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
  * The step from an earlier model to a managed one; see {@code RaftModel.after}.
  *
  * @param version the group's version from which the later model runs
+ * @param convert null if the later model is transactional, and takes over the rows as they are
  * @param <E> the type of the earlier state
  * @param <S> the type of the later state
  */
@@ -72,6 +73,10 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
   private Replica<S> run(Model<S> later, Replica<?> replica, Consumer<UntouchedRows> untouched) {
     Replica<E> old = to(earlier, replica, untouched);
     Replica<S> converted = old.successor(later);
+    if (later.isTransactional()) {
+      converted.managed().inherit(old.managed());
+      return converted;
+    }
     try {
       converted.managed().begin();
       convert.accept(old.state(), converted.state());

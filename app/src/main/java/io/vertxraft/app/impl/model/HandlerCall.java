@@ -6,6 +6,7 @@ import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ final class HandlerCall implements WriteContext {
   private final long sessionId;
   private final boolean isTimer;
 
+  /** Null unless the leader evaluates the call for a transactional model. */
+  private final EffectsWriter effects;
+
   private long revision;
   private Random random;
   private List<Runnable> undo;
@@ -36,6 +40,30 @@ final class HandlerCall implements WriteContext {
       long timeMs,
       long sessionId,
       boolean isTimer) {
+    this(replica, at, index, timeMs, sessionId, isTimer, null);
+  }
+
+  /** Creates the context of a call on a fork, which records its timers and events. */
+  HandlerCall(Replica<?> fork, Moment at, long sessionId, boolean isTimer, EffectsWriter effects) {
+    this(
+        fork,
+        new Replica.Position(0, at.timeMs(), at.applicationVersion(), at.formatVersion()),
+        0,
+        at.timeMs(),
+        sessionId,
+        isTimer,
+        effects);
+  }
+
+  private HandlerCall(
+      Replica<?> replica,
+      Replica.Position at,
+      long index,
+      long timeMs,
+      long sessionId,
+      boolean isTimer,
+      EffectsWriter effects) {
+    this.effects = effects;
     this.replica = replica;
     this.at = at;
     this.index = index;
@@ -47,6 +75,10 @@ final class HandlerCall implements WriteContext {
 
   @Override
   public long index() {
+    if (effects != null) {
+      throw new IllegalStateException(
+          "a transactional handler runs before its write has a log index: use ctx.revision()");
+    }
     return index;
   }
 
@@ -103,15 +135,21 @@ final class HandlerCall implements WriteContext {
     Timer timer = new Timer(id, timeMs + delayMs, index, registered.tag(), payload);
     replica.timers().add(timer);
     onRefusal(() -> replica.timers().remove(id));
+    if (effects != null) {
+      effects.addTimer(timer);
+    }
     return id;
   }
 
   @Override
   public boolean cancel(long timerId) {
     requireOpen();
-    Timer timer = replica.timers().remove(timerId);
+    Timer timer = timerId > 0 ? replica.timers().remove(timerId) : null;
     if (timer != null) {
       onRefusal(() -> replica.timers().add(timer));
+    }
+    if (timer != null && effects != null) {
+      effects.removeTimer(timerId);
     }
     return timer != null;
   }
@@ -121,11 +159,14 @@ final class HandlerCall implements WriteContext {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.EVENT, event);
     byte[] payload = registered.encode(event, at.formatVersion()).getBytes();
-    if (emitted == null) {
-      emitted = new ArrayList<>();
+    EventLog.Entry entry =
+        new EventLog.Entry(replica.revisions().nextEvent(), at.index(), registered.tag(), payload);
+    if (effects != null) {
+      effects.emit(entry);
+    } else {
+      emitted = emitted == null ? new ArrayList<>() : emitted;
+      emitted.add(entry);
     }
-    emitted.add(
-        new EventLog.Entry(replica.revisions().nextEvent(), at.index(), registered.tag(), payload));
   }
 
   private void onRefusal(Runnable step) {

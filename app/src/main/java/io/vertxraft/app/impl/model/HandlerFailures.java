@@ -24,17 +24,22 @@ final class HandlerFailures {
     // The message may quote a whole write.
     String message =
         format("the handler of %s threw %.500s; the call has no effect", handler, cause);
-    latest =
-        new Failure(
-            format(
-                "at log index %d, %s: make the correction depend on ctx.version(), because a replay"
-                    + " must give the same results",
-                index, message),
-            cause);
-    if (logged.add(handler)) {
-      LOG.log(Logger.Level.WARNING, latest.text(), cause);
-    }
+    report(
+        handler,
+        format(
+            "at log index %d, %s: make the correction depend on ctx.version(), because a replay"
+                + " must give the same results",
+            index, message),
+        cause);
     return new CommandRefusedException(WriteHandler.FAILED, message);
+  }
+
+  /** Records a failure with the text of its alarm; the cause may be null. */
+  void report(String handler, String text, Throwable cause) {
+    latest = new Failure(text, cause == null ? new IllegalStateException(text) : cause);
+    if (logged.add(handler)) {
+      LOG.log(Logger.Level.WARNING, text, cause);
+    }
   }
 
   /** Returns the latest failure or null; may be called on any thread. */

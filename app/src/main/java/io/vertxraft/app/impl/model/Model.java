@@ -22,16 +22,19 @@ import io.vertxraft.app.impl.json.ManagedFormats;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.Schema;
+import io.vertxraft.app.impl.managed.StoredTypes;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -63,6 +66,9 @@ public final class Model<S> implements RaftModel<S> {
 
   /** Derived with the schema. */
   private ManagedFormats formats;
+
+  /** The removed components of each class; null unless the model is transactional. */
+  private Map<Class<?>, Set<String>> discarded;
 
   private Conversion<?, S> conversion;
 
@@ -110,6 +116,11 @@ public final class Model<S> implements RaftModel<S> {
     return new Model<>(json, null, null, requireNonNull(type, "type"));
   }
 
+  /** See {@link RaftModel#transactional(Class)}. */
+  public static <S> Model<S> transactional(JsonFormat json, Class<S> type) {
+    return managed(json, type).with(copy -> copy.discarded = Map.of());
+  }
+
   /**
    * Returns the definition of a model that is about to be used.
    *
@@ -123,7 +134,7 @@ public final class Model<S> implements RaftModel<S> {
     if (!complete.isManaged() && complete.stateJson == null && complete.save == null) {
       throw new IllegalArgumentException(
           "the model has no snapshots, so its log would grow without bound: call snapshots(save,"
-              + " load), or create it with RaftModel.managed");
+              + " load), or create it with RaftModel.transactional");
     }
     for (Registered<S> write : complete.byTag.values()) {
       if (write.since() > complete.version) {
@@ -152,6 +163,13 @@ public final class Model<S> implements RaftModel<S> {
           "the earlier model releases what a session holds when it ends: call onSessionEnd on this"
               + " model too, with an empty handler if it needs none");
     }
+    String misfit =
+        isTransactional()
+            ? new StoredTypes(schema, conversion.earlier().schema.kinds()).misfit()
+            : null;
+    if (misfit != null) {
+      throw new IllegalArgumentException("this model cannot take over the rows, because " + misfit);
+    }
     for (Registered<?> each : conversion.earlier().all()) {
       if (each.kind() == Kind.WRITE && !has(Kind.WRITE, each.tag())) {
         throw new IllegalArgumentException(
@@ -165,7 +183,10 @@ public final class Model<S> implements RaftModel<S> {
 
   private void deriveSchema() {
     if (isManaged() && schema == null) {
-      schema = new Schema<>(managedType, codecs);
+      schema =
+          isTransactional()
+              ? Schema.evolving(managedType, codecs, discarded)
+              : new Schema<>(managedType, codecs);
       formats = new ManagedFormats(json, codecs);
     }
   }
@@ -177,6 +198,7 @@ public final class Model<S> implements RaftModel<S> {
     copy.encoded.addAll(encoded);
     copy.schema = schema;
     copy.formats = formats;
+    copy.discarded = discarded;
     copy.conversion = conversion;
     copy.last = last;
     copy.version = version;
@@ -354,10 +376,27 @@ public final class Model<S> implements RaftModel<S> {
 
   @Override
   public <E> RaftModel<S> after(RaftModel<E> earlier, BiConsumer<E, S> convert) {
+    return succeed(earlier, requireNonNull(convert, "convert"));
+  }
+
+  @Override
+  public RaftModel<S> after(RaftModel<?> earlier) {
+    return succeed(earlier, null);
+  }
+
+  private <E> RaftModel<S> succeed(RaftModel<E> earlier, BiConsumer<E, S> convert) {
     Model<E> complete = of(earlier);
     String problem = null;
-    if (!isManaged()) {
+    if (complete.isTransactional()) {
+      problem = "the earlier model is transactional: change its classes, and remove the call";
+    } else if (isTransactional() && (convert != null || !complete.isManaged())) {
+      problem =
+          "a transactional model takes over only the unchanged rows of a managed one: convert to a"
+              + " managed model, and pass that to after(earlier)";
+    } else if (!isManaged()) {
       problem = "this model is not managed: create it with RaftModel.managed";
+    } else if (!isTransactional() && convert == null) {
+      problem = "this model is not transactional: pass a function that converts the rows";
     } else if (conversion != null) {
       problem = "it has been called already: call it on the earlier model for the step before";
     } else if (version <= complete.version) {
@@ -369,8 +408,29 @@ public final class Model<S> implements RaftModel<S> {
     if (problem != null) {
       throw new IllegalArgumentException("after cannot convert the state, because " + problem);
     }
-    requireNonNull(convert, "convert");
     return with(copy -> copy.conversion = new Conversion<>(complete, version, convert));
+  }
+
+  @Override
+  public RaftModel<S> discard(Class<?> owner, String component) {
+    if (!isTransactional()) {
+      throw new IllegalArgumentException(
+          "discard applies only to a transactional model: convert any other state with after");
+    }
+    Map<Class<?>, Set<String>> all = new HashMap<>(discarded);
+    Set<String> names = new HashSet<>(all.getOrDefault(requireNonNull(owner, "owner"), Set.of()));
+    if (!requireNonNull(component, "component").matches("[^.\\[(=]+")) {
+      throw new IllegalArgumentException(
+          format(
+              "discard names '%s': pass the name of one component, and its own class", component));
+    }
+    names.add(component);
+    all.put(owner, names);
+    return with(
+        copy -> {
+          copy.discarded = all;
+          copy.schema = null;
+        });
   }
 
   private void requireUnmanaged(String method, String remedy) {
@@ -519,7 +579,12 @@ public final class Model<S> implements RaftModel<S> {
     return byTag.values();
   }
 
-  /** Returns whether the state is managed. */
+  /** Returns whether only the leader runs the handlers of writes. */
+  public boolean isTransactional() {
+    return discarded != null;
+  }
+
+  /** Returns whether the state is managed, which a transactional one is too. */
   public boolean isManaged() {
     return managedType != null;
   }

@@ -9,6 +9,7 @@ import io.vertx.core.streams.WriteStream;
 import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
+import io.vertxraft.app.impl.compat.HeadFormat;
 import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.values.Chunks;
@@ -158,6 +159,15 @@ record ModelSnapshots(Worker worker) {
 
   private <S> Future<Replica<?>> load(
       Model<S> model, Head head, Details details, SnapshotReader reader, Consumer<String> lost) {
+    if (model.isTransactional() != (head.format() == HeadFormat.TRANSACTIONAL)) {
+      return failure(
+          model.isTransactional()
+              ? format(
+                  "the state that version %d has saved is not transactional: give this model a higher"
+                      + " version, and pass the managed model to after",
+                  head.version())
+              : "the snapshot has a transactional state: create the model with RaftModel.transactional");
+    }
     List<Timer> timers = new ArrayList<>(head.timers());
     return loadState(model, head.version(), details, reader, timers::add, lost)
         .compose(

@@ -19,6 +19,7 @@ import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.state.ConvertingState;
+import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,12 +37,16 @@ import java.util.concurrent.Callable;
  *
  * @param <S> the type of the state
  */
-public final class ModelStateMachine<S> implements StateMachine, ObservedState, ConvertingState {
+public final class ModelStateMachine<S>
+    implements StateMachine, ObservedState, ConvertingState, EvaluatingState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
   private final Model<S> model;
   private final Worker worker;
   private volatile Replica<?> replica;
+
+  /** Null unless the running model is transactional. */
+  private volatile Transactions transactions;
 
   /** Names the fields that the JSON of the running model omits, or is null. */
   private volatile String lossOfModel;
@@ -65,21 +70,23 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
   private ModelStateMachine(Model<S> model, Replica<?> replica, Worker worker) {
     this.model = model;
     this.worker = worker;
-    use(replica);
+    use(replica, false);
   }
 
-  private void use(Replica<?> next) {
+  /** Continues with a replica, which is the initial one unless it comes from the group. */
+  private void use(Replica<?> next, boolean isFromGroup) {
     if (checksMutations && next.managed() != null) {
       next.managed().checkMutations();
     }
     lossOfModel = next.model().loss();
+    transactions = next.model().isTransactional() ? new Transactions(next, isFromGroup) : null;
     replica = next;
   }
 
   /** Makes a write throw {@link AssertionError} if it changes a managed value but not its row. */
   public ModelStateMachine<S> checkingMutations() {
     checksMutations = true;
-    use(replica);
+    use(replica, false);
     return this;
   }
 
@@ -158,6 +165,8 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
                   });
         }
         replies.add(reply.encode());
+      } catch (ConversionFailure e) {
+        return Future.failedFuture(e);
       } catch (RuntimeException e) {
         return Future.failedFuture(new CommandFailedException(command, e));
       }
@@ -174,6 +183,13 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
   @Override
   public Future<Void> rehearse(int formatVersion) {
     Model<?> running = running();
+    if (running.isTransactional()) {
+      return Worker.INLINE.run(
+          () -> {
+            EffectsApplication.requireFit(replica.managed().types().misfit());
+            return null;
+          });
+    }
     if (running == model || !(running.isManaged() || running.isJson())) {
       return Future.succeededFuture();
     }
@@ -195,20 +211,28 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
             .map(
                 converted -> {
                   lossOfLoad = null;
-                  use(converted);
+                  use(converted, true);
                   return null;
                 });
     return converting;
   }
 
   private Reply apply(Command command) {
+    replica.enter(command.term());
+    if (transactions != null) {
+      return Reply.encoded(transactions.apply(command));
+    } else if (Effects.isIn(command.payloadView())) {
+      throw new ConversionFailure(
+          "the group runs a transactional model, but this member does not: start it with the"
+              + " release that the others run; its data is unchanged",
+          null);
+    }
     Replica.Position at =
         new Replica.Position(
             command.index(),
             command.timeMs(),
             command.applicationVersion(),
             command.formatVersion());
-    replica.enter(command.term());
     replica.advance(at);
     if (command.isSessionEnd()) {
       replica.sessionEnded(at, command.sessionId());
@@ -216,6 +240,33 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
       return replica.write(at, command.sessionId(), command.payload());
     }
     return NO_REPLY;
+  }
+
+  @Override
+  public boolean evaluatesAt(int applicationVersion) {
+    return model.at(applicationVersion).isTransactional();
+  }
+
+  @Override
+  public void restart() {
+    transactions.restart();
+  }
+
+  @Override
+  public Buffer evaluateDue(Moment at) {
+    return transactions.evaluator().evaluateDue(at);
+  }
+
+  @Override
+  public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
+    return transactions.evaluator().evaluate(at, sessionId, command, bytesMax);
+  }
+
+  @Override
+  public String evaluating() {
+    Transactions current = transactions;
+    Evaluator<?> evaluator = current == null ? null : current.evaluator();
+    return evaluator == null ? "a handler" : "the handler of " + evaluator.subject();
   }
 
   @Override
@@ -265,6 +316,10 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
   /** Omits later writes, so that a release which only adds some is compared with the one before. */
   @Override
   public long replyEncoding(int applicationVersion) {
+    if (evaluatesAt(applicationVersion)) {
+      // The replies are in the log.
+      return 0;
+    }
     Checksum checksum = new Checksum();
     model.at(applicationVersion).all().stream()
         .filter(each -> each.kind() == Kind.WRITE && each.since() <= applicationVersion)
@@ -369,13 +424,14 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState, 
   @Override
   public Future<Void> loadSnapshot(SnapshotReader reader) {
     replica.dropState();
+    transactions = null;
     lossOfLoad = null;
     return new ModelSnapshots(worker)
         .load(model, reader, lost -> lossOfLoad = lost)
         .map(
             loaded -> {
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
-              use(loaded);
+              use(loaded, true);
               return null;
             });
   }

@@ -8,6 +8,7 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.ReadBudget;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import java.util.Collection;
@@ -44,12 +45,16 @@ final class Replica<S> {
   private volatile ManagedState<S> managed;
 
   Replica(State<S> state, Revisions revisions, Collection<Timer> timers, EventLog.Lost lost) {
+    this(state, revisions, new Timers(state.model().isManaged()), lost);
+    timers.forEach(this.timers::add);
+  }
+
+  private Replica(State<S> state, Revisions revisions, Timers timers, EventLog.Lost lost) {
     this.model = state.model();
     this.state = state.value();
     this.managed = state.managed();
     this.revisions = revisions;
-    this.timers = new Timers(model.isManaged());
-    timers.forEach(this.timers::add);
+    this.timers = timers;
     this.events = new EventLog(model.retainEventBytes(), lost);
   }
 
@@ -124,6 +129,7 @@ final class Replica<S> {
       call.rollBack();
       if (rows != null) {
         rows.rollBack();
+        rows.requireReadable();
       }
       if (e instanceof CommandRefusedException) {
         return e;
@@ -162,6 +168,13 @@ final class Replica<S> {
   /** Returns a replica with the same numbers and timers, another state and no events. */
   <T> Replica<T> with(State<T> other) {
     return new Replica<>(other, revisions.copy(), timers.all(), new EventLog.Lost(0, 0));
+  }
+
+  /** Returns a copy of a managed replica without its events, in constant time. */
+  Replica<S> fork() {
+    ManagedState<S> rows = managed.fork(ReadBudget.UNLIMITED);
+    return new Replica<>(
+        new State<>(model, rows.state(), rows), revisions.copy(), timers.fork(), events.lost());
   }
 
   /** Returns the empty state of a later model, with this replica's numbers, timers and events. */

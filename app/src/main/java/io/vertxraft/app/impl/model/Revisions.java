@@ -81,6 +81,13 @@ final class Revisions {
     return lastTimer;
   }
 
+  /** Continues after the numbers that the leader has issued. */
+  void advanceTo(long newRevision, long newLastCall, long newLastTimer) {
+    revision = Math.max(revision, newRevision);
+    lastCall = Math.max(lastCall, newLastCall);
+    lastTimer = Math.max(lastTimer, newLastTimer);
+  }
+
   /** Leaves out the numbers that a former group may have issued in so many log entries. */
   void skip(long indexes) {
     revision += indexes * PER_SKIPPED_INDEX;

@@ -54,8 +54,10 @@ final class SnapshotFiles {
     /** Captures a replica. Only the retained events of a managed one are copied. */
     static Head of(Replica<?> replica) {
       boolean hasRows = replica.model().isManaged();
+      int rowsFormat =
+          replica.model().isTransactional() ? HeadFormat.TRANSACTIONAL : HeadFormat.EXTENDED;
       return new Head(
-          hasRows ? HeadFormat.EXTENDED : HeadFormat.FIRST,
+          hasRows ? rowsFormat : HeadFormat.FIRST,
           replica.model().version(),
           replica.revisions().revision(),
           hasRows ? List.of() : List.copyOf(replica.timers().all()),
@@ -172,12 +174,12 @@ final class SnapshotFiles {
     try (JsonParser start = MAPPER.createParser(file.copy().drain())) {
       start.nextToken();
       int found = "format".equals(start.nextFieldName()) ? start.nextIntValue(0) : 0;
-      if (found < HeadFormat.FIRST || found > HeadFormat.EXTENDED) {
+      if (found < HeadFormat.FIRST || found > HeadFormat.TRANSACTIONAL) {
         throw new IOException(
             format(
                 "%s has format %d, but this release reads only formats up to %d: upgrade vertx-raft on"
                     + " this member",
-                HEAD_FILE, found, HeadFormat.EXTENDED));
+                HEAD_FILE, found, HeadFormat.TRANSACTIONAL));
       }
     }
     return MAPPER.readValue(file.drain(), Head.class);
@@ -193,9 +195,12 @@ final class SnapshotFiles {
     return replica;
   }
 
-  /** Fails now, while a rollback is possible, if a timer would stop every member later. */
+  /**
+   * Fails now, while a rollback is possible, if a timer would stop every member later. A
+   * transactional model only postpones it.
+   */
   static void requireTimers(Model<?> model, Collection<Timer> timers) throws IOException {
-    for (Timer timer : timers) {
+    for (Timer timer : model.isTransactional() ? List.<Timer>of() : timers) {
       try {
         model.tagged(Kind.WRITE, timer.tag()).decode(Buffer.buffer(timer.payload()));
       } catch (RuntimeException e) {
@@ -249,7 +254,9 @@ final class SnapshotFiles {
 
   static IOException misfit(Model<?> model, int writtenBy, String problem, Throwable cause) {
     String remedy;
-    if (writtenBy > model.version()) {
+    if (model.isTransactional()) {
+      return new IOException("the state does not fit this release, because " + problem, cause);
+    } else if (writtenBy > model.version()) {
       remedy = format("this version would lose that data, so run version %d again", writtenBy);
     } else if (model.isManaged()) {
       remedy = "restore the classes, or raise the model's version and convert the state with after";

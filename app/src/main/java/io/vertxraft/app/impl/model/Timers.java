@@ -5,8 +5,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /** The pending timers, in the order in which they fire. */
 final class Timers {
@@ -15,7 +17,23 @@ final class Timers {
    *
    * @param index the log index of the write that scheduled it
    */
-  record Timer(long id, long dueMs, long index, String tag, byte[] payload) {}
+  record Timer(long id, long dueMs, long index, String tag, byte[] payload) {
+    /** Returns the timer that stands for the end of a session, until the leader has handled it. */
+    static Timer ofSessionEnd(long sessionId, long timeMs, long index) {
+      return new Timer(-sessionId, timeMs, index, SESSION_END, new byte[0]);
+    }
+
+    /** Returns the session whose end this stands for, or 0. */
+    long endedSession() {
+      return Math.max(0, -id);
+    }
+  }
+
+  /** No write can have this tag. */
+  static final String SESSION_END = "(session end)";
+
+  private static final Comparator<Timer> BY_DUE_TIME =
+      Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id);
 
   /**
    * Persistent for a managed model. Other models must run without that library, which their
@@ -24,24 +42,35 @@ final class Timers {
   private Map<Long, Timer> byId;
 
   private final boolean isPersistent;
-  private final TreeSet<Timer> byDueTime =
-      new TreeSet<>(Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id));
+  private NavigableSet<Timer> byDueTime;
   private long nextDueMs = Long.MAX_VALUE;
   private long checksum;
 
   Timers(boolean isPersistent) {
     this.isPersistent = isPersistent;
     this.byId = isPersistent ? TreePMap.<Long, Timer>empty() : new HashMap<>();
+    this.byDueTime = isPersistent ? TreePSet.empty(BY_DUE_TIME) : new TreeSet<>(BY_DUE_TIME);
+  }
+
+  /** Returns a copy of a managed model's timers, in constant time. */
+  Timers fork() {
+    Timers copy = new Timers(true);
+    copy.byId = byId;
+    copy.byDueTime = byDueTime;
+    copy.nextDueMs = nextDueMs;
+    copy.checksum = checksum;
+    return copy;
   }
 
   void add(Timer timer) {
     if (isPersistent) {
       byId = ((TreePMap<Long, Timer>) byId).plus(timer.id(), timer);
+      byDueTime = ((TreePSet<Timer>) byDueTime).plus(timer);
     } else {
       byId.put(timer.id(), timer);
+      byDueTime.add(timer);
     }
     checksum += hash(timer);
-    byDueTime.add(timer);
     nextDueMs = Math.min(nextDueMs, timer.dueMs());
   }
 
@@ -49,9 +78,13 @@ final class Timers {
   Timer remove(long id) {
     Timer timer = isPersistent ? byId.get(id) : byId.remove(id);
     if (timer != null) {
-      byId = isPersistent ? ((TreePMap<Long, Timer>) byId).minus(id) : byId;
+      if (isPersistent) {
+        byId = ((TreePMap<Long, Timer>) byId).minus(id);
+        byDueTime = ((TreePSet<Timer>) byDueTime).minus(timer);
+      } else {
+        byDueTime.remove(timer);
+      }
       checksum -= hash(timer);
-      byDueTime.remove(timer);
       nextDueMs = byDueTime.isEmpty() ? Long.MAX_VALUE : byDueTime.first().dueMs();
     }
     return timer;

@@ -1,0 +1,45 @@
+package io.vertxraft.app.scenarios.transactional;
+
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.testkit.TestModel;
+import java.util.function.Consumer;
+
+/** A release of a transactional model whose only write runs code that the test supplies. */
+final class Release<S> {
+  record Run() implements Write<Void> {}
+
+  private final RaftModel<S> model;
+  TestModel<S> test;
+  private Consumer<S> script;
+
+  Release(Class<S> type) {
+    this(RaftModel.transactional(type));
+  }
+
+  Release(RaftModel<S> base) {
+    model = base.writeVoid("run", Run.class, (state, run, ctx) -> script.accept(state));
+    test = TestModel.of(model);
+  }
+
+  Release<S> write(Consumer<S> handler) {
+    script = handler;
+    test.apply(new Run());
+    return this;
+  }
+
+  S state() {
+    return test.state();
+  }
+
+  <T> Release<T> then(Class<T> type) {
+    return then(RaftModel.transactional(type));
+  }
+
+  /** Returns another release that has loaded a snapshot of this one. */
+  <T> Release<T> then(RaftModel<T> base) {
+    Release<T> next = new Release<>(base);
+    next.test = test.upgradeTo(next.model);
+    return next;
+  }
+}

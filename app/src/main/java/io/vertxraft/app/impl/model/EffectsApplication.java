@@ -1,0 +1,95 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Applies the effects of one call to a replica. It runs no code of the application. */
+final class EffectsApplication implements Effects.Sink {
+  private final Replica<?> replica;
+  private final ManagedState<?> rows;
+  private final long index;
+  private final boolean changesRows;
+
+  /** Null while nothing is declared. */
+  private Map<String, String> declared;
+
+  private EffectsApplication(Replica<?> replica, long index, boolean changesRows) {
+    this.replica = replica;
+    this.rows = replica.managed();
+    this.index = index;
+    this.changesRows = changesRows;
+  }
+
+  /**
+   * Returns the reply.
+   *
+   * @param evaluated the rows after the call if this member has evaluated it, so that its state and
+   *     its fork keep sharing their memory; otherwise null
+   * @throws ConversionFailure if the leader has declared a type that this member's classes change
+   */
+  static Buffer apply(Replica<?> replica, Command command, ManagedState.Version evaluated) {
+    if (evaluated != null) {
+      replica.managed().adopt(evaluated);
+    }
+    return Effects.read(
+        command.payloadView(), new EffectsApplication(replica, command.index(), evaluated == null));
+  }
+
+  /** Stops a member whose classes do not fit, if there is a problem. */
+  static void requireFit(String problem) {
+    if (problem != null) {
+      throw new ConversionFailure(
+          "the state does not fit this release, because " + problem + "; the data is unchanged",
+          null);
+    }
+  }
+
+  @Override
+  public void put(String container, byte[] key, byte[] value) {
+    if (changesRows) {
+      rows.put(container, key, value);
+    }
+  }
+
+  @Override
+  public void clear(String container, byte[] low, byte[] high) {
+    if (changesRows) {
+      rows.clear(container, low, high);
+    }
+  }
+
+  @Override
+  public void addTimer(long id, long dueMs, String tag, byte[] payload) {
+    replica.timers().add(new Timer(id, dueMs, index, tag, payload));
+  }
+
+  @Override
+  public void removeTimer(long id) {
+    replica.timers().remove(id);
+  }
+
+  @Override
+  public void emit(long revision, String tag, byte[] payload) {
+    replica.events().add(new EventLog.Entry(revision, index, tag, payload));
+  }
+
+  @Override
+  public void declare(String path, String kind) {
+    declared = declared == null ? new TreeMap<>() : declared;
+    declared.put(path, kind);
+  }
+
+  @Override
+  public void end(String tag, long revision, long lastCall, long lastTimer) {
+    replica.revisions().advanceTo(revision, lastCall, lastTimer);
+    if (declared != null) {
+      rows.declare(declared);
+      requireFit(rows.types().conflict());
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.vertxraft.app.impl.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.app.impl.managed.RowChanges;
+import io.vertxraft.app.impl.model.Effects.Operation;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import java.util.Arrays;
+
+/** Encodes the {@link Effects} of one call, and ends a call that exceeds their limit. */
+final class EffectsWriter implements RowChanges {
+  private final long bytesMax;
+  private final int entryBytesMax;
+  private byte[] bytes = new byte[128];
+  private int length;
+
+  /** Kept, because a handler might catch the exception. */
+  private boolean isFull;
+
+  /**
+   * Begins the effects of a write or timer.
+   *
+   * @param entryBytesMax the limit that a failure names
+   */
+  EffectsWriter(String tag, long bytesMax, int entryBytesMax) {
+    this.bytesMax = bytesMax;
+    this.entryBytesMax = entryBytesMax;
+    bytes[length++] = Effects.FORMAT;
+    text(tag);
+  }
+
+  @Override
+  public void put(String container, byte[] key, byte[] value) {
+    begin(Operation.PUT).text(container).array(key).array(value).requireRoom();
+  }
+
+  @Override
+  public void clear(String container, byte[] low, byte[] high) {
+    begin(Operation.CLEAR).text(container).array(low).array(high).requireRoom();
+  }
+
+  void addTimer(Timer timer) {
+    begin(Operation.ADD_TIMER).number(timer.id()).number(timer.dueMs()).text(timer.tag());
+    array(timer.payload()).requireRoom();
+  }
+
+  void removeTimer(long id) {
+    begin(Operation.REMOVE_TIMER).number(id).requireRoom();
+  }
+
+  void emit(EventLog.Entry event) {
+    begin(Operation.EMIT).number(event.revision()).text(event.tag());
+    array(event.payload()).requireRoom();
+  }
+
+  void declare(String path, String kind) {
+    begin(Operation.DECLARE).text(path).text(kind);
+  }
+
+  /** Returns the effects, or null if they exceed the limit. */
+  byte[] finish(Revisions revisions, Buffer reply) {
+    if (isFull || length + (long) reply.length() > bytesMax) {
+      return null;
+    }
+    begin(Operation.END).number(revisions.revision());
+    number(revisions.revision() - revisions.lastCall()).number(revisions.lastTimer());
+    byte[] all = Arrays.copyOf(bytes, length + reply.length());
+    reply.getBytes(all, length);
+    return all.length > bytesMax ? null : all;
+  }
+
+  int length() {
+    return length;
+  }
+
+  private void requireRoom() {
+    isFull |= length > bytesMax;
+    if (isFull) {
+      length = 0;
+      throw new IllegalStateException(Effects.tooLarge(entryBytesMax));
+    }
+  }
+
+  private EffectsWriter begin(Operation operation) {
+    reserve(1);
+    bytes[length++] = operation.code;
+    return this;
+  }
+
+  private EffectsWriter text(String text) {
+    return array(text.getBytes(UTF_8));
+  }
+
+  private EffectsWriter array(byte[] content) {
+    number(content == null ? -1 : content.length);
+    if (content != null) {
+      reserve(content.length);
+      System.arraycopy(content, 0, bytes, length, content.length);
+      length += content.length;
+    }
+    return this;
+  }
+
+  private EffectsWriter number(long value) {
+    reserve(10);
+    long rest = (value << 1) ^ (value >> 63);
+    for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+      bytes[length++] = (byte) (rest | 0x80);
+    }
+    bytes[length++] = (byte) rest;
+    return this;
+  }
+
+  private void reserve(int count) {
+    if (length + count > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + count));
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package io.vertxraft.app.impl.model;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Runs the handlers of a transactional model on the leader's fork of a replica, and returns their
+ * effects. Whatever a handler throws undoes only its call. Confined to the state machine's context.
+ *
+ * @param <S> the type of the state
+ */
+final class Evaluator<S> {
+  /** How long a timer waits after its handler has failed, for example for a corrected release. */
+  static final long POSTPONED_MS = 60_000;
+
+  /** Every transport carries such an entry. */
+  private static final int DECLARATION_BYTES = 16 * 1024;
+
+  private static final Buffer NO_REPLY = Buffer.buffer(0);
+
+  /** A call that has not been applied yet. */
+  private record Pending(
+      ManagedState.Version before, ByteBuffer effects, ManagedState.Version after) {}
+
+  /**
+   * The outcome of a handler.
+   *
+   * @param effects null if the call is undone
+   * @param cause why it is undone; null if that is the size of its effects
+   */
+  private record Outcome(ByteBuffer effects, Throwable cause) {}
+
+  private final Replica<S> applied;
+  private final Replica<S> fork;
+  private final Model<S> model;
+  private final ArrayDeque<Pending> pending = new ArrayDeque<>();
+
+  /** The rows after the last pending call. */
+  private ManagedState.Version latest;
+
+  private volatile String tag = "";
+
+  Evaluator(Replica<S> applied) {
+    this.applied = applied;
+    this.fork = applied.fork();
+    this.model = applied.model();
+    this.latest = fork.managed().version();
+  }
+
+  /** Names the handler that runs or ran last; may be called on any thread. */
+  String subject() {
+    String current = tag;
+    return current.equals(Timers.SESSION_END) ? "onSessionEnd" : format("write '%s'", current);
+  }
+
+  /** Adds a timer that the applied replica has got without a call. */
+  void add(Timer sessionEnd) {
+    fork.timers().add(sessionEnd);
+  }
+
+  /** Returns the rows after a command if this fork has evaluated it next; otherwise null. */
+  ManagedState.Version take(Command command) {
+    Pending next = pending.poll();
+    return next != null
+            && applied.managed().isAt(next.before())
+            && next.effects().equals(command.payloadView())
+        ? next.after()
+        : null;
+  }
+
+  private Buffer pending(byte[] effects) {
+    ManagedState.Version before = latest;
+    latest = fork.managed().version();
+    pending.add(new Pending(before, ByteBuffer.wrap(effects), latest));
+    return Buffer.buffer(effects);
+  }
+
+  private void enter(Moment at) {
+    fork.enter(at.term());
+    fork.revisions().formatVersion(at.formatVersion());
+  }
+
+  private static EffectsWriter unlimited(String tag) {
+    return new EffectsWriter(tag, Integer.MAX_VALUE, Integer.MAX_VALUE);
+  }
+
+  /** Declares this release's types, or else fires a timer; returns null if neither is due. */
+  Buffer evaluateDue(Moment at) {
+    enter(at);
+    List<String> discarded = fork.managed().discardedContainers();
+    if (!discarded.isEmpty() || !fork.managed().types().undeclared().isEmpty()) {
+      return pending(declare(discarded));
+    }
+    Timer timer = fork.timers().pollDue(at.timeMs());
+    return timer == null ? null : pending(fire(timer, at));
+  }
+
+  private byte[] declare(List<String> discarded) {
+    EffectsWriter out = unlimited("(types)");
+    Map<String, String> declared = new TreeMap<>();
+    for (Map.Entry<String, String> each : fork.managed().types().undeclared().entrySet()) {
+      if (out.length() < DECLARATION_BYTES) {
+        out.declare(each.getKey(), each.getValue());
+        declared.put(each.getKey(), each.getValue());
+      }
+    }
+    fork.managed().declare(declared);
+    for (String container : discarded) {
+      out.clear(container, null, null);
+      fork.managed().clear(container, null, null);
+    }
+    return out.finish(fork.revisions(), NO_REPLY);
+  }
+
+  private byte[] fire(Timer timer, Moment at) {
+    tag = timer.tag();
+    EffectsWriter out = new EffectsWriter(tag, at.entryBytesMax(), at.entryBytesMax());
+    long sessionId = timer.endedSession();
+    Outcome outcome =
+        run(
+            new HandlerCall(fork, at, sessionId, sessionId == 0, out),
+            out,
+            call -> {
+              out.removeTimer(timer.id());
+              if (sessionId != 0) {
+                model.sessionEnd().accept(fork.state(), call);
+              } else {
+                handle(model.tagged(Kind.WRITE, tag), Buffer.buffer(timer.payload()), at, call);
+              }
+              return NO_REPLY;
+            });
+    if (outcome.effects() != null) {
+      return outcome.effects().array();
+    }
+    EffectsWriter undone = unlimited(tag);
+    undone.removeTimer(timer.id());
+    if (!(outcome.cause() instanceof CommandRefusedException)) {
+      report(outcome, at, "it runs again in a minute");
+      Timer later = new Timer(timer.id(), at.timeMs() + POSTPONED_MS, 0, tag, timer.payload());
+      fork.timers().add(later);
+      undone.addTimer(later);
+    }
+    return undone.finish(fork.revisions(), NO_REPLY);
+  }
+
+  /** Runs a write, and returns effects of at most {@code bytesMax}. */
+  Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
+    enter(at);
+    Frame frame = Frame.parse(command);
+    tag = frame.tag();
+    EffectsWriter out = new EffectsWriter(tag, bytesMax, at.entryBytesMax());
+    Outcome outcome =
+        run(
+            new HandlerCall(fork, at, sessionId, false, out),
+            out,
+            call -> {
+              Registered<S> write = model.tagged(Kind.WRITE, frame.tag());
+              Object reply = handle(write, frame.payload(), at, call);
+              return Replies.encode(write, reply, at.formatVersion());
+            });
+    if (outcome.effects() != null) {
+      return pending(outcome.effects().array());
+    }
+    CommandRefusedException refusal =
+        outcome.cause() instanceof CommandRefusedException refused
+            ? refused
+            : report(outcome, at, "the call has no effect");
+    byte[] effects =
+        new EffectsWriter(tag, bytesMax, at.entryBytesMax())
+            .finish(fork.revisions(), refusal.toReply());
+    return pending(effects == null ? Effects.ofTooLarge(at.entryBytesMax()) : effects);
+  }
+
+  private Object handle(Registered<S> write, Buffer payload, Moment at, HandlerCall call) {
+    return write.handler().handle(fork.state(), write.decode(payload, at.formatVersion()), call);
+  }
+
+  private Outcome run(HandlerCall call, EffectsWriter out, Function<HandlerCall, Buffer> handler) {
+    ManagedState<S> rows = fork.managed();
+    rows.begin(out);
+    Throwable cause = null;
+    try {
+      Buffer reply = handler.apply(call);
+      byte[] effects = out.finish(fork.revisions(), reply);
+      if (effects != null) {
+        rows.commit();
+        call.commit();
+        return new Outcome(ByteBuffer.wrap(effects), null);
+      }
+    } catch (Throwable thrown) {
+      // Even an error leaves the fork intact, because its trees are immutable.
+      cause = thrown;
+    }
+    call.rollBack();
+    rows.rollBack();
+    return new Outcome(null, cause);
+  }
+
+  /** Raises the alarm, and returns what a caller receives. */
+  private CommandRefusedException report(Outcome outcome, Moment at, String consequence) {
+    Throwable cause = outcome.cause();
+    // The message may quote a whole write.
+    String message =
+        cause == null
+            ? format("in %s, %s; %s", subject(), Effects.tooLarge(at.entryBytesMax()), consequence)
+            : format("the handler of %s threw %.500s; %s", subject(), cause, consequence);
+    applied.failures().report(subject(), message, cause);
+    return new CommandRefusedException(WriteHandler.FAILED, message);
+  }
+}
