@@ -184,8 +184,8 @@ public interface RaftModel<S> {
    *
    * @param earlier the model that the group runs, with a lower version
    * @param convert fills the new state from the old one, on a worker thread. It finds every
-   *     container empty. One that it does not write keeps the earlier rows of that name, unless it
-   *     is cleared; if they do not fit its types, the member refuses to start. It must be
+   *     container empty. One that it neither fills nor clears as a whole keeps the earlier rows of
+   *     that name; if they do not fit its types, the member refuses to start. It must be
    *     deterministic, like a handler. An exception stops the member, so a member rehearses the
    *     conversion when it loads a snapshot of the earlier model, and after it has replayed its log
    */

@@ -135,6 +135,36 @@ class KeptRowsTest {
   }
 
   @Test
+  void aRemovalDoesNotDropTheOtherRows() {
+    RaftModel<Board> removing =
+        successor(
+            Board.class,
+            (old, s) -> {
+              s.messages().remove(7L);
+              s.messages().above(7L).clear();
+            });
+
+    assertThat(filled().upgradeTo(removing).state().messages().keys()).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void aForgottenContainerWithOtherTypesIsRefusedAlthoughItIsStillEmpty() {
+    record Before(StateMap<Long, Long> refunds) {}
+    record After(StateMap<Long, String> refunds) {}
+    RaftModel<Before> first =
+        RaftModel.managed(Before.class).writeVoid("post", Post.class, (s, w, ctx) -> {});
+    RaftModel<After> second =
+        RaftModel.managed(After.class).writeVoid("post", Post.class, (s, w, ctx) -> {}).version(1);
+    BiConsumer<Before, After> convert =
+        (old, s) -> old.refunds().forEach((id, sum) -> s.refunds().put(id, sum.toString()));
+
+    assertThat(member(second.after(first, (old, s) -> {}), KEEPING).rehearse(KEEPING).cause())
+        .hasMessageContaining("rows of refunds");
+    assertThat(member(second.after(first, convert), KEEPING).rehearse(KEEPING).succeeded())
+        .isTrue();
+  }
+
+  @Test
   void untouchedRowsThatDoNotFitAreRefusedBeforeTheSwitch() {
     record Renamed(String body, int likes) {}
     record Demanding(String text, int likes, String author) {

@@ -321,10 +321,10 @@ class SnapshotTest {
   @Test
   void aSnapshotOfALaterFormatOrAnotherApplicationIsRejected() {
     MemorySnapshot later = new MemorySnapshot(1, 0);
-    later.writer().write(HEAD, Buffer.buffer("{\"format\":4,\"other\":[]}"));
+    later.writer().write(HEAD, Buffer.buffer("{\"format\":5,\"other\":[]}"));
 
     assertThat(machine(Shop.MODEL).loadSnapshot(later.reader()).cause())
-        .hasMessageContainingAll("has format 4", "upgrade vertx-raft");
+        .hasMessageContainingAll("has format 5", "upgrade vertx-raft");
     assertThat(machine(Shop.MODEL).loadSnapshot(new MemorySnapshot(1, 0).reader()).cause())
         .hasMessageContaining("no RaftModel has written it");
   }

@@ -129,16 +129,20 @@ class EvaluationTest {
               return put(s, 2, "b");
             });
 
-    assertThat(HexFormat.of().formatHex(log.get(0).getBytes())).isEqualTo("020e28747970657329060c2e74657874731053746174654d617006122e74657874735b2a5d0c537472696e67"
- + "06162e74657874735b6b65795d084c6f6e6700000000");
-    assertThat(HexFormat.of().formatHex(effects.getBytes())).isEqualTo("020672756e"
- + "010a746578747304190101"
- + "020a746578747304190501"
- + "03828001d00f0a6c61746572187b2274657874223a2278227d"
- + "04828001"
- + "058280010a6e6f746564187b2274657874223a2279227d"
- + "010a746578747304190206226222"
- + "008280010282800101226222");
+    assertThat(HexFormat.of().formatHex(log.get(0).getBytes()))
+        .isEqualTo(
+            "020e28747970657329060c2e74657874731053746174654d617006122e74657874735b2a5d0c537472696e67"
+                + "06162e74657874735b6b65795d084c6f6e6700000000");
+    assertThat(HexFormat.of().formatHex(effects.getBytes()))
+        .isEqualTo(
+            "020672756e"
+                + "010a746578747304190101"
+                + "020a746578747304190501"
+                + "03828001d00f0a6c61746572187b2274657874223a2278227d"
+                + "04828001"
+                + "058280010a6e6f746564187b2274657874223a2279227d"
+                + "010a746578747304190206226222"
+                + "008280010282800101226222");
     assertThat(Payloads.describe(effects).toString())
         .contains("{\"run\":[{\"remove\":\"texts[1]\"}", "{\"put\":\"texts[2]\",\"value\":\"b\"}");
     assertThat(commit()).isEqualTo("b");

@@ -192,7 +192,12 @@ class TransactionalGroupTest {
     record Renamed(StateMap<Long, String> passes, StateValue<Long> count) {}
 
     assertThatThrownBy(
-            () -> TestModel.of(RaftModel.transactional(Renamed.class).onSessionEnd((s, ctx) -> {}).version(1).after(MANAGED)))
+            () ->
+                TestModel.of(
+                    RaftModel.transactional(Renamed.class)
+                        .onSessionEnd((s, ctx) -> {})
+                        .version(1)
+                        .after(MANAGED)))
         .hasMessageContaining("lack .tickets and add .passes");
     assertThatThrownBy(() -> RANDOM.version(1).after(MANAGED, (old, s) -> {}))
         .hasMessageContaining("pass that to after(earlier)");

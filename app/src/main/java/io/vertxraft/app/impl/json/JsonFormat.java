@@ -96,7 +96,10 @@ public final class JsonFormat {
   /** Derives the mappers from one that is not modified. */
   public JsonFormat(ObjectMapper mapper) {
     this.base = byFields(mapper);
-    this.inputs = mapping(strict(current(base.copy())), new Containers(Use.INPUT));
+    this.inputs =
+        mapping(
+            strict(current(base.copy())).addHandler(new UnsetProperties()),
+            new Containers(Use.INPUT));
     this.outputs = mapping(current(base.copy()).registerModule(sortedProperties()), orderedSets());
     this.inputShapes = new Shapes(inputs);
     this.outputShapes = new Shapes(outputs);
@@ -239,26 +242,11 @@ public final class JsonFormat {
    */
   public Codec<Object> inputCodec(JavaType type, String what) {
     Codec<Object> plain = codec(inputs, type, what);
-    JsonMapping<Object> lean = others.computeIfAbsent("lean", name -> leanInputs()).forType(type);
     Codec.Step<Buffer, Object> sorting =
         redacted(type, bytes -> SortedInputs.read(sortingReader().forType(type), bytes.getBytes()));
     return Codec.of(
-        value -> {
-          try {
-            return lean.encode(value);
-          } catch (IOException | RuntimeException needsAllOrFails) {
-            return plain.encode(value);
-          }
-        },
+        plain::encode,
         bytes -> SortedInputs.hasMarks(bytes) ? sorting.apply(bytes) : plain.decode(bytes));
-  }
-
-  private JsonMapping<Object> leanInputs() {
-    SimpleModule omitting =
-        new SimpleModule("vertx-raft-unset")
-            .setSerializerModifier(new UnsetProperties(inputs.extendedMapper()));
-    return mapping(
-        strict(current(base.copy())).registerModule(omitting), new Containers(Use.INPUT));
   }
 
   /** Removes values and map keys from the failures of a decoder. */
@@ -329,7 +317,10 @@ public final class JsonFormat {
   private JsonMapping<Object> legacyMapping(boolean isInput) {
     return others.computeIfAbsent(
         isInput ? "inputs" : "outputs",
-        name -> mapping(base.copy(), isInput ? new Containers(Use.LEGACY_INPUT) : orderedSets()));
+        name ->
+            mapping(
+                base.copy().addHandler(new UnsetProperties()),
+                isInput ? new Containers(Use.LEGACY_INPUT) : orderedSets()));
   }
 
   /** Describes the JSON of a write, query, reply or event. */

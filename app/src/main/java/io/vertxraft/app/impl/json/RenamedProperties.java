@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.util.List;
@@ -67,6 +68,12 @@ final class RenamedProperties {
     return (JsonNode) SurrogateReader.readValue(writer.readerFor(JsonNode.class), json);
   }
 
+  private static boolean isSet(JsonNode value) {
+    return !(value.isNull()
+        || value.equals(BooleanNode.FALSE)
+        || (value.isNumber() && value.doubleValue() == 0));
+  }
+
   private static void compare(JsonNode received, JsonNode own) {
     if (received.isArray() && own.isArray() && received.size() == own.size()) {
       for (int i = 0; i < own.size(); i++) {
@@ -77,12 +84,13 @@ final class RenamedProperties {
           received.properties().stream()
               .filter(each -> !own.has(each.getKey()))
               .map(Map.Entry::getValue)
+              .filter(RenamedProperties::isSet)
               .toList();
       for (Map.Entry<String, JsonNode> each : own.properties()) {
         if (received.has(each.getKey())) {
           compare(received.get(each.getKey()), each.getValue());
         } else if (!unknown.isEmpty() && !unknown.contains(each.getValue())) {
-          // An equal value has been read through an alias, or is right by chance.
+          // An equal value would have been read through an alias.
           throw new IllegalArgumentException(
               format(
                   "it lacks the property %s and has an unknown one, so another release has written"

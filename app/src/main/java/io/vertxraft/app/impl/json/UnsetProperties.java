@@ -1,94 +1,34 @@
 package io.vertxraft.app.impl.json;
 
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
-import com.fasterxml.jackson.databind.util.ClassUtil;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.Set;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import java.io.IOException;
 
 /**
- * Omits the properties of a write or query that are null, 0, false or an empty optional, so that a
- * member whose class lacks one can decode it. A property whose absence gives another value, such as
- * the default of a Kotlin parameter, is always written.
+ * Ignores an unknown property of a write or query that is null, 0, false or empty, so that a member
+ * whose class lacks it can decode the call. The sender does not omit it instead, because the log
+ * would then get the defaults of whichever class reads it later.
  */
-@SuppressWarnings("serial")
-final class UnsetProperties extends BeanSerializerModifier {
-  private static final Set<Object> EMPTY =
-      Set.of(Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty());
-
-  /** Writes every property. */
-  private final ObjectMapper complete;
-
-  UnsetProperties(ObjectMapper complete) {
-    this.complete = complete;
-  }
-
+final class UnsetProperties extends DeserializationProblemHandler {
   @Override
-  public List<BeanPropertyWriter> changeProperties(
-      SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
-    List<BeanPropertyWriter> changed = new ArrayList<>(properties);
-    if (bean.findExpectedFormat().getShape() != Shape.ARRAY) {
-      // A subclass, such as that of an unwrapped property, writes in its own way.
-      changed.replaceAll(
-          each ->
-              each.getClass() == BeanPropertyWriter.class
-                  ? new Omitting(each, bean.getType())
-                  : each);
-    }
-    return changed;
-  }
-
-  private final class Omitting extends BeanPropertyWriter {
-    private final JavaType owner;
-    private final Object unset;
-
-    /** Null until the property has been unset once. */
-    private volatile Boolean isOptional;
-
-    Omitting(BeanPropertyWriter property, JavaType owner) {
-      super(property);
-      this.owner = owner;
-      Class<?> type = property.getType().getRawClass();
-      this.unset =
-          type.isPrimitive()
-              ? ClassUtil.defaultValue(type)
-              : EMPTY.stream().filter(empty -> empty.getClass() == type).findAny().orElse(null);
-    }
-
-    @Override
-    public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
-        throws Exception {
-      if (!Objects.equals(get(bean), unset) || !isOptional(bean)) {
-        super.serializeAsField(bean, out, provider);
-      }
-    }
-
-    /** Tries it once, because no metadata covers initializers, builders and Kotlin's defaults. */
-    private boolean isOptional(Object bean) {
-      if (isOptional == null) {
-        try {
-          ObjectNode json = complete.valueToTree(bean);
-          json.remove(getName());
-          isOptional = Objects.equals(get(complete.treeToValue(json, owner)), unset);
-        } catch (Exception required) {
-          isOptional = false;
-        }
-      }
-      return isOptional;
-    }
+  public boolean handleUnknownProperty(
+      DeserializationContext context,
+      JsonParser in,
+      JsonDeserializer<?> deserializer,
+      Object owner,
+      String name)
+      throws IOException {
+    // A deserializer that has buffered the value passes a parser that is before it.
+    JsonToken value = in.hasCurrentToken() ? in.currentToken() : in.nextToken();
+    return switch (value) {
+      case VALUE_NULL, VALUE_FALSE -> true;
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> in.getText().matches("0(\\.0+)?");
+      case VALUE_STRING -> in.getTextLength() == 0;
+      case START_ARRAY, START_OBJECT -> in.nextToken().isStructEnd();
+      default -> false;
+    };
   }
 }

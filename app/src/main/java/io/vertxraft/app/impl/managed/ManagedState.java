@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +18,13 @@ import org.pcollections.TreePMap;
  * @param <S> the type of the state
  */
 public final class ManagedState<S> implements RowChanges {
+  /** What a conversion does with a container. */
+  enum Use {
+    READ,
+    /** A row is stored, or all rows are cleared. */
+    REPLACE
+  }
+
   /** All rows at one time. */
   public static final class Version {
     private final Table[] tables;
@@ -58,8 +64,8 @@ public final class ManagedState<S> implements RowChanges {
   /** Null outside tests. */
   private MutationCheck mutations;
 
-  /** The positions of the containers that the latest write has changed or tried to change. */
-  private final BitSet written = new BitSet();
+  /** How each container has been used since this object was created. A conversion asks. */
+  private final Use[] uses;
 
   /** Creates an empty state. */
   public ManagedState(Schema<S> schema) {
@@ -74,6 +80,7 @@ public final class ManagedState<S> implements RowChanges {
     this.schema = schema;
     this.tables = tables;
     this.budget = budget;
+    this.uses = new Use[tables.length];
     Object[] views = new Object[tables.length];
     for (int i = 0; i < views.length; i++) {
       ManagedMap<Object, Object> map = new ManagedMap<>(new Rows(this, i));
@@ -165,7 +172,6 @@ public final class ManagedState<S> implements RowChanges {
     merge = types != null && types.hasUnknown() ? new RowMerge() : null;
     beforeWrite = tables;
     unreadable = null;
-    written.clear();
   }
 
   /**
@@ -289,11 +295,16 @@ public final class ManagedState<S> implements RowChanges {
       throw new IllegalStateException(
           format("%s can be changed only by the handler of a write", container(position).name()));
     }
-    written.set(position);
   }
 
-  boolean isWritten(int position) {
-    return written.get(position);
+  /** Notes a use of a container. */
+  void note(int position, Use use) {
+    uses[position] = uses[position] == Use.REPLACE ? Use.REPLACE : use;
+  }
+
+  /** Returns the strongest use of a container, or null. */
+  Use use(int position) {
+    return uses[position];
   }
 
   ReadBudget budget() {

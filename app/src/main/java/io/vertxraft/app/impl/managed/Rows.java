@@ -11,6 +11,7 @@ record Rows(ManagedState<?> state, int position) {
 
   TreePMap<byte[], byte[]> tree() {
     state.budget().lookUp();
+    state.note(position, ManagedState.Use.READ);
     return state.table(position).rows();
   }
 
@@ -49,6 +50,7 @@ record Rows(ManagedState<?> state, int position) {
   void put(byte[] key, Object value) {
     state.requireWritable(position);
     byte[] current = tree().get(key);
+    state.note(position, ManagedState.Use.REPLACE);
     byte[] own = container().value(current == null ? key : null, value);
     byte[] next =
         state.merge() == null
@@ -86,6 +88,9 @@ record Rows(ManagedState<?> state, int position) {
   /** Removes a {@linkplain Table#range range}. */
   void clear(byte[] low, byte[] high) {
     state.requireWritable(position);
+    if (low == null && high == null) {
+      state.note(position, ManagedState.Use.REPLACE);
+    }
     if (state.recorder() != null) {
       state.recorder().clear(container().name(), low, high);
     }

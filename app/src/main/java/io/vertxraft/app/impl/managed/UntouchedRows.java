@@ -14,13 +14,21 @@ import java.util.Map;
  * @param changedPath a path whose values the later types cannot hold, or null
  */
 public record UntouchedRows(ManagedState<?> later, int position, Table rows, String changedPath) {
-  /** Finds them after the conversion, in a time that does not depend on the number of rows. */
-  public static List<UntouchedRows> find(ManagedState<?> earlier, ManagedState<?> later) {
+  /**
+   * Finds them after the conversion, in a time that does not depend on the number of rows.
+   *
+   * @param earlier a fork that only the conversion has used
+   * @param isInUse whether the group has had writes. An empty container that the conversion has not
+   *     even read then counts too, because it may get rows before the switch
+   */
+  public static List<UntouchedRows> find(
+      ManagedState<?> earlier, ManagedState<?> later, boolean isInUse) {
     List<UntouchedRows> found = new ArrayList<>();
     for (int i = 0; i < earlier.schema().containers().size(); i++) {
       String name = earlier.container(i).name();
       int position = later.schema().positionOf(name);
-      if (position >= 0 && !later.isWritten(position) && !earlier.table(i).rows().isEmpty()) {
+      boolean matters = !earlier.table(i).rows().isEmpty() || (isInUse && earlier.use(i) == null);
+      if (position >= 0 && later.use(position) != ManagedState.Use.REPLACE && matters) {
         String changed = changedPath(name, earlier.schema().kinds(), later.schema().kinds());
         found.add(new UntouchedRows(later, position, earlier.table(i), changed));
       }

@@ -4,6 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.VertxException;
 import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.ReadBudget;
 import io.vertxraft.app.impl.managed.UntouchedRows;
 import java.io.IOException;
 import java.util.function.BiConsumer;
@@ -77,9 +79,10 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
       converted.managed().inherit(old.managed());
       return converted;
     }
+    ManagedState<E> rows = earlier.isManaged() ? old.managed().fork(ReadBudget.UNLIMITED) : null;
     try {
       converted.managed().begin();
-      convert.accept(old.state(), converted.state());
+      convert.accept(rows == null ? old.state() : rows.state(), converted.state());
       converted.managed().commit();
     } catch (Exception | AssertionError | StackOverflowError e) {
       throw new VertxException(
@@ -90,8 +93,9 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
           e,
           true);
     }
-    if (earlier.isManaged()) {
-      UntouchedRows.find(old.managed(), converted.managed()).forEach(untouched);
+    if (rows != null) {
+      boolean isInUse = old.revisions().revision() > 0;
+      UntouchedRows.find(rows, converted.managed(), isInUse).forEach(untouched);
     }
     return converted;
   }

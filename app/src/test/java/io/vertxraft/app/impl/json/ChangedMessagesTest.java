@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,49 +39,37 @@ class ChangedMessagesTest {
   record WiderPlace(List<WiderOrder> orders, Long limit) {}
 
   @Test
-  void anUnsetComponentOfAWriteIsNotSent() throws Exception {
+  void anUnknownComponentOfAWriteIsIgnoredWhileItIsUnset() throws Exception {
     WiderPlace unset =
         new WiderPlace(List.of(new WiderOrder("ada", null, 0, false, Optional.empty())), null);
 
     assertThat(input(Place.class).decode(sent(unset)))
         .isEqualTo(new Place(List.of(new Order("ada"))));
     assertThat(input(WiderPlace.class).decode(sent(unset))).isEqualTo(unset);
-    assertThatThrownBy(() -> input(Place.class).decode(sent(new WiderPlace(List.of(), 0L))))
+    assertThatThrownBy(() -> input(Place.class).decode(sent(new WiderPlace(List.of(), 1L))))
         .hasMessageContaining("Place");
   }
 
-  sealed interface Payment {}
-
-  record Card(String number, String holder) implements Payment {}
-
-  static final class Defaults {
-    String currency = "EUR";
-    int retries = 3;
-    String note;
-
-    @JsonProperty(required = true)
-    Payment payment;
-
-    Map<String, String> labels;
+  static final class Subscribe {
+    boolean newsletter;
   }
 
-  record Required(@JsonProperty(required = true) String id, String note) {}
+  static final class SubscribeByDefault {
+    boolean newsletter = true;
+    List<String> topics = List.of();
+    Map<String, String> labels = Map.of();
+    String note = "";
+  }
 
   @Test
-  void aValueThatDiffersFromItsDefaultIsSent() throws Exception {
-    Defaults write = new Defaults();
-    write.currency = null;
-    write.retries = 0;
-    write.payment = new Card("1", null);
-    write.labels = Collections.singletonMap("empty", null);
+  void aLoggedWriteKeepsItsValuesIfItsClassGainsADefault() throws Exception {
+    SubscribeByDefault replayed =
+        (SubscribeByDefault) input(SubscribeByDefault.class).decode(sent(new Subscribe()));
+    Subscribe onOlderMember =
+        (Subscribe) input(Subscribe.class).decode(sent(new SubscribeByDefault()));
 
-    assertThat(sent(write).toString())
-        .contains("\"currency\":null", "\"retries\":0", "\"empty\":null")
-        .doesNotContain("note", "holder");
-    assertThat(input(Defaults.class).decode(sent(write)))
-        .usingRecursiveComparison()
-        .isEqualTo(write);
-    assertThat(sent(new Required(null, null))).hasToString("{\"id\":null}");
+    assertThat(replayed.newsletter).isFalse();
+    assertThat(onOlderMember.newsletter).isTrue();
   }
 
   record Score(String player, long points) {}
@@ -101,6 +87,9 @@ class ChangedMessagesTest {
         .hasMessageContaining("lacks the property total");
     assertThatThrownBy(() -> replyAs(Scores.class, new RenamedScores(List.of(new Renamed("a", 7)))))
         .hasMessageContaining("lacks the property points");
+    record Failing(String player, long points, long fails) {}
+    assertThatThrownBy(() -> replyAs(Renamed.class, new Failing("ada", 70, 0)))
+        .hasMessageContaining("lacks the property total");
   }
 
   @Test
