@@ -25,7 +25,7 @@ final class UnsetProperties extends DeserializationProblemHandler {
     JsonToken value = in.hasCurrentToken() ? in.currentToken() : in.nextToken();
     return switch (value) {
       case VALUE_NULL, VALUE_FALSE -> true;
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> in.getText().matches("0(\\.0+)?");
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> in.getDecimalValue().signum() == 0;
       case VALUE_STRING -> in.getTextLength() == 0;
       case START_ARRAY, START_OBJECT -> in.nextToken().isStructEnd();
       default -> false;
