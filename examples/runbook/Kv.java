@@ -2,7 +2,6 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.app.*;
-import java.util.*;
 
 /** The RaftApp of the runbook's practice group. Its argument is the port for its keys. */
 public class Kv {
@@ -10,16 +9,20 @@ public class Kv {
 
   record Get(String key) implements Query<String> {}
 
-  static class Store {
-    Map<String, String> values = new TreeMap<>();
+  record Store(StateMap<String, String> values) {
+    /** Returns whether the key is new. */
+    boolean put(Put put, WriteContext ctx) {
+      boolean isNew = !values.containsKey(put.key());
+      values.put(put.key(), put.value());
+      return isNew;
+    }
   }
 
   public static void main(String[] args) {
     var app =
         new RaftApp<>(
-            RaftModel.json(Store.class, Store::new)
-                .write(
-                    "put", Put.class, (s, put, ctx) -> s.values.put(put.key(), put.value()) == null)
+            RaftModel.transactional(Store.class)
+                .write("put", Put.class, Store::put)
                 .query("get", Get.class, (s, get) -> s.values.get(get.key())));
     var vertx = Vertx.vertx();
     var routes = Router.router(vertx);

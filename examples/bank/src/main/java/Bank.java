@@ -16,7 +16,7 @@ public class Bank {
   record Accounts(StateMap<String, Long> balances) {}
 
   static final RaftModel<Accounts> BANK =
-      RaftModel.managed(Accounts.class)
+      RaftModel.transactional(Accounts.class)
           .write(
               "deposit",
               Deposit.class,

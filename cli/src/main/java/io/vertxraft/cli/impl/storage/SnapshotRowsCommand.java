@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "rows",
     description = {
-      "Prints the rows of a managed state (RaftModel.managed) as JSON lines in UTF-8.",
+      "Prints the rows of a transactional or managed RaftModel as JSON lines in UTF-8.",
       "Each line has a container, a key and a value; the row of a StateValue has no key. Pending"
           + " timers are the container raft.timers. Writes after the snapshot are not included.",
       "Verifies the checksums first. Exit code: 1 if the snapshot or backup is corrupt."
@@ -123,7 +123,7 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
     if (found.isEmpty()) {
       throw new IllegalArgumentException(
           format(
-              "the snapshot of group '%s' holds no managed state: only RaftModel.managed saves rows."
+              "the snapshot of group '%s' holds no managed state: only transactional and managed models save rows."
                   + " If the group has converted to it since, take a new snapshot or backup",
               snapshot.groupId()));
     }

@@ -72,7 +72,7 @@ record Theatre(
   }
 
   static final RaftModel<Theatre> MODEL =
-      RaftModel.managed(Theatre.class)
+      RaftModel.transactional(Theatre.class)
           .writeVoid("hold", Hold.class, Theatre::hold)
           .write("buy", Buy.class, Theatre::buy)
           .writeVoid("expire", Expire.class, Theatre::expire)
