@@ -283,7 +283,15 @@ final class UpgradeCheck {
     changes.add(change);
     String name = type + path;
     if (next.isTransactional()) {
-      // A member rejects what it cannot decode, and the load judges the state.
+      // A member rejects what it cannot decode, and the load judges the types of the state.
+      boolean isLost = type.equals(STATE) && !types.get(STATE).containsKey(path);
+      if (isLost && !next.schema().discards(path)) {
+        upgrade.putIfAbsent(
+            name,
+            change
+                + ", which stored rows may have: restore it, discard a component, or accept this"
+                + " problem if no row has the constant or subtype");
+      }
       if (!readsOld && !type.equals(STATE)) {
         both(
             name,

@@ -1,5 +1,7 @@
 package io.vertxraft.app.scenarios.transactional;
 
+import java.time.Duration;
+import io.vertxraft.app.Write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +40,7 @@ class EvolutionTest {
 
     sealed interface Status {}
 
-    record Open(Address to) implements Status {}
+    record Open(Address to, List<Long> since) implements Status {}
 
     record Sent(Address to) implements Status {}
 
@@ -57,7 +59,8 @@ class EvolutionTest {
 
   private static final New.Address BERN = new New.Address("Be\"}],rn", "3000");
   private static final New.Account ADA =
-      new New.Account(1, Optional.of(BERN), List.of(BERN), new New.Open(BERN), "vip");
+      new New.Account(
+          1, Optional.of(BERN), List.of(BERN), new New.Open(BERN, List.of(1L, -2L)), "vip");
   private static final New.Account BOB =
       new New.Account(2, Optional.empty(), List.of(), null, null);
 
@@ -121,37 +124,103 @@ class EvolutionTest {
   }
 
   @Test
-  void aRowWithUnknownValuesCannotBeCopiedOrMoved() {
-    assertRefused("note", s -> s.closed().put("ada", s.accounts().remove("ada")));
-    assertRefused("note", s -> s.accounts().put("ada", s.accounts().remove("ada").with(5)));
-    assertRefused("note", s -> s.accounts().put("bob", s.accounts().get("ada").with(5)));
-    assertRefused(
-        "note",
-        s -> {
-          Old.Account bob = s.accounts().get("bob");
-          Old.Account ada = s.accounts().get("ada");
-          s.accounts().put("ada", bob);
-          s.accounts().put("bob", ada);
-        });
+  void aRecordThatWasReadKeepsItsUnknownValuesAnywhere() {
+    old.write(
+            s -> {
+              Old.Account bob = s.accounts().get("bob");
+              s.accounts().put("bob", s.accounts().get("ada"));
+              s.accounts().put("ada", bob);
+            })
+        .write(s -> s.closed().put("moved", s.accounts().remove("bob")));
+
+    assertThat(returned().accounts().get("ada")).isEqualTo(BOB);
+    assertThat(returned().closed().get("moved")).isEqualTo(ADA);
   }
 
   @Test
-  void aRecordWithUnknownValuesCannotMoveWithinItsRow() {
-    Old.Address chur = new Old.Address("Chur");
+  void aCallMayAppendInsertAndRemove() {
+    old.write(
+        s -> {
+          Old.Account ada = s.accounts().get("ada");
+          List<Old.Address> others = List.of(new Old.Address("Chur"), ada.others().get(0));
+          s.accounts().put("ada", new Old.Account(0, ada.home(), others, ada.status()));
+          s.accounts().put("new", new Old.Account(1, null, null, null));
+        });
+
+    assertThat(returned().accounts().get("ada").others())
+        .containsExactly(new New.Address("Chur", null), BERN);
+    assertThat(returned().accounts().get("new").note()).isNull();
+    assertThat(old.write(s -> s.accounts().remove("ada")).state().accounts().get("ada")).isNull();
+  }
+
+  @Test
+  void aCallThatMayStoreAnIncompleteCopyFails() {
+    assertRefused("note", s -> s.closed().put("ada", s.accounts().remove("ada").with(5)));
+    assertRefused("note", s -> s.accounts().put("ada", s.accounts().remove("ada").with(5)));
+    assertRefused("note", s -> s.accounts().update("bob", b -> s.accounts().remove("ada").with(5)));
+    List<Old.Address> changed = List.of(new Old.Address("Chur"));
     assertRefused(
         "zip",
-        s ->
-            s.accounts()
-                .update("ada", a -> new Old.Account(1, a.home(), List.of(chur), a.status())));
+        s -> s.accounts().update("ada", a -> new Old.Account(1, a.home(), changed, a.status())));
+  }
+
+  @Test
+  void aChangeOfSubtypeCannotDropAnUnknownValue() {
+    Old.Status sent = new Old.Sent(null);
     assertRefused(
-        "zip",
-        s ->
-            s.accounts()
-                .update(
-                    "ada",
-                    a ->
-                        new Old.Account(
-                            1, a.home(), a.others(), new Old.Sent(((Old.Open) a.status()).to()))));
+        "since of Status",
+        s -> s.accounts().update("ada", a -> new Old.Account(1, a.home(), a.others(), sent)));
+  }
+
+  @Test
+  void aWriteThatUnsetsAnUnknownComponentFails() {
+    record Flagged(long points, boolean admin) {}
+    record Flags(StateMap<String, Flagged> scores) {}
+    record Set(Flagged score) implements Write<Void> {}
+    record OldSet(Score score) implements Write<Void> {}
+    TestModel<Flags> newer =
+        TestModel.of(
+            RaftModel.transactional(Flags.class)
+                .writeVoid(
+                    "set",
+                    Set.class,
+                    (s, w, ctx) -> {
+                      s.scores().put("ada", w.score());
+                      ctx.schedule(Duration.ofSeconds(1), new Set(new Flagged(2, false)));
+                    }));
+    newer.apply(new Set(new Flagged(1, true)));
+    TestModel<First> older =
+        newer.upgradeTo(
+            RaftModel.transactional(First.class)
+                .writeVoid("set", OldSet.class, (s, w, ctx) -> s.scores().put("ada", w.score())));
+
+    assertThatThrownBy(() -> older.advance(Duration.ofSeconds(1)))
+        .hasMessageContaining("component admin of Score");
+  }
+
+  @Test
+  void aBackfillStoresWhatAConstructorSupplies() {
+    record Noted(long points, String note) {}
+    record Notes(StateMap<String, Noted> scores) {}
+    record All(long points, long total, String note) {}
+    record Alls(StateMap<String, All> scores) {}
+    record Filling(long points, long total) {
+      Filling {
+        total = total == 0 ? points : total;
+      }
+    }
+    record Fillings(StateMap<String, Filling> scores) {}
+
+    Release<Alls> filled =
+        new Release<>(Notes.class)
+            .write(s -> s.scores().put("ada", new Noted(70, "x")))
+            .then(Alls.class)
+            .write(s -> {})
+            .then(Fillings.class)
+            .write(s -> s.scores().forEach(s.scores()::put))
+            .then(Alls.class);
+
+    assertThat(filled.state().scores().get("ada")).isEqualTo(new All(70, 70, "x"));
   }
 
   @Test
@@ -259,9 +328,14 @@ class EvolutionTest {
     assertThat(release.check(changed).assertSafe().changes())
         .containsExactly("state gains .scores[*].total");
     assertThat(release.check(RaftModel.transactional(Third.class)).upgradeProblems())
-        .singleElement()
-        .asString()
-        .contains("lack .scores[*].points");
+        .anySatisfy(problem -> assertThat(problem).contains("lack .scores[*].points"));
+    assertThat(
+            new Release<>(New.State.class)
+                .test
+                .release()
+                .check(RaftModel.transactional(Old.State.class))
+                .toString())
+        .contains("state loses .accounts[*].status(Lost), which stored rows may have");
     assertThat(release.check(RaftModel.managed(First.class)).isUpgradeSafe()).isFalse();
   }
 }

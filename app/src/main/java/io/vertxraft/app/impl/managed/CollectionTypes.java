@@ -3,11 +3,13 @@ package io.vertxraft.app.impl.managed;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -29,6 +31,12 @@ final class CollectionTypes {
 
   /** Is written like its content, so a component may change between nullable and optional. */
   record OptionalType(ValueType content) implements ValueType {
+    @Override
+    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
+      content.align(
+          ((Optional<?>) before).orElseThrow(), ((Optional<?>) after).orElseThrow(), pairs);
+    }
+
     @Override
     public void write(Object value, JsonText out) {
       content.write(((Optional<?>) value).orElseThrow(), out);
@@ -96,6 +104,11 @@ final class CollectionTypes {
 
   record ListType(ValueType element) implements ValueType {
     @Override
+    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
+      alignEqual(element, (Collection<?>) before, (Collection<?>) after, pairs);
+    }
+
+    @Override
     public void write(Object value, JsonText out) {
       out.open("[");
       for (Object each : (Collection<?>) value) {
@@ -122,6 +135,11 @@ final class CollectionTypes {
 
   /** A {@code Queue} or {@code Deque}, like a list from its head to its tail. */
   record QueueType(ListType list) implements ValueType {
+    @Override
+    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
+      list.align(before, after, pairs);
+    }
+
     @Override
     public void write(Object value, JsonText out) {
       if (value instanceof PriorityQueue || value instanceof PriorityBlockingQueue) {
@@ -184,6 +202,11 @@ final class CollectionTypes {
 
   record SetType(ValueType element) implements ValueType {
     @Override
+    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
+      alignEqual(element, (Collection<?>) before, (Collection<?>) after, pairs);
+    }
+
+    @Override
     public void write(Object value, JsonText out) {
       writeSorted((Set<?>) value, each -> each, element, element::writeOrNull, out);
     }
@@ -206,6 +229,20 @@ final class CollectionTypes {
 
   /** A map, as an array of pairs. */
   record MapType(ValueType key, ValueType content) implements ValueType {
+    @Override
+    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
+      Map<?, ?> from = (Map<?, ?>) before;
+      Map<?, ?> to = (Map<?, ?>) after;
+      matchEqual(
+          key,
+          from.keySet(),
+          to.keySet(),
+          (one, other) -> {
+            key.alignNullable(one, other, pairs);
+            content.alignNullable(from.get(one), to.get(other), pairs);
+          });
+    }
+
     @Override
     public void write(Object value, JsonText out) {
       writeSorted(((Map<?, ?>) value).entrySet(), Map.Entry::getKey, key, this::writePair, out);
@@ -240,6 +277,32 @@ final class CollectionTypes {
     @Override
     public Map<String, ValueType> parts() {
       return Map.of("[key]", key, "[*]", content);
+    }
+  }
+
+  private static void alignEqual(
+      ValueType element,
+      Collection<?> before,
+      Collection<?> after,
+      BiConsumer<Object, Object> pairs) {
+    matchEqual(element, before, after, (one, other) -> element.alignNullable(one, other, pairs));
+  }
+
+  /** Pairs the elements that have the same JSON, in their order. */
+  private static void matchEqual(
+      ValueType type, Collection<?> before, Collection<?> after, BiConsumer<Object, Object> match) {
+    Map<ByteBuffer, List<Object>> unmatched = new HashMap<>();
+    for (Object each : before) {
+      unmatched
+          .computeIfAbsent(ByteBuffer.wrap(type.encode(each)), json -> new ArrayList<>())
+          .add(each);
+    }
+    unmatched.values().forEach(Collections::reverse);
+    for (Object each : after) {
+      List<Object> equal = unmatched.getOrDefault(ByteBuffer.wrap(type.encode(each)), List.of());
+      if (!equal.isEmpty()) {
+        match.accept(equal.remove(equal.size() - 1), each);
+      }
     }
   }
 

@@ -3,9 +3,14 @@ package io.vertxraft.app.impl.managed;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.vertxraft.impl.rows.RowFiles;
+import java.io.IOException;
+import java.util.Collections;
 import java.util.HexFormat;
-import java.util.function.BiConsumer;
+import java.util.SortedMap;
+import java.util.function.BiFunction;
 
 /**
  * The JSON of one value while it is written, within the limits of a row. It uses no generator of a
@@ -18,24 +23,43 @@ final class JsonText {
   private final StringBuilder text = new StringBuilder(64);
   private int depth;
 
-  private final BiConsumer<RecordType, Object> visitor;
+  private final BiFunction<RecordType, Object, SortedMap<String, String>> unknown;
 
   JsonText() {
-    this((record, value) -> {});
+    this((type, record) -> Collections.emptySortedMap());
   }
 
-  /** Creates a text that reports each record that is written. */
-  JsonText(BiConsumer<RecordType, Object> visitor) {
-    this.visitor = visitor;
+  /** Creates a text whose records get further properties, each with its JSON. */
+  JsonText(BiFunction<RecordType, Object, SortedMap<String, String>> unknown) {
+    this.unknown = unknown;
   }
 
-  void visit(RecordType record, Object value) {
-    visitor.accept(record, value);
+  SortedMap<String, String> unknownOf(RecordType type, Object record) {
+    return unknown.apply(type, record);
+  }
+
+  /** Appends the value at a parser's current token, as this class has once written it. */
+  JsonText copy(JsonParser in) throws IOException {
+    JsonToken first = in.currentToken();
+    if (!first.isStructStart()) {
+      return first == JsonToken.VALUE_STRING ? quote(in.getText()) : append(in.getText());
+    }
+    open(first.asString());
+    while (!in.nextToken().isStructEnd()) {
+      next();
+      if (first == JsonToken.START_OBJECT) {
+        quote(in.currentName()).append(":");
+        in.nextToken();
+      }
+      copy(in);
+    }
+    close(in.currentToken().asString());
+    return this;
   }
 
   /** Returns an empty text at the same depth, for an element whose position is not known yet. */
   JsonText sibling() {
-    JsonText sibling = new JsonText(visitor);
+    JsonText sibling = new JsonText(unknown);
     sibling.depth = depth;
     return sibling;
   }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.pcollections.TreePMap;
 
 /**
@@ -163,13 +164,17 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Allows changes until {@link #commit} or {@link #rollBack}. */
   public void begin() {
-    begin(null);
+    begin(null, name -> false);
   }
 
-  /** Like {@link #begin()}, and passes each change to a recorder before it is made. */
-  public void begin(RowChanges changes) {
+  /**
+   * Like {@link #begin()}, and passes each change to a recorder before it is made.
+   *
+   * @param isInWrite whether the call's write has a property of a name
+   */
+  public void begin(RowChanges changes, Predicate<String> isInWrite) {
     recorder = changes;
-    merge = types != null && types.hasUnknown() ? new RowMerge() : null;
+    merge = types != null && types.hasUnknown() ? new RowMerge(isInWrite) : null;
     beforeWrite = tables;
     unreadable = null;
   }
@@ -177,13 +182,17 @@ public final class ManagedState<S> implements RowChanges {
   /**
    * Keeps the changes. If this throws, they can still be undone.
    *
-   * @throws IllegalStateException if the write has met a row that this member cannot decode
+   * @throws IllegalStateException if the write has met a row that this member cannot decode, or
+   *     might lose an unknown value
    */
   public void commit() {
     if (unreadable == null && mutations != null) {
       mutations.requireStored();
     }
     requireReadable();
+    if (merge != null) {
+      merge.requireNoLoss();
+    }
     end();
   }
 

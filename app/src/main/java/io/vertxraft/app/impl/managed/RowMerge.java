@@ -1,192 +1,176 @@
 package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps the components that another release has stored, and that this one's classes lack, through
  * one call of a handler.
  *
- * <p>A {@code put} merges with the row that it replaces: unchanged parts keep their bytes, and
- * records merge by name. Once the call has met a class with an unknown component, it fails if it
- * stores that class where there is nothing to merge with, because that may be a copy.
+ * <ol>
+ *   <li>A record that the handler has read keeps its unknown values, wherever it is stored.
+ *   <li>A record that the handler has built gets those of the one that it replaces.
+ *   <li>The call fails if it drops an unknown value, and also stores a record that it has built of
+ *       that class or its sealed family, because that may be an incomplete copy.
+ * </ol>
  */
 final class RowMerge {
-  private record RowId(String container, ByteBuffer key) {}
+  /** Receives each decoded record with the JSON of its unknown components, by name. */
+  interface Listener {
+    void decoded(RecordType type, Object record, SortedMap<String, String> unknown);
+  }
 
-  private record Text(Class<?> type, String json) {}
+  /** A parser that makes {@link RecordType} report to a listener. */
+  static final class Parser extends JsonParserDelegate {
+    final Listener listener;
 
-  /** The name of an unknown component, by the class in which this call has met it. */
-  private final Map<Class<?>, String> unknown = new HashMap<>();
+    Parser(JsonParser parser, Listener listener) {
+      super(parser);
+      this.listener = listener;
+    }
+  }
 
-  /** The rows that the handler has read, and so may be updating. */
-  private final Set<RowId> read = new HashSet<>();
+  private record Row(Rows rows, ByteBuffer key) {}
 
-  /** The objects of those classes that the handler has got from a row with an unknown component. */
-  private final Set<Object> incomplete = Collections.newSetFromMap(new IdentityHashMap<>());
+  private record Value(Class<?> family, String name, String json) {}
 
-  /** The JSON of the incomplete objects in the value that is being stored. */
-  private final Set<Text> carried = new HashSet<>();
+  private final Predicate<String> isInWrite;
+  private final IdentityHashMap<Object, SortedMap<String, String>> read = new IdentityHashMap<>();
 
-  /** Notes a value that the handler receives, from a container that may have unknown components. */
-  void read(Container container, byte[] key, byte[] bytes, Object value) {
-    read.add(new RowId(container.name(), ByteBuffer.wrap(key)));
-    Map<Class<?>, String> found = unknownIn(container.valueType(), new String(bytes, UTF_8));
-    if (!found.isEmpty()) {
-      unknown.putAll(found);
-      eachObject(
-          container,
+  /** The rows that the call has read or stored, as it found them; null for a new one. */
+  private final Map<Row, byte[]> found = new LinkedHashMap<>();
+
+  /** The families of the records that the call has built and stored. */
+  private final Set<Class<?>> built = new HashSet<>();
+
+  /** Kept, because a handler might catch an exception. */
+  private String loss;
+
+  /**
+   * Begins a call.
+   *
+   * @param isInWrite whether the call's write has a property of a name
+   */
+  RowMerge(Predicate<String> isInWrite) {
+    this.isInWrite = isInWrite;
+  }
+
+  private static Object decode(Rows rows, byte[] bytes, Listener listener) {
+    return rows.container().valueType().decode(bytes, parser -> new Parser(parser, listener));
+  }
+
+  private void note(Rows rows, byte[] key, byte[] bytes) {
+    Row row = new Row(rows, ByteBuffer.wrap(key));
+    if (!found.containsKey(row)) {
+      found.put(row, bytes);
+    }
+  }
+
+  /** Decodes a value for the handler. */
+  Object read(Rows rows, byte[] key, byte[] bytes) {
+    Object value = decode(rows, bytes, (type, record, unknown) -> read.put(record, unknown));
+    note(rows, key, bytes);
+    return value;
+  }
+
+  /** Returns the bytes of a valid value that replaces a row, or null for none. */
+  byte[] store(Rows rows, byte[] key, byte[] current, Object value) {
+    ValueType type = rows.container().valueType();
+    IdentityHashMap<Object, SortedMap<String, String>> replaced = new IdentityHashMap<>();
+    if (current != null) {
+      IdentityHashMap<Object, SortedMap<String, String>> stored = new IdentityHashMap<>();
+      type.alignNullable(
+          decode(rows, current, (each, record, unknown) -> stored.put(record, unknown)),
           value,
-          (record, object) -> {
-            if (found.containsKey(record.type())) {
-              incomplete.add(object);
-            }
-          });
+          (before, after) -> replaced.put(after, stored.get(before)));
     }
+    note(rows, key, current);
+    JsonText out =
+        new JsonText(
+            (each, record) ->
+                read.containsKey(record) ? read.get(record) : inherit(each, replaced.get(record)));
+    type.writeOrNull(value, out);
+    return out.toBytes();
   }
 
-  /**
-   * Returns the bytes to store.
-   *
-   * @param current the row that is replaced, if it may have unknown components; otherwise null
-   * @param next the encoded value
-   * @throws IllegalStateException if an unknown component might be lost
-   */
-  byte[] store(Container container, byte[] key, byte[] current, Object value, byte[] next) {
-    if (current == null && unknown.isEmpty()) {
-      return next;
+  private SortedMap<String, String> inherit(RecordType type, SortedMap<String, String> unknown) {
+    built.add(familyOf(type.type()));
+    if (unknown == null) {
+      return Collections.emptySortedMap();
     }
-    ValueType type = container.valueType();
-    String json = new String(next, UTF_8);
-    if (current == null || !read.contains(new RowId(container.name(), ByteBuffer.wrap(key)))) {
-      requireComplete(container, type, json);
-    }
-    if (current == null) {
-      return next;
-    }
-    String stored = new String(current, UTF_8);
-    unknown.putAll(unknownIn(type, stored));
-    if (unknown.isEmpty()) {
-      return next;
-    }
-    carried.clear();
-    eachObject(
-        container,
-        value,
-        (record, object) -> {
-          if (incomplete.contains(object)) {
-            carried.add(new Text(record.type(), new String(record.encode(object), UTF_8)));
-          }
-        });
-    String known = new String(type.encode(type.decode(current)), UTF_8);
-    return new JsonText().append(merge(container, type, stored, known, json)).toBytes();
+    // The write's class has ignored the property, so the caller may have meant to unset it.
+    unknown.keySet().stream().filter(isInWrite).forEach(name -> lose(type.type(), name));
+    return unknown;
   }
 
-  /**
-   * Merges the JSON of one part.
-   *
-   * @param known the stored part as these classes would write it
-   */
-  private String merge(
-      Container container, ValueType type, String stored, String known, String next) {
-    RecordType record = type.record();
-    if (next.equals(known)) {
-      return stored;
-    } else if (!hasProperties(type, stored) || !hasProperties(type, next)) {
-      return requireComplete(container, type, next);
-    } else if (record != null && carried.contains(new Text(record.type(), next))) {
-      throw loss(container, record);
-    }
-    SortedMap<String, String> before = JsonParts.properties(stored);
-    SortedMap<String, String> asKnown = JsonParts.properties(known);
-    SortedMap<String, String> merged = JsonParts.properties(next);
-    merged.replaceAll(
-        (name, json) ->
-            before.containsKey(name) && asKnown.containsKey(name)
-                ? merge(container, part(type, name), before.get(name), asKnown.get(name), json)
-                : requireComplete(container, part(type, name), json));
-    before.keySet().removeIf(name -> record == null || !record.isUnknown(name));
-    merged.putAll(before);
-    return JsonParts.object(merged);
+  /** Returns the outermost sealed supertype of a class, or else the class. */
+  private static Class<?> familyOf(Class<?> type) {
+    return Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
+        .filter(Class::isSealed)
+        .findFirst()
+        .<Class<?>>map(RowMerge::familyOf)
+        .orElse(type);
   }
 
-  private String requireComplete(Container container, ValueType type, String json) {
-    eachRecord(
-        type,
-        json,
-        (record, names) -> {
-          if (unknown.containsKey(record.type())) {
-            throw loss(container, record);
-          }
-        });
-    return json;
-  }
-
-  private IllegalStateException loss(Container container, RecordType record) {
-    return new IllegalStateException(
+  private void lose(Class<?> type, String component) {
+    loss =
         format(
-            "storing this %s in %s could lose its component %s, which another release has written"
-                + " and this one lacks: retry on a release that has the component, or that declares"
-                + " discard(%1$s.class, \"%3$s\")",
-            record.type().getSimpleName(), container.name(), unknown.get(record.type())));
+            "the call could lose or misplace the component %s of %s, which another release has"
+                + " stored and this one lacks: retry on a release that has the component, or that"
+                + " declares its removal with discard",
+            component, type.getSimpleName());
   }
 
-  private static Map<Class<?>, String> unknownIn(ValueType type, String json) {
-    Map<Class<?>, String> found = new HashMap<>();
-    eachRecord(
-        type,
-        json,
-        (record, names) ->
-            names.stream()
-                .filter(record::isUnknown)
-                .forEach(name -> found.put(record.type(), name)));
-    return found;
-  }
-
-  private static void eachObject(
-      Container container, Object value, BiConsumer<RecordType, Object> visitor) {
-    container.valueType().writeOrNull(value, new JsonText(visitor));
-  }
-
-  /** Visits the records in a part, with the names that they have. A null type is unknown. */
-  private static void eachRecord(
-      ValueType type, String json, BiConsumer<RecordType, Set<String>> visitor) {
-    if (type == null) {
-      return;
-    }
-    if (hasProperties(type, json)) {
-      SortedMap<String, String> properties = JsonParts.properties(json);
-      if (type.record() != null) {
-        visitor.accept(type.record(), properties.keySet());
-      }
-      properties.forEach((name, value) -> eachRecord(part(type, name), value, visitor));
-    } else if (json.startsWith("[")) {
-      ValueType key = type.parts().get("[key]");
-      ValueType content = type.parts().get("[*]");
-      for (String element : JsonParts.elements(json)) {
-        List<String> pair = key == null ? List.of("null", element) : JsonParts.elements(element);
-        eachRecord(key, pair.get(0), visitor);
-        eachRecord(content, pair.get(1), visitor);
-      }
+  /**
+   * Ends the call.
+   *
+   * @throws IllegalStateException if it might lose an unknown value
+   */
+  @SuppressWarnings({"ReferenceEquality", "ArrayEquals"})
+  void requireNoLoss() {
+    Map<Value, Integer> gained = new HashMap<>();
+    found.forEach(
+        (row, before) -> {
+          byte[] after = row.rows().tree().get(row.key().array());
+          if (after != before) {
+            count(row.rows(), before, -1, gained);
+            count(row.rows(), after, 1, gained);
+          }
+        });
+    gained.forEach(
+        (value, count) -> {
+          if (count < 0 && built.contains(value.family())) {
+            lose(value.family(), value.name());
+          }
+        });
+    if (loss != null) {
+      throw new IllegalStateException(loss);
     }
   }
 
-  private static boolean hasProperties(ValueType type, String json) {
-    return json.startsWith("{") && (type.record() != null || type.kind().equals(SealedType.KIND));
-  }
-
-  private static ValueType part(ValueType type, String name) {
-    return type.record() != null ? type.record().typeOf(name) : type.parts().get("(" + name + ")");
+  private static void count(Rows rows, byte[] row, int sign, Map<Value, Integer> counts) {
+    if (row != null) {
+      decode(
+          rows,
+          row,
+          (type, record, unknown) ->
+              unknown.forEach(
+                  (name, json) ->
+                      counts.merge(
+                          new Value(familyOf(type.type()), name, json), sign, Integer::sum)));
+    }
   }
 }

@@ -34,12 +34,12 @@ record Rows(ManagedState<?> state, int position) {
     state.budget().decode(bytes);
     Object value;
     try {
-      value = container().valueType().decode(bytes);
+      value =
+          state.merge() == null
+              ? container().valueType().decode(bytes)
+              : state.merge().read(this, key, bytes);
     } catch (RuntimeException e) {
       throw state.unreadable(position, e);
-    }
-    if (mayHaveUnknown()) {
-      state.merge().read(container(), key, bytes, value);
     }
     if (state.mutations() != null) {
       state.mutations().add(this, key, bytes, value);
@@ -52,20 +52,13 @@ record Rows(ManagedState<?> state, int position) {
     byte[] current = tree().get(key);
     state.note(position, ManagedState.Use.REPLACE);
     byte[] own = container().value(current == null ? key : null, value);
-    byte[] next =
-        state.merge() == null
-            ? own
-            : state.merge().store(container(), key, mayHaveUnknown() ? current : null, value, own);
+    byte[] next = state.merge() == null ? own : state.merge().store(this, key, current, value);
     if (!Arrays.equals(current, next)) {
       change(key, current, next);
     }
     if (state.mutations() != null) {
       state.mutations().add(this, key, next, value);
     }
-  }
-
-  private boolean mayHaveUnknown() {
-    return state.merge() != null && state.types().hasUnknownIn(container().name());
   }
 
   private void change(byte[] key, byte[] current, byte[] next) {

@@ -172,6 +172,15 @@ public final class Schema<S> {
     return kinds.size() >= PATHS_MAX;
   }
 
+  /** Returns whether a path is that of a discarded component, or lies within one. */
+  public boolean discards(String path) {
+    return discardedPaths.stream()
+        .anyMatch(
+            each ->
+                path.startsWith(each)
+                    && (path.equals(each) || ".[(=".indexOf(path.charAt(each.length())) >= 0));
+  }
+
   Set<String> discardedPaths() {
     return discardedPaths;
   }

@@ -8,11 +8,10 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** A sealed type: an object whose only property has the simple name of the value's class. */
 final class SealedType implements ValueType {
-  static final String KIND = "sealed";
-
   private record Subtype(Class<?> type, ValueType encoding) {}
 
   private final Class<?> type;
@@ -60,8 +59,17 @@ final class SealedType implements ValueType {
   }
 
   @Override
+  public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
+    for (Subtype each : byName.values()) {
+      if (each.type().isInstance(before) && each.type().isInstance(after)) {
+        each.encoding().align(before, after, pairs);
+      }
+    }
+  }
+
+  @Override
   public String kind() {
-    return KIND;
+    return "sealed";
   }
 
   @Override

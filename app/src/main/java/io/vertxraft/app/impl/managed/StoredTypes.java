@@ -4,10 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,7 +24,7 @@ public final class StoredTypes {
   /** The paths of the components that the classes lack and do not discard. */
   private final List<String> unknown = new ArrayList<>();
 
-  private final Set<String> containersWithUnknown = new HashSet<>();
+  private final boolean hasUnknown;
 
   /** Compares the kinds at each path, as in {@link Schema#kinds}, with a schema. */
   public StoredTypes(Schema<?> schema, Map<String, String> stored) {
@@ -44,12 +42,15 @@ public final class StoredTypes {
               }
             });
     kinds.keySet().stream().filter(this::isUnknown).forEach(unknown::add);
-    for (Container each : schema.containers()) {
-      if (schema.isTruncated()
-          || unknown.stream().anyMatch(path -> path.startsWith("." + each.name() + "["))) {
-        containersWithUnknown.add(each.name());
-      }
-    }
+    // Comparing whole paths also finds a name that looks like another kind of step.
+    this.hasUnknown =
+        schema.isTruncated()
+            || kinds.keySet().stream()
+                .filter(path -> !schema.kinds().containsKey(path) && !schema.discards(path))
+                .anyMatch(
+                    path ->
+                        schema.containers().stream()
+                            .anyMatch(each -> Schema.isWithin(path, each.name())));
   }
 
   private boolean isUnknown(String path) {
@@ -85,13 +86,9 @@ public final class StoredTypes {
     return new StoredTypes(schema, union);
   }
 
-  /** Returns whether the rows of a container may have components that the classes lack. */
-  boolean hasUnknownIn(String container) {
-    return containersWithUnknown.contains(container);
-  }
-
+  /** Returns whether the rows of the schema's containers may have parts that the classes lack. */
   boolean hasUnknown() {
-    return !containersWithUnknown.isEmpty();
+    return hasUnknown;
   }
 
   /** Returns the names of the parts of a container's key, as in {@link KeyType#partNames}. */

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.vertxraft.impl.json.Redaction;
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /** Maps the values of one type to canonical JSON, in which equal values have equal bytes. */
 interface ValueType {
@@ -42,6 +44,15 @@ interface ValueType {
   /** Returns the record that this type is written as, or null. */
   default RecordType record() {
     return null;
+  }
+
+  /** Reports the records that have the same place in two values, neither of which is absent. */
+  default void align(Object before, Object after, BiConsumer<Object, Object> pairs) {}
+
+  default void alignNullable(Object before, Object after, BiConsumer<Object, Object> pairs) {
+    if (!isAbsent(before) && !isAbsent(after)) {
+      align(before, after, pairs);
+    }
   }
 
   /** Orders two values that are not null; 0 if the type has no natural order. */
@@ -96,7 +107,11 @@ interface ValueType {
    * @throws IllegalArgumentException if the bytes are no value of this type
    */
   default Object decode(byte[] bytes) {
-    try (JsonParser in = PARSERS.createParser(bytes)) {
+    return decode(bytes, UnaryOperator.identity());
+  }
+
+  default Object decode(byte[] bytes, UnaryOperator<JsonParser> wrap) {
+    try (JsonParser in = wrap.apply(PARSERS.createParser(bytes))) {
       in.nextToken();
       Object value = readOrAbsent(in);
       expect(in.nextToken(), null);

@@ -134,6 +134,7 @@ final class Evaluator<S> {
         run(
             new HandlerCall(fork, at, sessionId, sessionId == 0, out),
             out,
+            Buffer.buffer(timer.payload()),
             call -> {
               out.removeTimer(timer.id());
               if (sessionId != 0) {
@@ -167,6 +168,7 @@ final class Evaluator<S> {
         run(
             new HandlerCall(fork, at, sessionId, false, out),
             out,
+            frame.payload(),
             call -> {
               Registered<S> write = model.tagged(Kind.WRITE, frame.tag());
               Object reply = handle(write, frame.payload(), at, call);
@@ -189,9 +191,10 @@ final class Evaluator<S> {
     return write.handler().handle(fork.state(), write.decode(payload, at.formatVersion()), call);
   }
 
-  private Outcome run(HandlerCall call, EffectsWriter out, Function<HandlerCall, Buffer> handler) {
+  private Outcome run(
+      HandlerCall call, EffectsWriter out, Buffer write, Function<HandlerCall, Buffer> handler) {
     ManagedState<S> rows = fork.managed();
-    rows.begin(out);
+    rows.begin(out, name -> write.toString().contains('"' + name + "\":"));
     Throwable cause = null;
     try {
       Buffer reply = handler.apply(call);
