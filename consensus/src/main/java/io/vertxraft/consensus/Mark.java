@@ -192,5 +192,13 @@ public enum Mark {
   /** A witness that lacks compacted entries is told where its log continues. */
   WITNESS_START_OFFERED,
   /** A witness that is full has stored an entry that changes the members or opens a term. */
-  WITNESS_RESERVE_USED
+  WITNESS_RESERVE_USED,
+  /** A leader learned that an entry of its chain of evaluations had no effect. */
+  EVALUATION_CHAIN_BROKEN,
+  /** A leader queued a retry without evaluating it, because its chain has the command. */
+  DUPLICATE_NOT_EVALUATED,
+  /** A slice of evaluations ended during a leadership transfer, and waits. */
+  SLICE_HELD,
+  /** A leader rejected a queued command, because its term had ended. */
+  EVALUATION_ABANDONED
 }

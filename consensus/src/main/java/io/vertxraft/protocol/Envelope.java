@@ -37,8 +37,8 @@ import java.util.List;
  * @param sequence the command's sequence number within the session
  * @param acknowledged the client has received the replies to all lower sequence numbers
  * @param base for the effects of commands that the leader has evaluated, the index of the evaluated
- *     entry whose result they have read, 0 for none, or {@link #NO_BASE}; otherwise {@link
- *     #NOT_EVALUATED}
+ *     entry whose result they have read (for the first, that of the switch to evaluation, or 0), or
+ *     {@link #NO_BASE}; otherwise {@link #NOT_EVALUATED}
  * @param bytes the array that contains the body
  * @param bodyAt offset of the body, which extends to the end of {@code bytes}
  */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.protocol.Envelope.Kind;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /** Envelopes on disk and on the wire. */
@@ -36,6 +38,19 @@ class EnvelopeTest {
             new String(
                 envelope.bytes(), envelope.bodyAt(), envelope.bodyBytes(), StandardCharsets.UTF_8))
         .isEqualTo("body");
+  }
+
+  @Test
+  void anEvaluatedEnvelopeHasAFlagAndABaseBeforeItsBody() {
+    byte[] evaluated = Envelope.evaluated(entry(), 5);
+
+    assertThat(HexFormat.of().formatHex(evaluated, EntryCodec.HEADER_BYTES, evaluated.length))
+        .isEqualTo(
+            "01000500000000000000000a000000000000000700000000000000080000000000000009"
+                + "0000000000000005626f6479");
+    assertThat(Envelope.ofUnsealed(evaluated).base()).isEqualTo(5);
+    assertThat(Envelope.ofUnsealed(evaluated).bodyBytes()).isEqualTo(4);
+    assertRefused(Arrays.copyOf(evaluated, Envelope.BODY_AT + 7), "without a base");
   }
 
   @Test

@@ -8,10 +8,12 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
+import io.vertxraft.protocol.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -28,6 +30,9 @@ public final class MemberGroup {
 
   /** Whom nobody hears, and who hears nobody; null for none. */
   public String cutOff;
+
+  /** Returns what arrives of a member's message; null for nothing. */
+  public BiFunction<String, Message, Message> network = (from, message) -> message;
 
   /** What a member does with a command, before it notes it; may throw. */
   public Function<String, Function<Command, Buffer>> behaviour = id -> Command::payload;
@@ -132,8 +137,12 @@ public final class MemberGroup {
           quiet = false;
           NodeFixture to = fixtures.get(sent.to());
           boolean arrives = !sent.to().equals(cutOff) && !from.getKey().equals(cutOff);
-          if (arrives && to.receiver != null && !nodes.get(sent.to()).hasStopped()) {
-            to.receiver.receive(from.getKey(), sent.message());
+          Message message = network.apply(from.getKey(), sent.message());
+          if (arrives
+              && message != null
+              && to.receiver != null
+              && !nodes.get(sent.to()).hasStopped()) {
+            to.receiver.receive(from.getKey(), message);
           }
         }
       }

@@ -12,6 +12,7 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
+import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
@@ -63,6 +64,18 @@ public final class NodeFixture {
   public List<ObservedState.Container> containers = List.of();
   public Transport.Receiver receiver;
 
+  /** What the next life finds inside its state machine; null for nothing. */
+  public EvaluatingState evaluating;
+
+  /** Replaces the validator of the state machine, unless it is null. */
+  public CommandValidator validator;
+
+  /** Raises the application version of the state machine. */
+  public int applicationVersion;
+
+  /** Runs the state machine's tasks from now on. */
+  public Executor stateMachineContext;
+
   /** Why no other member can be reached; null if they can. */
   public String trouble;
 
@@ -111,6 +124,7 @@ public final class NodeFixture {
   /** A node that shares its time with others. */
   public NodeFixture(ManualScheduler scheduler) {
     this.scheduler = scheduler;
+    this.stateMachineContext = scheduler;
     this.snapshots = new MemorySnapshots(scheduler);
   }
 
@@ -136,7 +150,7 @@ public final class NodeFixture {
         new StateMachineContext() {
           @Override
           public Future<Executor> open() {
-            return Future.succeededFuture(scheduler);
+            return Future.succeededFuture(task -> stateMachineContext.execute(task));
           }
 
           @Override
@@ -196,7 +210,12 @@ public final class NodeFixture {
   }
 
   /** Whatever state machine the test has put in place by now. */
-  private final class Current implements StateMachine, ObservedState {
+  private final class Current implements StateMachine, ObservedState, ObservedState.Wrapper {
+    @Override
+    public Object wrapped() {
+      return evaluating == null ? this : evaluating;
+    }
+
     @Override
     public List<Container> containers() {
       return containers;
@@ -229,12 +248,12 @@ public final class NodeFixture {
 
     @Override
     public CommandValidator commandValidator() {
-      return stateMachine.commandValidator();
+      return validator == null ? stateMachine.commandValidator() : validator;
     }
 
     @Override
     public int applicationVersion() {
-      return stateMachine.applicationVersion();
+      return Math.max(applicationVersion, stateMachine.applicationVersion());
     }
 
     @Override

@@ -100,6 +100,8 @@ final class CommittedBatch {
         admit(entry);
       } else if (entry.type() == EntryType.COMMAND && skips.skips(entry.index())) {
         omit(entry);
+      } else if (entry.type() == EntryType.COMMAND && sessions.needsEvaluation()) {
+        withoutEffect.add(entry.index());
       } else if (entry.type() == EntryType.COMMAND && entry.index() > stateIndex) {
         add(new Command(entry));
         if (items != null) {

@@ -7,6 +7,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.protocol.Envelope;
+import io.vertxraft.runtime.command.VersionGate;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -47,7 +48,7 @@ public final class SessionTable {
   /** The layout of format 2, while read-only mode is on; earlier releases refuse it too. */
   private static final byte FORMAT_READ_ONLY = 3;
 
-  /** Once an evaluated entry has taken effect: its index, followed by format 2 or 3. */
+  /** Once commands are evaluated: the base of the next one, followed by format 2 or 3. */
   private static final byte FORMAT_EVALUATED = 4;
 
   private static final int KEPT_ANYWAY = 1_024;
@@ -189,7 +190,15 @@ public final class SessionTable {
     return readOnly;
   }
 
-  /** Returns the index of the last evaluated entry that took effect, or 0. */
+  /**
+   * Returns whether commands without an evaluation have no effect. A member that was rolled back
+   * can become leader and append some before it applies the switch and stops.
+   */
+  boolean needsEvaluation() {
+    return lastEvaluatedIndex > 0;
+  }
+
+  /** Returns the index of the last evaluated entry that took effect, or of the switch; or 0. */
   long lastEvaluatedIndex() {
     return lastEvaluatedIndex;
   }
@@ -257,7 +266,12 @@ public final class SessionTable {
         admission.answer = NO_BYTES;
       }
       case SKIP -> admission.answer = NO_BYTES;
-      case APPLICATION_VERSION -> versions.admit(index, envelope);
+      case APPLICATION_VERSION -> {
+        versions.admit(index, envelope);
+        if (!needsEvaluation() && VersionGate.startsEvaluation(envelope)) {
+          lastEvaluatedIndex = index;
+        }
+      }
       case READ_ONLY -> {
         readOnly = envelope.sequence() != 0;
         admission.answer = NO_BYTES;
@@ -324,7 +338,8 @@ public final class SessionTable {
   }
 
   private void command(long index, Envelope envelope, Admission admission) {
-    boolean isStale = envelope.isEvaluated() && envelope.base() != lastEvaluatedIndex;
+    boolean isStale =
+        envelope.isEvaluated() ? envelope.base() != lastEvaluatedIndex : needsEvaluation();
     if (envelope.sessionId() == 0) {
       admission.fresh = !isStale;
       admission.refusal = isStale ? stale() : null;
@@ -360,7 +375,7 @@ public final class SessionTable {
   private static Rejected stale() {
     return new Rejected(
         Rejected.Reason.OVERLOADED,
-        "the command was evaluated after one that has been rejected, so it has no effect: retry",
+        "the command was not evaluated on the current state, so it has no effect: retry",
         null);
   }
 

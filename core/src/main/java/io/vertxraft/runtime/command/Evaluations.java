@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.command;
 
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
@@ -168,9 +169,11 @@ public final class Evaluations {
         EntryCodec.typeOf(entry) == EntryType.COMMAND ? plain(entry) : Envelope.ofUnsealed(entry);
     Queued next =
         new Queued(proposal, entry, envelope.kind() == Envelope.Kind.COMMAND ? envelope : null);
-    next.isVoid =
-        next.id != null
-            && (applied.isSettled(next.id.sessionId(), next.id.sequence()) || !ids.add(next.id));
+    next.isVoid = next.id != null && applied.isSettled(next.id.sessionId(), next.id.sequence());
+    if (next.id != null && !next.isVoid && !ids.add(next.id)) {
+      parts.probe().reached(Mark.DUPLICATE_NOT_EVALUATED);
+      next.isVoid = true;
+    }
     queue.add(next);
   }
 
@@ -200,6 +203,7 @@ public final class Evaluations {
     if (slice == null
         && (isDue || !queue.isEmpty())
         && window.freeBytes() > 0
+        && core.leadership().mayAppend()
         && !core.eligibility().isIsolated()) {
       evaluate();
     }
@@ -258,6 +262,9 @@ public final class Evaluations {
   private void evaluated(Slice finished) {
     if (finished == slice) {
       isSliceDone = true;
+      if (core.leadership().holdsProposals()) {
+        parts.probe().reached(Mark.SLICE_HELD);
+      }
       onProgress.run();
     }
   }
@@ -331,6 +338,7 @@ public final class Evaluations {
       last = link.index();
     }
     if (last != NO_CHAIN && last != applied.lastEvaluatedIndex()) {
+      parts.probe().reached(Mark.EVALUATION_CHAIN_BROKEN);
       breakChain();
     }
     if (tip == NO_CHAIN && !isIdle()) {
@@ -347,17 +355,20 @@ public final class Evaluations {
     tip = NO_CHAIN;
     slice = null;
     isSliceDone = false;
+    moment = null;
   }
 
   /** Rejects the queued entries, because this member's term or its state machine has ended. */
   void abandon() {
     for (Queued each; (each = queue.poll()) != null; ) {
-      proposals.fail(each.proposal, Rejections.notLeader(parts.options(), core));
+      parts.probe().reached(Mark.EVALUATION_ABANDONED);
+      Rejected notLeader = Rejections.notLeader(parts.options(), core);
+      proposals.fail(
+          each.proposal, Rejections.inTerm(each.proposal.conditions.requiredTerm(), notLeader));
     }
     proposals.flush();
     breakChain();
     isDue = false;
-    moment = null;
   }
 
   /** Returns whether nothing waits for its evaluation. */

@@ -36,6 +36,9 @@ public final class VersionGate {
   /** Marks a raise that converts the state, in the otherwise unused field {@code acknowledged}. */
   private static final long CONVERTS = 1;
 
+  /** Marks, in the same field, a raise to a version under which the leader evaluates commands. */
+  private static final long EVALUATES = 2;
+
   private final MemberContext parts;
   private final RaftCore core;
   private final int supported;
@@ -189,19 +192,19 @@ public final class VersionGate {
         // Each conversion has its own entry, which records it for the members that replay the log.
         boolean converts = step > before && parts.stateMachine().wantsWakeUpAt(step);
         if (converts || step == appended) {
-          entries.add(entry(step, converts));
+          boolean switches = evaluatesAt.test(step) && !evaluatesAt.test(before);
+          entries.add(entry(step, (converts ? CONVERTS : 0) | (switches ? EVALUATES : 0)));
         }
       }
       parts.host().step(raft -> raft.propose(entries));
     }
   }
 
-  private byte[] entry(int version, boolean converts) {
+  private byte[] entry(int version, long marks) {
     int pair = version | (appendedFormat << Envelope.FORMAT_VERSION_SHIFT);
     byte[] entry =
-        converts
-            ? Envelope.allocate(
-                Envelope.Kind.APPLICATION_VERSION, false, false, 0, pair, CONVERTS, 0)
+        marks != 0
+            ? Envelope.allocate(Envelope.Kind.APPLICATION_VERSION, false, false, 0, pair, marks, 0)
             : Envelope.applicationVersion(pair);
     Envelope.stamp(entry, logTimeMs.getAsLong());
     return entry;
@@ -209,7 +212,12 @@ public final class VersionGate {
 
   /** Returns whether the group converts its state at an entry that raises its version. */
   public static boolean converts(Envelope raise) {
-    return raise.acknowledged() == CONVERTS;
+    return (raise.acknowledged() & CONVERTS) != 0;
+  }
+
+  /** Returns whether only evaluated commands take effect after an entry that raises the version. */
+  public static boolean startsEvaluation(Envelope raise) {
+    return (raise.acknowledged() & EVALUATES) != 0;
   }
 
   /** Appends a raise of the format version, unless this leader's log already has one. */

@@ -39,6 +39,7 @@ public final class BugBank {
     all.addAll(RecoveryBugs.all());
     all.addAll(OperationBugs.all());
     all.addAll(WitnessBugs.all());
+    all.addAll(EvaluationBugs.all());
     all.addAll(PendingBugs.all());
     return List.copyOf(all);
   }

@@ -67,7 +67,7 @@ final class SimulatorOptions {
       defaultValue = "default",
       description =
           "fault profile: default, snapshots, network, disk, members, directories,"
-              + " recovery, replicas, operations, rollbacks, witnesses, clock, calm")
+              + " recovery, replicas, operations, rollbacks, witnesses, evaluations, clock, calm")
   private String profileName;
 
   @Option(
@@ -326,7 +326,7 @@ final class SimulatorOptions {
           "--profile",
           profileName,
           "default, snapshots, network, disk, members, directories, recovery, replicas,"
-              + " operations, rollbacks, witnesses, clock or calm");
+              + " operations, rollbacks, witnesses, evaluations, clock or calm");
     }
   }
 

@@ -12,6 +12,7 @@ import io.vertxraft.testkit.LogChain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The group's committed log, as first observed. It only grows, and every node and later observation
@@ -35,19 +36,25 @@ public final class CommitLedger {
     private boolean isSkipped;
     private long stateHash;
 
-    private Slot(LogEntry entry, long chain, long commitTerm) {
+    private Slot(LogEntry entry, long chain, long commitTerm, long payloadHash) {
       this.entry = entry;
       this.chain = chain;
       this.commitTerm = commitTerm;
-      this.payloadHash = ChainHash.command(entry);
+      this.payloadHash = payloadHash;
     }
   }
 
   private final List<Slot> slots = new ArrayList<>();
-  private final SessionReference sessions = new SessionReference();
+  private SessionReference sessions = new SessionReference();
+  private ToLongFunction<LogEntry> commandHash = ChainHash::command;
   private long lastIndex;
   private long startIndex;
   private long gapAhead;
+
+  /** Sets how {@link #payloadHashAt} finds the command in an entry that holds its effects. */
+  public void hashCommandsWith(ToLongFunction<LogEntry> hash) {
+    commandHash = hash;
+  }
 
   /** Returns the index of the last entry known to be committed. */
   public long lastIndex() {
@@ -161,25 +168,30 @@ public final class CommitLedger {
   }
 
   private Slot add(LogEntry entry, long chain, long commitTerm) {
-    Slot slot = new Slot(entry, chain, commitTerm);
+    Slot slot = new Slot(entry, chain, commitTerm, commandHash.applyAsLong(entry));
     slots.add(slot);
     lastIndex = entry.index();
-    // A newer version applies an entry of unknown type as a command.
-    slot.takesEffect =
-        switch (entry.type()) {
-          case COMMAND, UNKNOWN -> true;
-          case ENVELOPE -> sessions.takesEffect(entry);
-          case NO_OP, CONFIGURATION -> false;
-        };
+    decide(slot);
     if (SkippedEntries.isSkip(entry)) {
-      Slot skipped = slotAt(Envelope.of(entry).sequence());
-      skipped.takesEffect = false;
-      skipped.isSkipped = true;
+      slotAt(Envelope.of(entry).sequence()).isSkipped = true;
+      // The entries that were evaluated after the skipped one lose their effect too.
+      sessions = new SessionReference();
+      slots.forEach(this::decide);
     } else if (entry.type() == EntryType.CONFIGURATION) {
       gapAhead = MembershipCodec.decode(entry).ancestry().continuesAfter();
     }
     gapAhead = gapAhead > lastIndex ? gapAhead : 0;
     return slot;
+  }
+
+  private void decide(Slot slot) {
+    // A newer version applies an entry of unknown type as a command.
+    slot.takesEffect =
+        switch (slot.entry.type()) {
+          case COMMAND, UNKNOWN -> !slot.isSkipped && !sessions.needsEvaluation();
+          case ENVELOPE -> sessions.takesEffect(slot.entry, slot.isSkipped);
+          case NO_OP, CONFIGURATION -> false;
+        };
   }
 
   /** Returns the index of the last match among the first {@code count} entries, or 0. */

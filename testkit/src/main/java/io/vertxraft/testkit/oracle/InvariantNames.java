@@ -45,6 +45,7 @@ final class InvariantNames {
       case "I32" -> "Strict Restart";
       case "I33" -> "Safe Repair";
       case "I34" -> "Continued State";
+      case "I35" -> "Evaluated on the Applied State";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

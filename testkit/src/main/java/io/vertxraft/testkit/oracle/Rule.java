@@ -89,7 +89,9 @@ public enum Rule {
   /** Witnesses. */
   I34(
       "after the loss of any minority, a data member and the logs have every committed entry",
-      null);
+      null),
+  /** Leader evaluation. */
+  I35("every effect and every reply was evaluated on the applied state before its entry", null);
 
   private final String statement;
   private final String pendingFor;

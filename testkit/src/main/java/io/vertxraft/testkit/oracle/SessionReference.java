@@ -2,6 +2,7 @@ package io.vertxraft.testkit.oracle;
 
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.runtime.command.VersionGate;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +40,7 @@ final class SessionReference {
   private long lastEvaluatedIndex;
 
   /** Returns whether the commands of the next committed envelope are applied. */
-  boolean takesEffect(LogEntry entry) {
+  boolean takesEffect(LogEntry entry, boolean isSkipped) {
     Envelope envelope = Envelope.of(entry);
     nowMs = Math.max(nowMs, envelope.logTimeMs());
     sessions.values().removeIf(session -> session.endsAtMs() <= nowMs);
@@ -53,18 +54,29 @@ final class SessionReference {
           session.acknowledged = Math.max(session.acknowledged, envelope.acknowledged());
         }
       }
-      case SKIP, APPLICATION_VERSION, READ_ONLY, DESTROY -> {
+      case APPLICATION_VERSION -> {
+        if (!needsEvaluation() && VersionGate.startsEvaluation(envelope)) {
+          lastEvaluatedIndex = entry.index();
+        }
+      }
+      case SKIP, READ_ONLY, DESTROY -> {
         // These concern no session.
       }
     }
     boolean takesEffect =
         envelope.kind() == Envelope.Kind.COMMAND
-            && (!envelope.isEvaluated() || envelope.base() == lastEvaluatedIndex)
-            && (envelope.sessionId() == 0 || takesSlot(session, envelope));
+            && (envelope.isEvaluated() ? envelope.base() == lastEvaluatedIndex : !needsEvaluation())
+            && (envelope.sessionId() == 0 || takesSlot(session, envelope))
+            && !isSkipped;
     if (takesEffect && envelope.isEvaluated()) {
       lastEvaluatedIndex = entry.index();
     }
     return takesEffect;
+  }
+
+  /** Returns whether only evaluated commands take effect from now on. */
+  boolean needsEvaluation() {
+    return lastEvaluatedIndex > 0;
   }
 
   private static boolean takesSlot(Session session, Envelope envelope) {

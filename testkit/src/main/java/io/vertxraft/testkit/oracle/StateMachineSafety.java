@@ -1,5 +1,6 @@
 package io.vertxraft.testkit.oracle;
 
+import io.vertxraft.testkit.ChainHash;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -42,7 +43,7 @@ public final class StateMachineSafety implements Oracle {
         throw failed(node, index, "but skipped the command at " + skipped);
       }
     }
-    if (term != ledger.termAt(index) || payloadHash != ledger.payloadHashAt(index)) {
+    if (term != ledger.termAt(index) || payloadHash != ChainHash.command(ledger.entryAt(index))) {
       throw failed(node, index, "but not the command committed there");
     }
     if (!ledger.isCommand(index)) {

@@ -25,6 +25,7 @@ final class Deployment {
   private int version;
   private boolean validates;
   private boolean mayDiverge;
+  private boolean skipsEntries;
   private long batchNanos;
   private boolean breaks;
   private boolean hasDiverged;
@@ -53,12 +54,22 @@ final class Deployment {
   void prepareFor(SimulationPlan plan) {
     validates = plan.has(FaultKind.SEND_INVALID) || plan.has(FaultKind.SEND_VERSIONED);
     mayDiverge = plan.has(FaultKind.DIVERGE);
+    skipsEntries = plan.has(FaultKind.SEND_UNREADABLE);
+  }
+
+  /**
+   * Returns whether calls may reach the state machine late. The oracle for skipped entries assumes
+   * that a batch fails at the instant at which it begins.
+   */
+  boolean mayLag() {
+    return !skipsEntries;
   }
 
   /** Takes over what a node of the former group may have left in the surviving data. */
   void inherit(Deployment former) {
     version = Math.max(version, former.version);
     mayDiverge |= former.mayDiverge;
+    skipsEntries |= former.skipsEntries;
   }
 
   /** Returns the application version of the next life. */

@@ -183,8 +183,7 @@ final class GuardedCommands {
       }
       Predicate<LogEntry> isLegal = conditions.get(ledger.payloadHashAt(checkedUpTo));
       if (ledger.isCommand(checkedUpTo)
-          && !(isLegal == null && mayBeDueWork(entry))
-          && (isReadOnly || (isLegal != null && !isLegal.test(entry)))) {
+          && ((isReadOnly && !isTimer(entry)) || (isLegal != null && !isLegal.test(entry)))) {
         throw cluster.violation(
             "I23",
             format(
@@ -199,10 +198,8 @@ final class GuardedCommands {
   }
 
   /** Work that a leader evaluates without a command also takes effect in read-only mode. */
-  private static boolean mayBeDueWork(LogEntry entry) {
-    return entry.type() == EntryType.ENVELOPE
-        && Envelope.of(entry).isEvaluated()
-        && Envelope.of(entry).sessionId() == 0;
+  private static boolean isTimer(LogEntry entry) {
+    return SimEffects.in(entry).stream().anyMatch(each -> each.kind() == SimEffects.Kind.TIMER);
   }
 
   private void note(Envelope envelope) {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /**
  * The simulator's built-in clients and key-value state machine. Their history must be linearizable.
  */
-final class KeyValueWorkload implements Workload {
+class KeyValueWorkload implements Workload {
   private final SimCluster cluster;
 
   KeyValueWorkload(SimCluster cluster) {

@@ -63,7 +63,12 @@ public enum Profile {
    * The runs of other profiles with witnesses among the members, whose data members are away for
    * long enough to fill them.
    */
-  WITNESSES(EnumSet.allOf(FaultFamily.class));
+  WITNESSES(EnumSet.allOf(FaultFamily.class)),
+  /**
+   * Short runs of other profiles whose leaders evaluate the commands, from the start or after a
+   * rolling upgrade.
+   */
+  EVALUATIONS(EnumSet.allOf(FaultFamily.class));
 
   private final Set<FaultFamily> families;
 
@@ -78,7 +83,11 @@ public enum Profile {
 
   /** Returns whether clients use sessions in some runs. */
   public boolean usesSessions() {
-    return this == SNAPSHOTS || this == REPLICAS || this == OPERATIONS || this == WITNESSES;
+    return this == SNAPSHOTS
+        || this == REPLICAS
+        || this == OPERATIONS
+        || this == WITNESSES
+        || this == EVALUATIONS;
   }
 
   /**

@@ -118,7 +118,12 @@ public final class Shrinker {
             Load load = plan.load();
             return plan.withLoad(
                 new Load(
-                    load.commandsPerSecond() / 2, load.keys(), 0, load.sessions(), load.streams()));
+                    load.commandsPerSecond() / 2,
+                    load.keys(),
+                    0,
+                    load.sessions(),
+                    load.streams(),
+                    load.evaluatedFrom()));
           });
     }
   }

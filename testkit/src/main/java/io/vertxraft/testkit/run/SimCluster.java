@@ -261,6 +261,27 @@ public final class SimCluster {
   }
 
   /**
+   * Lets leaders evaluate the key-value commands from an application version on. Call before any
+   * node starts.
+   */
+  public SimCluster evaluateFrom(int applicationVersion) {
+    evaluate(applicationVersion);
+    return this;
+  }
+
+  /** Like {@link #evaluateFrom}, and returns the oracle for the replies of further clients. */
+  EvaluatedEntries evaluate(int version) {
+    SimRandom random = world.loop().random("handlers");
+    stateMachines =
+        nodeId -> new EvaluatingStateMachine(new SimStateMachine(), world.loop(), random, version);
+    ledger().hashCommandsWith(SimEffects::commandHash);
+    EvaluatedEntries entries = new EvaluatedEntries(ledger(), world.loop());
+    clients.onReply((command, reply) -> entries.replied(command.payloadHash(), reply));
+    afterEachStep(node -> entries.count());
+    return entries;
+  }
+
+  /**
    * Returns whether a node's disk can be rolled back without data loss, even if no better-informed
    * member is reachable. A majority of the others must hold all its entries, also in the
    * configuration of any member that missed a membership change, and no election in which it may

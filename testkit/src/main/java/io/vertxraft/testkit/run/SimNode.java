@@ -16,6 +16,7 @@ import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
@@ -243,7 +244,10 @@ public final class SimNode implements NodeProbe {
         new NodeRuntime(
             options,
             isWitness ? stateMachine : ExposedStateMachine.of(stateMachine, application),
-            StateMachineContext.of(life.scheduler()),
+            StateMachineContext.of(
+                application instanceof EvaluatingState && deployment.mayLag()
+                    ? new LaggingContext(life.scheduler(), pace)
+                    : life.scheduler()),
             newer ? NewerVersion.storage(life.storage()) : life.storage(),
             newer ? NewerVersion.transport(life.transport()) : life.transport(),
             life.scheduler(),

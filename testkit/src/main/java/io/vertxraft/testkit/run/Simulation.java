@@ -87,7 +87,7 @@ public final class Simulation {
     configure(plan.links());
     this.workload =
         application == null
-            ? new KeyValueWorkload(cluster)
+            ? newKeyValueWorkload()
             : newApplicationWorkload(application, usesSessions);
   }
 
@@ -107,6 +107,13 @@ public final class Simulation {
         new VoteAnswers(what -> loop.fail("R-35", what, null)),
         foreign.probeOf(node),
         probe);
+  }
+
+  private Workload newKeyValueWorkload() {
+    int version = plan.load().evaluatedFrom();
+    return version < 0
+        ? new KeyValueWorkload(cluster)
+        : new EvaluationWorkload(cluster, cluster.evaluate(version));
   }
 
   private Workload newApplicationWorkload(Application<?> application, boolean usesSessions) {

@@ -145,9 +145,22 @@ public record SimulationPlan(
    * @param paddingMax maximum number of bytes added to a command
    * @param sessions whether clients use sessions, over a separate network
    * @param streams whether they also write command streams in those sessions
+   * @param evaluatedFrom the application version from which leaders evaluate the commands; -1 if
+   *     they never do
    */
   public record Load(
-      double commandsPerSecond, int keys, int paddingMax, boolean sessions, boolean streams) {
+      double commandsPerSecond,
+      int keys,
+      int paddingMax,
+      boolean sessions,
+      boolean streams,
+      int evaluatedFrom) {
+    /** Creates a load that no leader evaluates. */
+    public Load(
+        double commandsPerSecond, int keys, int paddingMax, boolean sessions, boolean streams) {
+      this(commandsPerSecond, keys, paddingMax, sessions, streams, -1);
+    }
+
     /** Creates a load without sessions. */
     public Load(double commandsPerSecond, int keys, int paddingMax) {
       this(commandsPerSecond, keys, paddingMax, false, false);
@@ -160,7 +173,18 @@ public record SimulationPlan(
 
     /** Returns a copy with another rate. */
     public Load withRate(double newCommandsPerSecond) {
-      return new Load(newCommandsPerSecond, keys, paddingMax, sessions, streams);
+      return new Load(newCommandsPerSecond, keys, paddingMax, sessions, streams, evaluatedFrom);
+    }
+
+    private JsonObject toJson() {
+      JsonObject json =
+          new JsonObject()
+              .put("commandsPerSecond", commandsPerSecond)
+              .put("keys", keys)
+              .put("paddingMax", paddingMax)
+              .put("sessions", sessions)
+              .put("streams", streams);
+      return evaluatedFrom < 0 ? json : json.put("evaluatedFrom", evaluatedFrom);
     }
   }
 
@@ -341,14 +365,7 @@ public record SimulationPlan(
                 .put("lateMs", links.lateMs)
                 .put("bytesPerSecond", links.bytesPerSecond))
         .put("machines", machineList)
-        .put(
-            "load",
-            new JsonObject()
-                .put("commandsPerSecond", load.commandsPerSecond)
-                .put("keys", load.keys)
-                .put("paddingMax", load.paddingMax)
-                .put("sessions", load.sessions)
-                .put("streams", load.streams))
+        .put("load", load.toJson())
         .put("choices", choiceList)
         .put("faults", faultList)
         .put(
@@ -404,7 +421,8 @@ public record SimulationPlan(
             load.getInteger("keys"),
             load.getInteger("paddingMax"),
             load.getBoolean("sessions", false),
-            load.getBoolean("streams", false)),
+            load.getBoolean("streams", false),
+            load.getInteger("evaluatedFrom", -1)),
         strings(json.getJsonArray("choices", new JsonArray())).stream()
             .map(Choice::valueOf)
             .toList(),

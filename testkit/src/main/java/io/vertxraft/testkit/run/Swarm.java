@@ -140,6 +140,9 @@ final class Swarm {
 
   /** Returns the plan for a seed, with a fixed number of members. */
   static SimulationPlan draw(long seed, Profile profile, long ms, int members) {
+    if (profile == Profile.EVALUATIONS) {
+      return EvaluationDraw.draw(seed, ms, members);
+    }
     if (profile == Profile.WITNESSES) {
       return WitnessDraw.draw(seed, ms, members);
     }

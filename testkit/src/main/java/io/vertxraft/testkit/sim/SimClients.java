@@ -16,6 +16,7 @@ import io.vertxraft.testkit.sim.SimCommand.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -73,6 +74,7 @@ public final class SimClients {
   private final long[] outcomes = new long[Outcome.values().length];
   private final Freshness freshness = new Freshness();
   private AckListener ackListener = (index, payloadHash) -> {};
+  private BiConsumer<SimCommand, SimReply> replyListener = (command, reply) -> {};
   private long gapNanosMean;
   private Slot[] slots = {};
   private long lastValue;
@@ -150,6 +152,12 @@ public final class SimClients {
   /** Sets the listener for acknowledged commands, replacing any earlier one. */
   public SimClients onAcknowledged(AckListener listener) {
     this.ackListener = listener;
+    return this;
+  }
+
+  /** Sets the listener for the replies to commands, which precedes that for acknowledgements. */
+  public SimClients onReply(BiConsumer<SimCommand, SimReply> listener) {
+    this.replyListener = listener;
     return this;
   }
 
@@ -391,6 +399,7 @@ public final class SimClients {
       return;
     }
     if (operation.consistency() == null) {
+      replyListener.accept(operation.command(), reply);
       learn(operation.command(), reply);
       freshness.acknowledged(reply.index(), loop.nowNanos());
       ackListener.acknowledged(reply.index(), operation.command().payloadHash());

@@ -176,7 +176,19 @@ public enum WorldMark {
   /** A member restarted from a snapshot that a member with a later last term lacks. */
   FIGURE_EIGHT,
   /** Slow members were restarted, and their leadership was transferred, under load. */
-  SERVED_UNDER_LOAD;
+  SERVED_UNDER_LOAD,
+  /** An evaluated entry had no effect because of its base. */
+  STALE_ENTRY_COMMITTED,
+  /** An entry without a base or effects was committed. */
+  VOID_ENTRY_COMMITTED,
+  /** An evaluated entry with only a reply took effect. */
+  REFUSAL_COMMITTED,
+  /** An evaluated entry with several commands took effect. */
+  SEVERAL_EVALUATED,
+  /** The effects of a timer were committed. */
+  TIMER_EVALUATED,
+  /** An evaluated entry took effect in a group that had applied commands without an evaluation. */
+  EVALUATED_AFTER_SWITCH;
 
   static final WorldMark[] ALL = values();
 }

@@ -78,6 +78,9 @@ class BugHuntTest {
           arguments("figure-eight-taken-for-restore", 3, "I24"),
           arguments("waiting-reads-forgotten", 4, "L6"),
           arguments("failed-member-promoted", 8, "I25"),
+          arguments("base-not-compared", 1, "I35"),
+          arguments("refusal-before-commit", 2, "I35"),
+          arguments("fork-survives-term", 5, "I35"),
           arguments("session-limit-after-the-log", 4, "I6"));
 
   /** Returns whether this class injects a bug, and therefore also plays its scenario. */

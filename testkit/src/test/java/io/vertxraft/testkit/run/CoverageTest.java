@@ -49,7 +49,8 @@ class CoverageTest {
             Profile.SNAPSHOTS,
             Profile.OPERATIONS,
             Profile.ROLLBACKS,
-            Profile.WITNESSES)
+            Profile.WITNESSES,
+            Profile.EVALUATIONS)
         .flatMap(profile -> nothingReached.missed(profile).stream())
         .forEach(optional::remove);
 

@@ -55,11 +55,12 @@ record Subject(
   static List<Subject> all() {
     return List.of(
         hosts(1),
+        profile(Profile.EVALUATIONS, 8),
         profile(Profile.WITNESSES, 4),
         profile(Profile.ROLLBACKS, 6),
         profile(Profile.OPERATIONS, 4),
         profile(Profile.SNAPSHOTS, 10),
-        profile(Profile.DEFAULT, 30));
+        profile(Profile.DEFAULT, 26));
   }
 
   private static Subject hosts(int share) {

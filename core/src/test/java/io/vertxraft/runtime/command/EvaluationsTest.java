@@ -1,0 +1,224 @@
+package io.vertxraft.runtime.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.protocol.CorruptEntryException;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
+import io.vertxraft.protocol.HeartbeatReply;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.PreVoteRequest;
+import io.vertxraft.runtime.MemberGroup;
+import io.vertxraft.runtime.NodeFixture;
+import io.vertxraft.runtime.NodeRuntime;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EvaluationsTest {
+  private static final long SECOND = 1_000_000_000L;
+  private static final int LEVEL_WITHOUT_EVALUATION = 3;
+
+  private final NodeFixture fixture = new NodeFixture();
+
+  /** The tasks of the state machine's context, which run only when the test says so. */
+  private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+
+  private record Handlers(int fromVersion, Runnable meanwhile) implements EvaluatingState {
+    @Override
+    public boolean evaluatesAt(int applicationVersion) {
+      return applicationVersion >= fromVersion;
+    }
+
+    @Override
+    public void restart() {}
+
+    @Override
+    public Buffer evaluateDue(Moment at) {
+      return null;
+    }
+
+    @Override
+    public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
+      meanwhile.run();
+      return Buffer.buffer("effects of " + command);
+    }
+
+    @Override
+    public String evaluating() {
+      return "the handler of Deposit";
+    }
+  }
+
+  private NodeRuntime lead(Runnable duringEvaluation) {
+    fixture.evaluating = new Handlers(0, duringEvaluation);
+    NodeRuntime node = fixture.lead(NodeFixture.options(1).setApplyTimeoutMs(1_000));
+    fixture.stateMachineContext = tasks::add;
+    return node;
+  }
+
+  private void runTasks() {
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+      fixture.scheduler.run();
+    }
+  }
+
+  private void pass(int seconds) {
+    for (int i = 0; i < 10 * seconds; i++) {
+      fixture.scheduler.advance(SECOND / 10);
+    }
+  }
+
+  @Test
+  void aCommandThatExpiresDuringItsEvaluationIsAppendedAndReleasesItsBudgetOnce() {
+    NodeRuntime node = lead(() -> {});
+    long lastIndex = fixture.diskLast();
+    Future<Buffer> late = fixture.apply(node, "a");
+    pass(2);
+    assertThat(late.cause()).hasMessageContaining("may still be applied");
+    assertThat(node.proposalsInFlight()).isZero();
+
+    runTasks();
+
+    assertThat(node.core().appliedIndex()).isEqualTo(lastIndex + 1);
+    assertThat(node.proposalsInFlight()).isZero();
+    Future<Buffer> next = fixture.apply(node, "b");
+    assertThat(node.proposalsInFlight()).isOne();
+    runTasks();
+    assertThat(next.result()).hasToString("effects of b");
+  }
+
+  @Test
+  void aSlowEvaluationRaisesAnAlarmWithItsSubject() {
+    List<NodeRuntime> node = new ArrayList<>();
+    List<RaftAlarm> alarms = new ArrayList<>();
+    node.add(
+        lead(
+            () -> {
+              pass(7);
+              Future<RaftStatus> status = node.get(0).status();
+              fixture.scheduler.run();
+              alarms.addAll(status.result().getAlarms());
+            }));
+
+    fixture.apply(node.get(0), "a");
+    runTasks();
+
+    assertThat(alarms)
+        .filteredOn(alarm -> alarm.getCode().equals(RaftAlarm.STATE_MACHINE_SLOW))
+        .extracting(RaftAlarm::getText)
+        .singleElement()
+        .asString()
+        .contains("the handler of Deposit has not returned on the leader");
+  }
+
+  @Test
+  void anEvaluatedEnvelopeCannotBeForwarded() {
+    byte[] command = Envelope.allocate(Envelope.Kind.COMMAND, false, false, 1, 1, 1, 4);
+    CommandBodies.check(Envelope.ofUnsealed(command));
+
+    assertThatThrownBy(
+            () -> CommandBodies.check(Envelope.ofUnsealed(Envelope.evaluated(command, 0))))
+        .isInstanceOf(CorruptEntryException.class)
+        .hasMessageContaining("cannot be forwarded");
+  }
+
+  /** Restarts a member with a release that evaluates at version 1, or with the one before it. */
+  private static void deploy(MemberGroup group, String id, int version) {
+    group.fixtures.get(id).evaluating = version == 0 ? null : new Handlers(1, () -> {});
+    group.fixtures.get(id).applicationVersion = version;
+    group.restart(id);
+  }
+
+  private static void upgrade(MemberGroup group) {
+    for (String id : List.of("n1", "n2", "n3")) {
+      group.advance(10_000);
+      deploy(group, id, 1);
+    }
+  }
+
+  private static Message ofEarlierRelease(Message message) {
+    return message instanceof HeartbeatReply reply
+        ? new HeartbeatReply(
+            reply.term(),
+            reply.sentAtNanos(),
+            reply.clockNanos(),
+            reply.damagedTerm(),
+            reply.features(),
+            reply.windowBytes(),
+            reply.promiseNanos(),
+            LEVEL_WITHOUT_EVALUATION)
+        : message;
+  }
+
+  @Test
+  void aMemberOfAnEarlierReleaseKeepsTheGroupFromTheSwitchAndIsNamed() {
+    MemberGroup group = new MemberGroup();
+    group.network = (from, message) -> from.equals("n3") ? ofEarlierRelease(message) : message;
+    group.fixtures.values().forEach(each -> each.validator = command -> command.length() - 1);
+    upgrade(group);
+    group.advance(10_000);
+
+    assertThat(group.apply(group.leader(), "a").result()).hasToString("a");
+    assertThat(group.apply(group.leader(), "v1").cause())
+        .hasMessageContaining("n3 runs an earlier release of vertx-raft");
+
+    group.network = (from, message) -> message;
+    group.advance(1_000);
+    assertThat(group.apply(group.leader(), "b").result()).hasToString("effects of b");
+  }
+
+  private static boolean hasSwitch(NodeFixture member) {
+    return member.disk.stream()
+        .anyMatch(
+            entry ->
+                entry.type() == EntryType.ENVELOPE
+                    && Envelope.of(entry).kind() == Envelope.Kind.APPLICATION_VERSION);
+  }
+
+  @Test
+  void aCommandThatARolledBackLeaderAppendsAfterTheSwitchHasNoEffect() {
+    MemberGroup group = new MemberGroup();
+    NodeFixture third = group.fixtures.get("n3");
+    upgrade(group);
+    group.network = (from, message) -> message instanceof AppendEntries ? null : message;
+    group.advance(5_000);
+    String leader = group.leader();
+    String rolledBack = leader.equals("n1") ? "n2" : "n1";
+    deploy(group, rolledBack, 0);
+    group.advance(1_000);
+    // The followers receive the switch, but do not learn that it is committed.
+    group.network =
+        (from, message) ->
+            hasSwitch(third) || hasSwitch(group.fixtures.get(rolledBack)) ? null : message;
+    group.advance(10_000);
+    group.cutOff = leader;
+    group.network =
+        (from, message) ->
+            message instanceof AppendEntries
+                    || (from.equals("n3") && message instanceof PreVoteRequest)
+                ? null
+                : message;
+    for (int i = 0; i < 1_000 && !group.nodes.get(rolledBack).core().isLeader(); i++) {
+      group.advance(10);
+    }
+    group.apply(rolledBack, "unevaluated");
+    group.network = (from, message) -> message;
+    group.cutOff = null;
+    group.advance(20_000);
+
+    assertThat(third.disk).anyMatch(entry -> entry.type() == EntryType.COMMAND);
+    assertThat(group.apply(group.leader(), "a").result()).hasToString("effects of a");
+    group.advance(1_000);
+    assertThat(group.states.get("n3")).containsExactly("effects of a");
+  }
+}
