@@ -72,7 +72,8 @@ final class LivenessClock {
     for (int round = 0; round < ROUNDS_MAX && !isHopeless(); round++) {
       long progress = progress(horizon);
       long backlog = backlog();
-      long patienceMs = within * unitMs + (snapshotIsNeeded() ? snapshotPatienceMs() : 0);
+      long patienceMs =
+          within * unitMs + (snapshotIsNeeded() ? snapshotPatienceMs() : 0) + repairPatienceMs();
       long term = highestTerm();
       if (cluster.runUntil(condition, patienceMs)) {
         return true;
@@ -110,6 +111,16 @@ final class LivenessClock {
     return Math.max(0, forDiskMs)
         + (plan.members() + STALLS) * options.getChunkTimeoutMs()
         + PAUSE_AFTER_SOURCES_MS;
+  }
+
+  /** Returns the extra time for a repair, which applies nothing while its source's save hangs. */
+  private long repairPatienceMs() {
+    boolean mayWait =
+        plan.machines().stream().anyMatch(machine -> machine.saving().hangs() > 0)
+            && core.stream()
+                .anyMatch(
+                    node -> node.isRunning() && node.runtime().core().eligibility().isIsolated());
+    return mayWait ? plan.options().getSnapshots().getSaveTimeoutMs() : 0;
   }
 
   /** Returns whether the leader has compacted the next entry that a member of the core needs. */
