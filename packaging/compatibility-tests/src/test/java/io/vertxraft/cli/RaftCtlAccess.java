@@ -1,5 +1,7 @@
 package io.vertxraft.cli;
 
+import io.vertxraft.cli.impl.output.StandardStreams;
+import java.io.OutputStream;
 import java.util.Map;
 import picocli.CommandLine;
 
@@ -9,6 +11,17 @@ public final class RaftCtlAccess {
 
   public static CommandLine commandLine() {
     return RaftCtl.commandLine();
+  }
+
+  /** Returns a command line that writes its binary output, such as rows, to a stream. */
+  public static CommandLine commandLine(OutputStream out) {
+    return RaftCtl.commandLine(
+        new StandardStreams() {
+          @Override
+          public OutputStream out() {
+            return out;
+          }
+        });
   }
 
   /** Makes the environment supply the default values, and returns whether it is valid. */

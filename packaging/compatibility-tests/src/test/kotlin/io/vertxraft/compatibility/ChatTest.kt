@@ -20,10 +20,16 @@ import java.util.UUID
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.params.ParameterizedClass
+import org.junit.jupiter.params.provider.ValueSource
 
 /** A Kotlin service that uses only what the manual describes. */
-class ChatTest {
-  private val chat = TestModel.of(Chat.define(RaftModel.managed(Chat.State::class.java)))
+@ParameterizedClass(name = "transactional: {0}")
+@ValueSource(booleans = [false, true])
+class ChatTest(isTransactional: Boolean) {
+  private val state = Chat.State::class.java
+  private val chat =
+      TestModel.of(Chat.define(if (isTransactional) RaftModel.transactional(state) else RaftModel.managed(state)))
   private val now = Instant.parse("2027-01-02T08:00:00Z")
   private val lobby = RoomId(UUID(-1, 1))
   private val office = RoomId(UUID(1, 1))

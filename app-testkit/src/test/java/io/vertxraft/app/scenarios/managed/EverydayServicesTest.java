@@ -43,22 +43,35 @@ import java.time.YearMonth;
 import java.util.EnumSet;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services that use only what the manual describes, with the types that suit their domains. */
+@ParameterizedClass(name = "transactional: {0}")
+@ValueSource(booleans = {false, true})
 class EverydayServicesTest {
   private static final Instant NOW = Instant.parse("2026-12-31T23:00:00Z");
 
-  private static TestModel<RateLimiter.State> limiter() {
-    return TestModel.of(RateLimiter.define(RaftModel.managed(RateLimiter.State.class)));
+  private final boolean isTransactional;
+
+  EverydayServicesTest(boolean isTransactional) {
+    this.isTransactional = isTransactional;
   }
 
-  private static TestModel<ConfigurationStore.State> store() {
-    return TestModel.of(
-        ConfigurationStore.define(RaftModel.managed(ConfigurationStore.State.class)));
+  private <S> RaftModel<S> model(Class<S> state) {
+    return isTransactional ? RaftModel.transactional(state) : RaftModel.managed(state);
   }
 
-  private static TestModel<Leaderboard.State> leaderboard() {
-    return TestModel.of(Leaderboard.define(RaftModel.managed(Leaderboard.State.class)));
+  private TestModel<RateLimiter.State> limiter() {
+    return TestModel.of(RateLimiter.define(model(RateLimiter.State.class)));
+  }
+
+  private TestModel<ConfigurationStore.State> store() {
+    return TestModel.of(ConfigurationStore.define(model(ConfigurationStore.State.class)));
+  }
+
+  private TestModel<Leaderboard.State> leaderboard() {
+    return TestModel.of(Leaderboard.define(model(Leaderboard.State.class)));
   }
 
   private static Acquire search(long second) {

@@ -1,15 +1,15 @@
 package io.vertxraft.app.scenarios.transactional;
 
-import java.time.Duration;
-import io.vertxraft.app.Write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
+import io.vertxraft.app.Write;
 import io.vertxraft.app.testkit.ModelRelease;
 import io.vertxraft.app.testkit.TestModel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
