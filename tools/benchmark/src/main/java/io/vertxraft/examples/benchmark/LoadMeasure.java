@@ -82,6 +82,7 @@ final class LoadMeasure {
     boolean operation =
         switch (scenario.operation()) {
           case WRITE -> true;
+          case SLOW_WRITE -> false;
           case READ_INDEX -> library.can(ReadKind.READ_INDEX);
           case LEASE -> library.can(ReadKind.LEASE);
         };

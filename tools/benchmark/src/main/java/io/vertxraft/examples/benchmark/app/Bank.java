@@ -3,6 +3,8 @@ package io.vertxraft.examples.benchmark.app;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -24,12 +26,14 @@ enum Bank {
   MANAGED {
     @Override
     RaftModel<?> model() {
-      return RaftModel.managed(ManagedAccounts.class)
-          .write("open", Open.class, (s, open, ctx) -> open.into(s.accounts()::put))
-          .write(
-              "deposit",
-              Deposit.class,
-              (s, d, ctx) -> s.accounts().update(d.id(), old -> old.plus(1)).balance());
+      return define(RaftModel.managed(ManagedAccounts.class));
+    }
+  },
+
+  TRANSACTIONAL {
+    @Override
+    RaftModel<?> model() {
+      return define(RaftModel.transactional(ManagedAccounts.class));
     }
   };
 
@@ -52,13 +56,36 @@ enum Bank {
   /** Adds 1 to an account, and fails if it does not exist. */
   record Deposit(String id) implements Write<Long> {}
 
+  /** A {@link Deposit} whose handler first computes for a given CPU time. */
+  record SlowDeposit(String id, int micros) implements Write<Long> {
+    long into(ManagedAccounts state) {
+      // Elapsed time would include the turns of the other members on a shared core.
+      ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+      long end = threads.getCurrentThreadCpuTime() + micros * 1_000L;
+      while (threads.getCurrentThreadCpuTime() < end) {
+        Thread.onSpinWait();
+      }
+      return state.deposit(id);
+    }
+  }
+
   static final class JsonAccounts {
     final Map<String, Account> accounts = new TreeMap<>();
   }
 
-  record ManagedAccounts(StateMap<String, Account> accounts) {}
+  record ManagedAccounts(StateMap<String, Account> accounts) {
+    long deposit(String id) {
+      return accounts.update(id, old -> old.plus(1)).balance();
+    }
+  }
 
   abstract RaftModel<?> model();
+
+  private static RaftModel<?> define(RaftModel<ManagedAccounts> base) {
+    return base.write("open", Open.class, (s, open, ctx) -> open.into(s.accounts()::put))
+        .write("deposit", Deposit.class, (s, d, ctx) -> s.deposit(d.id()))
+        .write("slowDeposit", SlowDeposit.class, (s, d, ctx) -> d.into(s));
+  }
 
   static String id(int number) {
     return "account-" + number;

@@ -49,7 +49,8 @@ public final class StartCommand implements Callable<Integer> {
       names = "--state",
       defaultValue = "JSON",
       paramLabel = "KIND",
-      description = "JSON, or MANAGED, which earlier builds may lack (${DEFAULT-VALUE}).")
+      description =
+          "JSON, or MANAGED or TRANSACTIONAL, which earlier builds may lack (${DEFAULT-VALUE}).")
   private Bank bank;
 
   @Spec private CommandSpec spec;

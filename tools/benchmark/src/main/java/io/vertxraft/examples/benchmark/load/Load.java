@@ -135,6 +135,7 @@ public abstract class Load {
     pending.incrementAndGet();
     switch (plan.kind()) {
       case WRITE -> member.apply(command, completion);
+      case SLOW_WRITE -> member.applySlow(completion);
       case READ_INDEX -> member.read(ReadKind.READ_INDEX, completion);
       case LEASE -> member.read(ReadKind.LEASE, completion);
     }

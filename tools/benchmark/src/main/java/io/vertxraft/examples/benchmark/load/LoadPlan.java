@@ -21,10 +21,17 @@ public record LoadPlan(
   public enum Operation {
     /** Replicates a command. */
     WRITE,
+    /** Replicates a command whose handler computes for 100 microseconds. */
+    SLOW_WRITE,
     /** Reads with ReadIndex. */
     READ_INDEX,
     /** Reads by lease. */
-    LEASE
+    LEASE;
+
+    /** Returns whether it goes through the log. */
+    public boolean isWrite() {
+      return this == WRITE || this == SLOW_WRITE;
+    }
   }
 
   /** As one word, for the command line of a member. */

@@ -191,7 +191,7 @@ public final class Cluster implements AutoCloseable {
       result = result.plus(process.awaitResult());
     }
     // Some libraries pass reads to the state machine of the leader, so counts differ after those.
-    long applied = plan.kind() == LoadPlan.Operation.WRITE ? awaitSame(MEMBERS / 2 + 1) : 0;
+    long applied = plan.kind().isWrite() ? awaitSame(MEMBERS / 2 + 1) : 0;
     long allocatedBytes = 0;
     long heapBytes = 0;
     long snapshots = 0;
@@ -217,6 +217,17 @@ public final class Cluster implements AutoCloseable {
       nanos += time.applyAsLong(after.get(i)) - time.applyAsLong(before.get(i));
     }
     return nanos;
+  }
+
+  /** Returns the mean size of the latest commands in the leader's log. */
+  public double logBytesPerCommand() throws InterruptedException {
+    awaitLeader();
+    return Double.parseDouble(leading.get(0).ask(Words.LOG_BYTES));
+  }
+
+  /** Waits until every member has applied all commands, so that none is busy afterwards. */
+  public void awaitAllApplied() throws InterruptedException {
+    awaitSame(MEMBERS);
   }
 
   /** Returns the timelines of members that were started with {@link Timeline#PROPERTY}. */

@@ -43,7 +43,7 @@ public final class JavaCommand {
       Class<?> main,
       List<String> arguments) {
     List<Path> ownJars = library == Library.EARLIER ? earlierJars : List.of();
-    return of(List.of(library.libraries()), ownJars, options, main, arguments);
+    return of(library.libraries(), ownJars, options, main, arguments);
   }
 
   /**

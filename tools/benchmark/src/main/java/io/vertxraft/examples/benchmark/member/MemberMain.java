@@ -104,6 +104,8 @@ public final class MemberMain {
           answer(COLLECT, "");
         }
         case Words.TIMELINE -> answer(Words.TIMELINE, Timeline.OF_PROCESS.encode());
+        case Words.LOG_BYTES ->
+            answer(Words.LOG_BYTES, Double.toString(members.get(0).logBytesPerCommand()));
         case LOAD -> load(leaders(), LoadPlan.decode(words[1]));
         case PROBE -> probe.start(words[1], number -> answer(ACKNOWLEDGED, number));
         default -> throw new IllegalArgumentException("unknown command: " + line);

@@ -7,6 +7,7 @@ public final class Words {
   public static final String LEADER = "leader";
   public static final String USAGE = "usage";
   public static final String COLLECT = "collect";
+  public static final String LOG_BYTES = "log-bytes";
   public static final String LOAD = "load";
   public static final String OPENED = "opened";
   public static final String CLOSED = "closed";

@@ -57,6 +57,23 @@ public enum Library {
       EnumSet.allOf(ReadKind.class),
       false,
       "like ours, but with the jars that --earlier names"),
+  /** The bank in a managed model. */
+  MANAGED(
+      "managed",
+      "RaftApp, managed",
+      "io.vertxraft.examples.benchmark.app.BankPeer$Managed",
+      EnumSet.noneOf(ReadKind.class),
+      false,
+      "a RaftApp with its defaults, also for snapshots; every command is a deposit into one of"
+          + " 10,000 accounts, whatever the payload"),
+  /** The bank in a transactional model. */
+  TRANSACTIONAL(
+      "transactional",
+      "RaftApp, transactional",
+      "io.vertxraft.examples.benchmark.app.BankPeer$Transactional",
+      EnumSet.noneOf(ReadKind.class),
+      false,
+      "like managed, but only the leader runs the handlers"),
   /** SOFAJRaft. */
   JRAFT(
       "jraft",
@@ -147,9 +164,12 @@ public enum Library {
     return key;
   }
 
-  /** Returns its library directory. External programs use this project's libraries. */
-  public String libraries() {
-    return this == ETCD || this == FLOOR || isOurs() ? OURS.key : key;
+  /** Returns its library directories. External programs use this project's libraries. */
+  public List<String> libraries() {
+    if (this == MANAGED || this == TRANSACTIONAL) {
+      return List.of(OURS.key, "app");
+    }
+    return List.of(this == ETCD || this == FLOOR || isOurs() ? OURS.key : key);
   }
 
   /** Why it cannot be measured here, or the empty string. */
@@ -230,7 +250,9 @@ public enum Library {
 
   /** Starts a member of each group. Needs the library on the class path; blocks. */
   public List<RaftMember> start(MemberSetup setup) throws Exception {
-    Class<?> type = Class.forName(Library.class.getPackageName() + "." + className);
+    Class<?> type =
+        Class.forName(
+            className.contains(".") ? className : Library.class.getPackageName() + "." + className);
     if (!canHaveGroups()) {
       return List.of((RaftMember) type.getConstructor(MemberSetup.class).newInstance(setup));
     }

@@ -26,6 +26,16 @@ public interface RaftMember {
    */
   void apply(byte[] command, Completion completion);
 
+  /** Like {@link #apply}, with a command whose handler computes for 100 microseconds. */
+  default void applySlow(Completion completion) {
+    throw new UnsupportedOperationException("this library has no command that computes");
+  }
+
+  /** Returns the mean size of the latest commands in its log, with their framing. Blocks. */
+  default double logBytesPerCommand() {
+    return Double.NaN;
+  }
+
   /** Performs a read of the given kind. Does not block. */
   default void read(ReadKind kind, Completion completion) {
     throw new UnsupportedOperationException("this library has no " + kind + " read");

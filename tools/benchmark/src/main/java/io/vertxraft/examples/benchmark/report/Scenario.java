@@ -61,6 +61,7 @@ public record Scenario(
   public String title() {
     return switch (operation) {
           case WRITE -> "Commands of " + number(payloadBytes) + " B";
+          case SLOW_WRITE -> "Commands that compute";
           case READ_INDEX -> "Linearizable reads (ReadIndex)";
           case LEASE -> "Lease reads";
         }
