@@ -115,6 +115,7 @@ public class SnapshotOptions {
   @NumericOption(min = 1, max = 86_400_000)
   private long chunkTimeoutMs = DEFAULT_CHUNK_TIMEOUT_MS;
 
+  private boolean proportional = true;
   private boolean compressed = DEFAULT_COMPRESSED;
   private boolean fromFollowers = DEFAULT_FROM_FOLLOWERS;
 
@@ -124,13 +125,19 @@ public class SnapshotOptions {
   /** Copies options. */
   public SnapshotOptions(SnapshotOptions other) {
     TABLE.copy(other, this);
+    proportional = other.proportional;
     compressed = other.compressed;
     fromFollowers = other.fromFollowers;
   }
 
   /** Reads options from JSON; absent properties keep their defaults. */
   public SnapshotOptions(JsonObject json) {
-    SnapshotOptionsConverter.fromJson(READER.read(json), this);
+    JsonObject values = READER.read(json);
+    SnapshotOptionsConverter.fromJson(values, this);
+    // The setters of the triggers may have run after that of this option.
+    if (values.getValue("proportional") instanceof Boolean given) {
+      proportional = given;
+    }
   }
 
   /** Returns the JSON form that {@link #SnapshotOptions(JsonObject)} reads. */
@@ -172,10 +179,10 @@ public class SnapshotOptions {
     return entries;
   }
 
-  /** Sets {@link #getEntries()}. */
+  /** Sets {@link #getEntries()}, and turns {@link #isProportional()} off. */
   public SnapshotOptions setEntries(long entries) {
     this.entries = entries;
-    return this;
+    return setProportional(false);
   }
 
   /**
@@ -186,9 +193,24 @@ public class SnapshotOptions {
     return logBytes;
   }
 
-  /** Sets {@link #getLogBytes()}. */
+  /** Sets {@link #getLogBytes()}, and turns {@link #isProportional()} off. */
   public SnapshotOptions setLogBytes(long logBytes) {
     this.logBytes = logBytes;
+    return setProportional(false);
+  }
+
+  /**
+   * Returns whether the defaults of {@link #getEntries()} and {@link #getLogBytes()} also wait
+   * until the log has grown by the size of the last snapshot, while disk space is ample. The cost
+   * of a write then does not grow with the state. Other values of those options never wait.
+   */
+  public boolean isProportional() {
+    return proportional;
+  }
+
+  /** Sets {@link #isProportional()}. */
+  public SnapshotOptions setProportional(boolean proportional) {
+    this.proportional = proportional;
     return this;
   }
 

@@ -16,7 +16,7 @@ public final class LogSizes {
   private long total;
 
   /** Creates an instance that has seen no entry up to {@code index}. */
-  LogSizes(long index) {
+  public LogSizes(long index) {
     restart(index);
   }
 
@@ -30,7 +30,7 @@ public final class LogSizes {
   }
 
   /** Records the total size of the entries after the last one seen, up to {@code index}. */
-  void add(long index, long bytes) {
+  public void add(long index, long bytes) {
     lastIndex = index;
     total += bytes;
     if (index - indexes[count - 1] >= stride) {

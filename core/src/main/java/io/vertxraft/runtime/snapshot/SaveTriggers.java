@@ -1,10 +1,13 @@
 package io.vertxraft.runtime.snapshot;
 
+import static io.vertxraft.SnapshotOptions.DEFAULT_ENTRIES;
+import static io.vertxraft.SnapshotOptions.DEFAULT_LOG_BYTES;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.runtime.apply.LogSizes;
 import io.vertxraft.spi.RaftScheduler;
+import io.vertxraft.spi.Room;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,6 +21,14 @@ final class SaveTriggers {
 
   /** The maximum backoff while a follower waits, because it may be needed for a quorum. */
   private static final long WAIT_WANTED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** A proportional trigger waits only while so many snapshots would fit on the disk. */
+  private static final int SNAPSHOTS_OF_SPACE = 4;
+
+  /** A member with a low disk cannot save, so the wait must end well before that. */
+  private static final long SPARE_BYTES_MIN = 1024L * 1024 * 1024;
+
+  private static final int SPARE_PART_OF_DISK = 10;
 
   private final RaftScheduler scheduler;
   private final SnapshotOptions options;
@@ -104,8 +115,9 @@ final class SaveTriggers {
    * Returns why a snapshot is due at {@code appliedIndex}, or null if none is or a backoff applies.
    *
    * @param owed why one is needed regardless of the options, or null
+   * @param newestBytes the size of the newest snapshot
    */
-  String reason(long appliedIndex, String owed) {
+  String reason(long appliedIndex, String owed, long newestBytes, Room room) {
     if (stopped || retry != null) {
       return null;
     }
@@ -115,13 +127,26 @@ final class SaveTriggers {
     if (wanted) {
       return "a follower needs one";
     }
-    if (options.getEntries() > 0 && appliedIndex - newestIndex >= options.getEntries()) {
+    boolean waits = waitsForLog(newestBytes, room);
+    if (isReached(appliedIndex - newestIndex, options.getEntries(), DEFAULT_ENTRIES, waits)) {
       return format("%d entries since the last", appliedIndex - newestIndex);
     }
-    if (options.getLogBytes() > 0 && sizes.total() - newestSum >= options.getLogBytes()) {
+    if (isReached(sizes.total() - newestSum, options.getLogBytes(), DEFAULT_LOG_BYTES, waits)) {
       return format("%d bytes of log since the last", sizes.total() - newestSum);
     }
     return timeIsUp ? format("intervalMs = %d has elapsed", options.getIntervalMs()) : null;
+  }
+
+  /** See section 5.1.2 of the Raft thesis. */
+  private boolean waitsForLog(long newestBytes, Room room) {
+    long spare = Math.max(SPARE_BYTES_MIN, room.totalBytes() / SPARE_PART_OF_DISK);
+    return options.isProportional()
+        && sizes.total() - newestSum < newestBytes
+        && (room.usableBytes() - spare) / SNAPSHOTS_OF_SPACE >= newestBytes;
+  }
+
+  private static boolean isReached(long growth, long limit, long defaultLimit, boolean waits) {
+    return limit > 0 && growth >= limit && !(waits && limit == defaultLimit);
   }
 
   /**

@@ -26,6 +26,7 @@ final class SnapshotCatalog {
   private final Set<Long> publishing = new TreeSet<>();
 
   private List<SnapshotManifest> readable = List.of();
+  private long newestBytes;
 
   /** Snapshots that end before this index may hold a state that has diverged. */
   private long repairedIndex;
@@ -52,6 +53,7 @@ final class SnapshotCatalog {
                 || unreadable.contains(manifest.lastIndex())
                 || publishing.contains(manifest.lastIndex()));
     readable = List.copyOf(found);
+    newestBytes = found.isEmpty() ? 0 : found.get(0).bytes();
   }
 
   /** Returns the usable snapshots, newest first. */
@@ -67,6 +69,11 @@ final class SnapshotCatalog {
   /** Returns the last index of the newest usable snapshot, or 0. */
   long newestIndex() {
     return readable.isEmpty() ? 0 : readable.get(0).lastIndex();
+  }
+
+  /** Returns the size of the newest usable snapshot, or 0; in constant time. */
+  long newestBytes() {
+    return newestBytes;
   }
 
   /** Returns the last index of the oldest retained snapshot, or 0 if there are fewer than two. */

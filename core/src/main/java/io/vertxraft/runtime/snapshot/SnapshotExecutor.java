@@ -243,7 +243,8 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (stopped || save != null || unsupported != null) {
       return;
     }
-    String why = triggers.reason(savableIndex(), owed());
+    String why =
+        triggers.reason(savableIndex(), owed(), catalog.newestBytes(), parts.storage().room());
     if (why == null) {
       return;
     }
