@@ -102,11 +102,11 @@ class SnapshotDamageTest {
 
   /** What somebody does to the snapshot at index 20, and which file is to blame. */
   enum Damage {
-    FLIPPED_BIT("files/a", "its content has the SHA-256"),
+    FLIPPED_BIT("files/a", "its content has"),
     CUT_FILE("files/dir/b", "it has 3 bytes, the manifest says 7"),
     LONGER_FILE("files/a", "it has 8 bytes, the manifest says 7"),
     MISSING_FILE("files/a", "it is missing"),
-    SWAPPED_FILES("files/a", "its content has the SHA-256"),
+    SWAPPED_FILES("files/a", "its content has"),
     EXTRA_FILE("files/dir/c", "the manifest does not list it"),
     EXTRA_FILE_BESIDE("notes", "it does not belong to the snapshot"),
     LINK_TO_A_FILE("files/a", "it is a link or not a regular file"),

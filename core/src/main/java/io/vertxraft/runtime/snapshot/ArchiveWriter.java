@@ -73,7 +73,7 @@ final class ArchiveWriter implements BackupStream.Source {
                 return null;
               });
     } else if (files.hasNext()) {
-      file = new CheckedFile(files.next(), snapshot.manifest().lastIndex());
+      file = new CheckedFile(files.next(), snapshot);
       begin("files/" + file.name());
     } else {
       closed = true;

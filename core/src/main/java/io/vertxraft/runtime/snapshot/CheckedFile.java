@@ -5,10 +5,14 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.bytes.QuickChecksum;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.StorageException;
+import io.vertxraft.spi.StoredSnapshot;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * One sequential read of a snapshot file. The data is hashed as it is read, so a file that is read
@@ -17,24 +21,34 @@ import java.util.HexFormat;
 final class CheckedFile {
   private final SnapshotFile file;
   private final long lastIndex;
-  private final MessageDigest digest;
+  private final Check check;
   private long offset;
   private boolean over;
 
-  /**
-   * Creates a read that starts at the beginning of the file.
-   *
-   * @param lastIndex the snapshot's last index
-   */
-  CheckedFile(SnapshotFile file, long lastIndex) {
-    this(file, lastIndex, Digests.sha256(), 0);
+  /** Takes the content in order, and tells at its end whether it is right. */
+  private record Check(Consumer<byte[]> update, BooleanSupplier matches) {}
+
+  /** Creates a read that starts at the beginning of the file. */
+  CheckedFile(SnapshotFile file, StoredSnapshot snapshot) {
+    this(file, snapshot.manifest().lastIndex(), checkOf(file, snapshot), 0);
   }
 
-  private CheckedFile(SnapshotFile file, long lastIndex, MessageDigest digest, long offset) {
+  private CheckedFile(SnapshotFile file, long lastIndex, Check check, long offset) {
     this.file = file;
     this.lastIndex = lastIndex;
-    this.digest = digest;
+    this.check = check;
     this.offset = offset;
+  }
+
+  private static Check checkOf(SnapshotFile file, StoredSnapshot snapshot) {
+    if (snapshot instanceof QuickChecksum.Source verified) {
+      QuickChecksum sum = new QuickChecksum();
+      long expected = verified.quickChecksum(file.name());
+      return new Check(bytes -> sum.update(bytes, bytes.length), () -> sum.value() == expected);
+    }
+    MessageDigest digest = Digests.sha256();
+    return new Check(
+        digest::update, () -> HexFormat.of().formatHex(digest.digest()).equals(file.sha256()));
   }
 
   String name() {
@@ -58,7 +72,7 @@ final class CheckedFile {
   /** Returns a read that continues from the current offset; this one rejects further chunks. */
   CheckedFile rest() {
     over = true;
-    return new CheckedFile(file, lastIndex, digest, offset);
+    return new CheckedFile(file, lastIndex, check, offset);
   }
 
   /**
@@ -73,9 +87,9 @@ final class CheckedFile {
     if (piece.length() == 0) {
       throw damaged(format("is truncated at byte %d", offset));
     }
-    digest.update(piece.getBytes());
+    check.update().accept(piece.getBytes());
     offset += piece.length();
-    if (isAtEnd() && !HexFormat.of().formatHex(digest.digest()).equals(file.sha256())) {
+    if (isAtEnd() && !check.matches().getAsBoolean()) {
       throw damaged("does not match the manifest");
     }
   }

@@ -114,7 +114,7 @@ final class StoredReader implements SnapshotReader {
   }
 
   private CheckedFile begin(String name) {
-    CheckedFile file = new CheckedFile(described(name), manifest.lastIndex());
+    CheckedFile file = new CheckedFile(described(name), snapshot);
     begun.add(file);
     return file;
   }

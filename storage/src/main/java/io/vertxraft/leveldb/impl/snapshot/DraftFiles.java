@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.bytes.QuickChecksum;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,12 +33,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DraftFiles implements Closeable {
   private static final class Growing {
     final MessageDigest digest;
+    final QuickChecksum quick;
     long bytes;
 
     /** Known once the file is complete. */
     String sha256;
 
-    Growing(MessageDigest digest, long bytes) {
+    Growing(MessageDigest digest, QuickChecksum quick, long bytes) {
+      this.quick = quick;
       this.digest = digest;
       this.bytes = bytes;
     }
@@ -100,6 +104,7 @@ final class DraftFiles implements Closeable {
         Path path = SnapshotPaths.file(directory, name);
         FileTrees.write(open.get(path), path, content);
         file.digest.update(content);
+        file.quick.update(content, content.length);
         file.bytes += content.length;
         bytes.put(name, file.bytes);
         completeIfExpected(name, file);
@@ -137,7 +142,7 @@ final class DraftFiles implements Closeable {
     createDirectory(SnapshotPaths.file(directory, name).getParent());
     Path path = SnapshotPaths.file(directory, name);
     open.add(path, files.create(path));
-    Growing file = new Growing(Digests.sha256(), 0);
+    Growing file = new Growing(Digests.sha256(), new QuickChecksum(), 0);
     growing.put(name, file);
     return file;
   }
@@ -184,15 +189,15 @@ final class DraftFiles implements Closeable {
    *
    * @param durable whether it has been synced
    */
-  void adoptComplete(SnapshotFile wanted, boolean durable) {
-    Growing file = new Growing(null, wanted.bytes());
+  void adoptComplete(SnapshotFile wanted, QuickChecksum quick, boolean durable) {
+    Growing file = new Growing(null, quick, wanted.bytes());
     file.sha256 = wanted.sha256();
     adopt(wanted.name(), file, durable);
   }
 
   /** Resumes a partly received file. */
   void adoptBegun(String name, FileHash hash) {
-    adopt(name, new Growing(hash.digest(), hash.bytes()), false);
+    adopt(name, new Growing(hash.digest(), hash.quick(), hash.bytes()), false);
   }
 
   private void adopt(String name, Growing file, boolean durable) {
@@ -271,6 +276,13 @@ final class DraftFiles implements Closeable {
     growing.forEach(
         (name, file) -> sealed.add(new SnapshotFile(name, file.bytes, FileHash.hex(file.digest))));
     return sealed;
+  }
+
+  /** Returns the quick checksum of each sealed file, by its name. */
+  Map<String, Long> quickChecksums() {
+    Map<String, Long> sums = new HashMap<>();
+    growing.forEach((name, file) -> sums.put(name, file.quick.value()));
+    return sums;
   }
 
   /** Returns the directories to sync, children before parents, ending with the draft's own. */

@@ -1,6 +1,7 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.bytes.QuickChecksum;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
@@ -26,7 +27,11 @@ public final class FileHash implements Closeable {
   private final OpenFile open;
   private final long bytes;
   private final Sink sink;
-  private final MessageDigest digest = Digests.sha256();
+  private final QuickChecksum quick = new QuickChecksum();
+
+  /** Null if only the quick checksum is needed. */
+  private MessageDigest digest = Digests.sha256();
+
   private final ByteBuffer piece;
   private long done;
 
@@ -48,6 +53,16 @@ public final class FileHash implements Closeable {
     this(files, file, bytes -> {});
   }
 
+  /** Omits the SHA-256 hash; call before the first chunk. */
+  void onlyQuick() {
+    digest = null;
+  }
+
+  /** Returns the quick checksum of the chunks so far, which the caller may continue. */
+  QuickChecksum quick() {
+    return quick;
+  }
+
   /** Returns the length of the file when it was opened. */
   long bytes() {
     return bytes;
@@ -61,7 +76,10 @@ public final class FileHash implements Closeable {
       throw new FileSystemException(file.toString(), null, "it was truncated while it was read");
     }
     done += read;
-    digest.update(piece.array(), 0, read);
+    quick.update(piece.array(), read);
+    if (digest != null) {
+      digest.update(piece.array(), 0, read);
+    }
     piece.flip();
     sink.write(piece);
     return done == bytes;

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
+import io.vertxraft.impl.bytes.QuickChecksum;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
@@ -106,6 +107,7 @@ final class FileReuse implements Closeable {
     }
     String nature = "it does not match its manifest";
     boolean good = false;
+    QuickChecksum quick = hash.quick();
     try {
       if (hash.bytes() == wanted.bytes()) {
         if (!hash.step()) {
@@ -127,7 +129,7 @@ final class FileReuse implements Closeable {
       content.remove(wanted.name());
       content.prepare(wanted.name());
       files.move(unproven, SnapshotPaths.file(paths.receiving(), wanted.name()));
-      content.adoptComplete(wanted, true);
+      content.adoptComplete(wanted, quick, true);
     } else {
       LOG.log(
           System.Logger.Level.WARNING,

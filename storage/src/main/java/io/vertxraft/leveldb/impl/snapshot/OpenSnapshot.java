@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.bytes.QuickChecksum;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread.Lane;
 import io.vertxraft.spi.SnapshotChunk;
@@ -18,7 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** A pinned, published snapshot, which is verified before it can be read. */
-final class OpenSnapshot implements StoredSnapshot {
+final class OpenSnapshot implements StoredSnapshot, QuickChecksum.Source {
   private final GroupSnapshots group;
   private final Lane lane;
   private final SnapshotManifest manifest;
@@ -26,6 +27,7 @@ final class OpenSnapshot implements StoredSnapshot {
   private final Map<String, SnapshotFile> byName = new HashMap<>();
   private final OpenFiles open;
   private Future<Void> closed;
+  private volatile Map<String, Long> quickChecksums;
 
   /** Confined to the snapshot thread. */
   private boolean released;
@@ -46,7 +48,9 @@ final class OpenSnapshot implements StoredSnapshot {
 
   /** Verifies the whole snapshot, and unpins it if that fails. */
   Future<StoredSnapshot> verify() {
-    Verification verification = new Verification(group.files(), directory, manifest);
+    Verification verification =
+        new Verification(group.files(), directory, manifest)
+            .knowing(group.registry().quickChecksums(manifest.lastIndex()));
     SteppedTask<StoredSnapshot> work =
         new SteppedTask<>() {
           @Override
@@ -59,9 +63,19 @@ final class OpenSnapshot implements StoredSnapshot {
           }
         };
     work.repeat(verification::step);
-    work.then(() -> group.thread().opened(open));
+    work.then(
+        () -> {
+          quickChecksums = verification.quickChecksums();
+          group.registry().verified(manifest.lastIndex(), quickChecksums);
+          group.thread().opened(open);
+        });
     work.result(this);
     return group.submit(lane, "Opening a snapshot", work);
+  }
+
+  @Override
+  public long quickChecksum(String file) {
+    return quickChecksums.get(file);
   }
 
   @Override

@@ -56,7 +56,10 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
     then(() -> FileTrees.sync(files, content.directories()));
     repeat(this::claimName);
     then(this::rename);
-    then(() -> verification = new Verification(files, target, this.manifest));
+    then(
+        () ->
+            verification =
+                new Verification(files, target, this.manifest).knowing(content.quickChecksums()));
     repeat(() -> verification.step());
     then(() -> finish(this.manifest));
   }
@@ -109,7 +112,7 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
 
   private void finish(SnapshotManifest published) {
     if (renamed) {
-      group.registry().put(published);
+      group.registry().put(published, verification.quickChecksums());
     }
     content.published();
     result(published);

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb.impl.snapshot;
 import io.vertxraft.spi.SnapshotManifest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 final class PublishedSnapshots {
   private static final class Entry {
     final SnapshotManifest manifest;
+    Map<String, Long> quickChecksums = Map.of();
     int holders;
     boolean unwanted;
     boolean leaving;
@@ -37,6 +39,22 @@ final class PublishedSnapshots {
 
   synchronized void put(SnapshotManifest manifest) {
     entries.put(manifest.lastIndex(), new Entry(manifest));
+  }
+
+  /** Adds a snapshot that has just been verified. */
+  synchronized void put(SnapshotManifest manifest, Map<String, Long> quickChecksums) {
+    put(manifest);
+    verified(manifest.lastIndex(), quickChecksums);
+  }
+
+  /** Returns the quick checksums of a pinned snapshot; none until this process has verified it. */
+  synchronized Map<String, Long> quickChecksums(long lastIndex) {
+    return entries.get(lastIndex).quickChecksums;
+  }
+
+  /** Records the result of a verification. */
+  synchronized void verified(long lastIndex, Map<String, Long> quickChecksums) {
+    entries.get(lastIndex).quickChecksums = Map.copyOf(quickChecksums);
   }
 
   /** Pins a listed snapshot. Returns null if there is none. */

@@ -130,7 +130,7 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
       return false;
     }
     if (complete && hash.sha256Hex().equals(wanted.sha256())) {
-      content.adoptComplete(wanted, false);
+      content.adoptComplete(wanted, hash.quick(), false);
     } else if (begun) {
       content.adoptBegun(wanted.name(), hash);
     } else {

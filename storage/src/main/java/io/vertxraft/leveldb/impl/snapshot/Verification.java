@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -31,6 +32,10 @@ public final class Verification implements Closeable {
   private final Path directory;
   private final SnapshotManifest manifest;
   private final Visitor visitor;
+
+  /** The quick checksums of the files whose content has matched its hash, by name. */
+  private final Map<String, Long> proven = new HashMap<>();
+
   private ArrayDeque<SnapshotFile> left;
   private FileHash current;
 
@@ -48,6 +53,17 @@ public final class Verification implements Closeable {
 
   public Verification(FileCalls files, Path directory, SnapshotManifest manifest) {
     this(files, directory, manifest, file -> piece -> {});
+  }
+
+  /** Recognizes files by the quick checksums of content that has been hashed before. */
+  Verification knowing(Map<String, Long> checksums) {
+    proven.putAll(checksums);
+    return this;
+  }
+
+  /** Returns the quick checksums of all files, once they are verified. */
+  Map<String, Long> quickChecksums() {
+    return proven;
   }
 
   /**
@@ -119,6 +135,9 @@ public final class Verification implements Closeable {
   private void begin(SnapshotFile file) throws IOException {
     Path path = SnapshotPaths.file(directory, file.name());
     current = new FileHash(files, path, visitor.begin(file));
+    if (proven.containsKey(file.name())) {
+      current.onlyQuick();
+    }
     if (current.bytes() != file.bytes()) {
       throw SnapshotErrors.corrupt(
           path, format("it has %d bytes, the manifest says %d", current.bytes(), file.bytes()));
@@ -126,11 +145,16 @@ public final class Verification implements Closeable {
   }
 
   private void end(SnapshotFile file) throws IOException {
-    String sha256 = current.sha256Hex();
+    FileHash hash = current;
     close();
-    if (!sha256.equals(file.sha256())) {
+    Path path = SnapshotPaths.file(directory, file.name());
+    Long known = proven.putIfAbsent(file.name(), hash.quick().value());
+    String sha256 = known == null ? hash.sha256Hex() : file.sha256();
+    if (known != null && known != hash.quick().value()) {
+      throw SnapshotErrors.corrupt(path, "its content has changed since it was hashed");
+    } else if (!sha256.equals(file.sha256())) {
       throw SnapshotErrors.corrupt(
-          SnapshotPaths.file(directory, file.name()),
+          path,
           format("its content has the SHA-256 %s, the manifest says %s", sha256, file.sha256()));
     }
   }
