@@ -282,8 +282,5 @@ class EvaluationTest {
         .hasMessageContaining("pass the managed model to after");
     assertThatThrownBy(() -> TestModel.of(model).upgradeTo(managed))
         .hasMessageContaining("RaftModel.transactional");
-    commit();
-    assertThat(CommandRefusedException.in(follower.apply(unevaluated).await().get(0)))
-        .hasMessageContaining("has not evaluated the write");
   }
 }

@@ -70,23 +70,22 @@ public final class ModelStateMachine<S>
   private ModelStateMachine(Model<S> model, Replica<?> replica, Worker worker) {
     this.model = model;
     this.worker = worker;
-    use(replica, false);
+    use(replica);
   }
 
-  /** Continues with a replica, which is the initial one unless it comes from the group. */
-  private void use(Replica<?> next, boolean isFromGroup) {
+  private void use(Replica<?> next) {
     if (checksMutations && next.managed() != null) {
       next.managed().checkMutations();
     }
     lossOfModel = next.model().loss();
-    transactions = next.model().isTransactional() ? new Transactions(next, isFromGroup) : null;
+    transactions = next.model().isTransactional() ? new Transactions(next) : null;
     replica = next;
   }
 
   /** Makes a write throw {@link AssertionError} if it changes a managed value but not its row. */
   public ModelStateMachine<S> checkingMutations() {
     checksMutations = true;
-    use(replica, false);
+    use(replica);
     return this;
   }
 
@@ -211,7 +210,7 @@ public final class ModelStateMachine<S>
             .map(
                 converted -> {
                   lossOfLoad = null;
-                  use(converted, true);
+                  use(converted);
                   return null;
                 });
     return converting;
@@ -431,7 +430,7 @@ public final class ModelStateMachine<S>
         .map(
             loaded -> {
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
-              use(loaded, true);
+              use(loaded);
               return null;
             });
   }

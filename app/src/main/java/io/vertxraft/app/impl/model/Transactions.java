@@ -2,8 +2,6 @@ package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
-import io.vertxraft.CommandRefusedException;
-import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
@@ -17,15 +15,11 @@ final class Transactions {
 
   private final Replica<?> replica;
 
-  /** Whether the log or a snapshot has shown that the group is transactional. */
-  private boolean isConfirmed;
-
   /** Null unless this member has evaluated the latest entries. */
   private volatile Evaluator<?> evaluator;
 
-  Transactions(Replica<?> replica, boolean isConfirmed) {
+  Transactions(Replica<?> replica) {
     this.replica = replica;
-    this.isConfirmed = isConfirmed;
   }
 
   void restart() {
@@ -54,29 +48,17 @@ final class Transactions {
     if (command.isNotification()) {
       return NO_REPLY;
     } else if (!Effects.isIn(command.payloadView())) {
-      return unevaluated();
-    }
-    isConfirmed = true;
-    ManagedState.Version rows = evaluator == null ? null : evaluator.take(command);
-    if (rows == null) {
-      // Another member leads, and the fork would keep old rows on the heap.
-      evaluator = null;
-    }
-    return EffectsApplication.apply(replica, command, rows);
-  }
-
-  /** A member that was rolled back just before the switch may append a write behind it. */
-  private Buffer unevaluated() {
-    if (!isConfirmed) {
       throw new ConversionFailure(
           "the log has the writes of a model that runs on every member, but this one is"
               + " transactional: give it a higher version, and pass the managed model to after; the"
               + " data is unchanged",
           null);
     }
-    return new CommandRefusedException(
-            WriteHandler.FAILED,
-            "a leader with an earlier model has not evaluated the write, so it has no effect: retry")
-        .toReply();
+    ManagedState.Version rows = evaluator == null ? null : evaluator.take(command);
+    if (rows == null) {
+      // Another member leads, and the fork would keep old rows on the heap.
+      evaluator = null;
+    }
+    return EffectsApplication.apply(replica, command, rows);
   }
 }
