@@ -69,7 +69,8 @@ spec:
       containers:
         - name: shop
           image: shop:1
-          command: [java, -Xms512m, -Xmx512m, -XX:+ExitOnOutOfMemoryError, -cp, /opt/application.jar]
+          command: [java, -Xms512m, -Xmx512m, -XX:+ExitOnOutOfMemoryError, -XX:SharedArchiveFile=/opt/application.jsa,
+                    -cp, /opt/application.jar]
           args: [io.vertxraft.examples.cluster.ShopService]
           env:
             - name: POD_NAME

@@ -1,13 +1,23 @@
 package io.vertxraft.examples.kv;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppConsoleOptions;
+import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The manifest of an application, which takes all settings from variables. */
 abstract class ApplicationManifestContract extends ManifestContract {
@@ -53,5 +63,41 @@ abstract class ApplicationManifestContract extends ManifestContract {
         .endsWith("-cp", "/opt/application.jar");
     assertThat(start(manifest, 0).arguments()).containsExactly(entry.getName());
     assertThat(Path.of("Dockerfile.application")).content().contains(" /opt/application.jar");
+  }
+
+  @Test
+  @Tag("long")
+  void the_training_run_archives_the_classes_and_leaves_no_data(@TempDir Path directory)
+      throws Exception {
+    Path temporary = Files.createDirectory(directory.resolve("tmp"));
+    String archive = directory.resolve("application.jsa").toString();
+    String jar = manifest.jar().toAbsolutePath().toString();
+    Matcher prefix =
+        Pattern.compile("main=" + entry.getName() + " prefix=(\\w+)")
+            .matcher(manifest.instructions());
+    assertThat(prefix.find()).isTrue();
+
+    Launcher.of("./record-classes.sh", jar, entry.getName(), prefix.group(1), archive)
+        .environment(
+            Map.of(
+                "PATH",
+                    Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"),
+                "TMPDIR", temporary.toString(),
+                "RAFTCTL_JAR", Path.of("../../cli/target/raftctl.jar").toAbsolutePath().toString(),
+                "TRAINING_PORTS",
+                    Stream.generate(() -> "" + FreePorts.next()).limit(4).collect(joining(" "))))
+        .runChecked();
+
+    assertThat(temporary).isEmptyDirectory();
+    // Without its variables the application ends at once, which suffices to see its source.
+    assertThat(
+            Launcher.jdkTool("java")
+                .arguments("-XX:SharedArchiveFile=" + archive, "-Xlog:class+load", "-cp", jar)
+                .arguments(entry.getName())
+                .run(Duration.ofMinutes(1))
+                .output())
+        .contains(entry.getName() + " source: shared objects file");
+    assertThat(manifest.container().getJsonArray("command"))
+        .contains("-XX:SharedArchiveFile=/opt/application.jsa");
   }
 }
