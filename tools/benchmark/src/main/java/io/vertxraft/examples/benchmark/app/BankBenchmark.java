@@ -46,8 +46,8 @@ public final class BankBenchmark {
 
   /** Measures at this size, the throughput also at a tenth, and the managed pause at ten times. */
   void run(int entries) throws IOException, InterruptedException {
-    JsonObject json = measure(Bank.JSON, entries, Phase.values());
-    JsonObject managed = measure(Bank.MANAGED, entries, Phase.values());
+    JsonObject json = measure(Bank.JSON, entries, Phase.FILL, Phase.RESTART);
+    JsonObject managed = measure(Bank.MANAGED, entries, Phase.FILL, Phase.RESTART);
     header(entries, "JSON", "managed");
     row("longest write in a snapshot, ms", "pauseMs", json, managed, Target.atMost(0.1));
     row("  in the worst of five", "worstPauseMs", json, managed, null);
@@ -57,8 +57,8 @@ public final class BankBenchmark {
     row("writes per second", "writesPerSecond", json, managed, Target.atLeast(0.8));
 
     int few = Math.max(1, entries / 10);
-    JsonObject smallJson = measure(Bank.JSON, few, Phase.values());
-    JsonObject smallManaged = measure(Bank.MANAGED, few, Phase.values());
+    JsonObject smallJson = measure(Bank.JSON, few, Phase.FILL, Phase.RESTART);
+    JsonObject smallManaged = measure(Bank.MANAGED, few, Phase.FILL, Phase.RESTART);
     header(few, "JSON", "managed");
     row("writes per second", "writesPerSecond", smallJson, smallManaged, Target.atLeast(0.8));
 
@@ -66,15 +66,32 @@ public final class BankBenchmark {
     header(10 * entries, "a tenth", "managed");
     row("longest write in a snapshot, ms", "pauseMs", managed, large, Target.atMost(2));
     row("  in the worst of five", "worstPauseMs", managed, large, null);
+    if (Files.exists(BankMember.IO_COUNTERS)) {
+      growth(entries);
+    }
+  }
+
+  /** Compares the cost of the same writes in two states, one a hundred times the other. */
+  void growth(int entries) throws IOException, InterruptedException {
+    JsonObject small =
+        measure(Bank.MANAGED, Math.max(1, 3 * entries / 100), 2 * entries, Phase.GROWTH);
+    JsonObject large = measure(Bank.MANAGED, 3 * entries, 2 * entries, Phase.GROWTH);
+    header(3 * entries, "1 %", "managed");
+    row("bytes written per write", "bytesPerWrite", small, large, Target.atMost(2));
   }
 
   private JsonObject measure(Bank bank, int entries, Phase... phases)
+      throws IOException, InterruptedException {
+    return measure(bank, entries, seconds, phases);
+  }
+
+  private JsonObject measure(Bank bank, int entries, int load, Phase... phases)
       throws IOException, InterruptedException {
     Path home = Files.createTempDirectory(directory, "bank-benchmark");
     try {
       for (Phase phase : phases) {
         List<String> arguments =
-            Stream.of(phase, bank, entries, home, seconds).map(String::valueOf).toList();
+            Stream.of(phase, bank, entries, home, load).map(String::valueOf).toList();
         List<String> command =
             JavaCommand.of(List.of("ours", "app"), JVM, BankMember.class.getName(), arguments);
         Launcher.Result result =

@@ -1,6 +1,7 @@
 package io.vertxraft.examples.benchmark.app;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** One process of {@link BankBenchmark}: the only member of a group, and its callers. */
@@ -28,8 +30,13 @@ public final class BankMember {
     /** Opens the accounts; measures the heap and the longest write during snapshots. */
     FILL,
     /** Starts from the last snapshot; measures that, and then the throughput. */
-    RESTART
+    RESTART,
+    /** Opens the accounts; measures the bytes that a write causes, with default options. */
+    GROWTH
   }
+
+  /** Exists only on Linux. */
+  static final Path IO_COUNTERS = Path.of("/proc/self/io");
 
   private static final int OPENED_PER_WRITE = 1_000;
   private static final int SNAPSHOTS = 5;
@@ -51,7 +58,9 @@ public final class BankMember {
     this.figures = figures;
   }
 
-  /** Arguments: the phase, the bank, its entries, a directory, and the seconds of load. */
+  /**
+   * Arguments: the phase, the bank, its entries, a directory, and the seconds or writes of load.
+   */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[3], FIGURES);
     JsonObject figures =
@@ -61,10 +70,10 @@ public final class BankMember {
     BankMember member =
         new BankMember(Bank.valueOf(args[1]), Integer.parseInt(args[2]), Path.of(args[3]), figures);
     try {
-      if (Phase.valueOf(args[0]) == Phase.FILL) {
-        member.fill();
-      } else {
-        member.restart(Integer.parseInt(args[4]));
+      switch (Phase.valueOf(args[0])) {
+        case FILL -> member.fill();
+        case RESTART -> member.restart(Integer.parseInt(args[4]));
+        case GROWTH -> member.growth(Integer.parseInt(args[4]));
       }
       Files.writeString(file, figures.encode());
     } finally {
@@ -76,9 +85,7 @@ public final class BankMember {
     // A replica check would pause a JSON state too.
     start(new RaftOptions().setReplicaCheckIntervalMs(0));
     long empty = heap();
-    for (int from = 0; from < entries; from += OPENED_PER_WRITE) {
-      app.apply(new Bank.Open(from, Math.min(entries, from + OPENED_PER_WRITE))).await();
-    }
+    open();
     figures.put("heapMiB", (heap() - empty) / (1024.0 * 1024));
     double[] longestMs = new double[SNAPSHOTS];
     for (int i = 0; i < SNAPSHOTS; i++) {
@@ -90,6 +97,37 @@ public final class BankMember {
     figures.put("pauseMs", longestMs[SNAPSHOTS / 2]).put("worstPauseMs", longestMs[SNAPSHOTS - 1]);
     // Leaves no entries to replay.
     app.node().snapshot().await();
+  }
+
+  private void open() {
+    for (int from = 0; from < entries; from += OPENED_PER_WRITE) {
+      app.apply(new Bank.Open(from, Math.min(entries, from + OPENED_PER_WRITE))).await();
+    }
+  }
+
+  private void growth(int writes) throws IOException {
+    start(new RaftOptions());
+    open();
+    app.node().snapshot().await();
+    long before = written();
+    Promise<Void> sent = Promise.promise();
+    IntFunction<Future<?>> call =
+        number -> {
+          if (number == writes) {
+            sent.complete();
+          }
+          return deposit();
+        };
+    Callers unused = Callers.run(vertx, IN_FLIGHT, call, sent::future);
+    figures.put("bytesPerWrite", (written() - before) / (double) writes);
+  }
+
+  /** Returns the bytes that this process has passed to write calls. */
+  private static long written() throws IOException {
+    return Files.readAllLines(IO_COUNTERS).stream()
+        .filter(line -> line.startsWith("wchar:"))
+        .mapToLong(line -> Long.parseLong(line.substring("wchar:".length()).strip()))
+        .sum();
   }
 
   private void restart(int seconds) {

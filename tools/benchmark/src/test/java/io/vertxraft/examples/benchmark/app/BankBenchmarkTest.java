@@ -30,7 +30,8 @@ class BankBenchmarkTest {
     }
 
     JsonObject figures = new JsonObject(Files.readString(directory.resolve(BankMember.FIGURES)));
-    assertThat(figures.fieldNames()).contains("heapMiB", "worstPauseMs", "warmRestartMs");
+    assertThat(figures.fieldNames())
+        .contains("heapMiB", "worstPauseMs", "warmRestartMs", "bytesPerWrite");
     assertThat(figures.getDouble("pauseMs")).isPositive();
     assertThat(figures.getDouble("restartMs")).isPositive();
     assertThat(figures.getDouble("writesPerSecond")).isPositive();
