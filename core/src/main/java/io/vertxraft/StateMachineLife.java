@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.impl.state.ObservedState;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
@@ -19,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * holds its old state, on top of which the log would be replayed. It is rejected unless it reports
  * a durable applied index.
  */
-final class StateMachineLife extends DelegatingStateMachine implements ObservedState.Wrapper {
+final class StateMachineLife extends DelegatingStateMachine {
   /** Weak references to the instances in this process that have been used. */
   private static final Set<Key> USED = ConcurrentHashMap.newKeySet();
 
@@ -61,11 +60,6 @@ final class StateMachineLife extends DelegatingStateMachine implements ObservedS
       subject = wrapper.delegate();
     }
     return subject instanceof TypedAdapter<?, ?> adapter ? adapter.stateMachine() : subject;
-  }
-
-  @Override
-  public Object wrapped() {
-    return subject;
   }
 
   @Override

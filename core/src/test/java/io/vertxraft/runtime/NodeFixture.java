@@ -12,7 +12,6 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
-import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
@@ -38,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A node with a disk, a network and a clock that do what the test says. */
 public final class NodeFixture {
@@ -64,8 +64,8 @@ public final class NodeFixture {
   public List<ObservedState.Container> containers = List.of();
   public Transport.Receiver receiver;
 
-  /** What the next life finds inside its state machine; null for nothing. */
-  public EvaluatingState evaluating;
+  /** Wraps the state machine of the next start in one that evaluates, unless it is null. */
+  public UnaryOperator<StateMachine> evaluating;
 
   /** Replaces the validator of the state machine, unless it is null. */
   public CommandValidator validator;
@@ -146,7 +146,7 @@ public final class NodeFixture {
   public NodeRuntime create(RaftOptions options) {
     return new NodeRuntime(
         options,
-        new Current(),
+        evaluating == null ? new Current() : evaluating.apply(new Current()),
         new StateMachineContext() {
           @Override
           public Future<Executor> open() {
@@ -210,12 +210,7 @@ public final class NodeFixture {
   }
 
   /** Whatever state machine the test has put in place by now. */
-  private final class Current implements StateMachine, ObservedState, ObservedState.Wrapper {
-    @Override
-    public Object wrapped() {
-      return evaluating == null ? this : evaluating;
-    }
-
+  private final class Current implements StateMachine, ObservedState {
     @Override
     public List<Container> containers() {
       return containers;

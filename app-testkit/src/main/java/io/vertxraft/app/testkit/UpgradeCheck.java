@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -98,12 +99,18 @@ final class UpgradeCheck {
     return new UpgradeReport(changes, named(upgrade), named(rollback));
   }
 
-  /** Applies the checks with which a member of a transactional model starts. */
+  /** Applies the checks with which a member of a transactional model starts, and reads the rows. */
   private void checkLoad() {
     ModelStateMachine<?> machine = new ModelStateMachine<>(next, Worker.INLINE);
-    Throwable misfit = load(machine) ? machine.rehearse(machine.formatVersion()).cause() : null;
-    if (misfit != null) {
-      upgrade.put(STATE, misfit.getMessage());
+    if (load(machine)) {
+      machine
+          .rehearse(machine.formatVersion())
+          .map(
+              fits -> {
+                Optional.ofNullable(machine.rows()).ifPresent(rows -> rows.requireDecodable());
+                return fits;
+              })
+          .onFailure(misfit -> upgrade.put(STATE, misfit.getMessage()));
     }
   }
 

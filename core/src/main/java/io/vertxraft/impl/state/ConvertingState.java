@@ -14,11 +14,9 @@ public interface ConvertingState {
     }
   }
 
-  /** Returns the conversions of a state machine, also inside the library's own wrapper; or null. */
+  /** Returns the conversions of a state machine, also inside a wrapper; or null. */
   static ConvertingState of(Object stateMachine) {
-    return ObservedState.Wrapper.unwrap(stateMachine) instanceof ConvertingState converting
-        ? converting
-        : null;
+    return Wrapped.find(stateMachine, ConvertingState.class);
   }
 
   /**

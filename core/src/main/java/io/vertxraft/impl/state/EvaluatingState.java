@@ -26,11 +26,9 @@ public interface EvaluatingState {
   record Moment(
       long term, long timeMs, int applicationVersion, int formatVersion, int entryBytesMax) {}
 
-  /** Returns the evaluation of a state machine, also inside the library's own wrapper; or null. */
+  /** Returns the evaluation of a state machine, also inside a wrapper; or null. */
   static EvaluatingState of(Object stateMachine) {
-    return ObservedState.Wrapper.unwrap(stateMachine) instanceof EvaluatingState evaluating
-        ? evaluating
-        : null;
+    return Wrapped.find(stateMachine, EvaluatingState.class);
   }
 
   /**

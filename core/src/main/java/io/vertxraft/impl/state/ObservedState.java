@@ -1,6 +1,7 @@
 package io.vertxraft.impl.state;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Implemented by a state machine that reports on its state. The member polls it from the node's
@@ -16,20 +17,9 @@ public interface ObservedState {
   /** The size of a part of the state; the bytes are those of its encoded keys and values. */
   record Container(String name, long rows, long bytes) {}
 
-  /** A state machine that wraps the application's. */
-  interface Wrapper {
-    /** Returns the innermost state machine. */
-    Object wrapped();
-
-    /** Returns the state machine inside a wrapper, or else the given one. */
-    static Object unwrap(Object stateMachine) {
-      return stateMachine instanceof Wrapper wrapper ? wrapper.wrapped() : stateMachine;
-    }
-  }
-
   /** Returns the reports of a state machine, or {@link #NONE}. */
   static ObservedState of(Object stateMachine) {
-    return Wrapper.unwrap(stateMachine) instanceof ObservedState observed ? observed : NONE;
+    return Objects.requireNonNullElse(Wrapped.find(stateMachine, ObservedState.class), NONE);
   }
 
   /** Returns the text of the alarm {@code DATA_NOT_SAVED}, or null if there is no reason for it. */

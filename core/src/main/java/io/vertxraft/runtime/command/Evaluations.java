@@ -94,7 +94,10 @@ public final class Evaluations {
   private boolean isSliceDone;
   private boolean isDue;
 
-  /** Stays the same until the queue is empty, so that timers cannot hold it back for ever. */
+  /**
+   * Is never older than a queued command, and stays the same until the queue is empty, so that
+   * timers cannot hold it back for ever.
+   */
   private Moment moment;
 
   private long term;
@@ -174,6 +177,7 @@ public final class Evaluations {
       parts.probe().reached(Mark.DUPLICATE_NOT_EVALUATED);
       next.isVoid = true;
     }
+    moment = queue.isEmpty() ? null : moment;
     queue.add(next);
   }
 
@@ -363,8 +367,10 @@ public final class Evaluations {
     for (Queued each; (each = queue.poll()) != null; ) {
       parts.probe().reached(Mark.EVALUATION_ABANDONED);
       Rejected notLeader = Rejections.notLeader(parts.options(), core);
-      proposals.fail(
-          each.proposal, Rejections.inTerm(each.proposal.conditions.requiredTerm(), notLeader));
+      Proposal.Conditions conditions = each.proposal.conditions;
+      // The member that has forwarded a proposal knows whether its caller requires this term.
+      long callersTerm = conditions.passedOn() ? 0 : conditions.requiredTerm();
+      proposals.fail(each.proposal, Rejections.inTerm(callersTerm, notLeader));
     }
     proposals.flush();
     breakChain();

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.StateMachine;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.CorruptEntryException;
@@ -21,6 +24,7 @@ import io.vertxraft.runtime.NodeRuntime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 class EvaluationsTest {
@@ -32,7 +36,16 @@ class EvaluationsTest {
   /** The tasks of the state machine's context, which run only when the test says so. */
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
 
-  private record Handlers(int fromVersion, Runnable meanwhile) implements EvaluatingState {
+  private static class Handlers extends DelegatingStateMachine implements EvaluatingState {
+    private final int fromVersion;
+    private final Runnable meanwhile;
+
+    Handlers(StateMachine applier, int fromVersion, Runnable meanwhile) {
+      super(applier);
+      this.fromVersion = fromVersion;
+      this.meanwhile = meanwhile;
+    }
+
     @Override
     public boolean evaluatesAt(int applicationVersion) {
       return applicationVersion >= fromVersion;
@@ -59,7 +72,8 @@ class EvaluationsTest {
   }
 
   private NodeRuntime lead(Runnable duringEvaluation) {
-    fixture.evaluating = new Handlers(0, duringEvaluation);
+    fixture.evaluating =
+        applier -> new DelegatingStateMachine(new Handlers(applier, 0, duringEvaluation)) {};
     NodeRuntime node = fixture.lead(NodeFixture.options(1).setApplyTimeoutMs(1_000));
     fixture.stateMachineContext = tasks::add;
     return node;
@@ -121,6 +135,78 @@ class EvaluationsTest {
         .contains("the handler of Deposit has not returned on the leader");
   }
 
+  /** Has more due work than fits into two slices, and answers a command with its time. */
+  private static final class Timers extends Handlers {
+    private int due;
+
+    Timers(StateMachine applier) {
+      super(applier, 0, () -> {});
+    }
+
+    @Override
+    public long wakeAtMs() {
+      return due > 0 ? 1 : Long.MAX_VALUE;
+    }
+
+    @Override
+    public Buffer evaluateDue(Moment at) {
+      if (due == 0) {
+        return null;
+      }
+      due--;
+      return Buffer.buffer("timer");
+    }
+
+    @Override
+    public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
+      due = command.toString().equals("schedule") ? 4 * Slice.CALLS_MAX : 0;
+      return Buffer.buffer().appendLong(at.timeMs());
+    }
+  }
+
+  @Test
+  void aCommandBehindDueTimersGetsNoTimeFromBeforeItWasSent() {
+    fixture.evaluating = Timers::new;
+    NodeRuntime node = fixture.lead(NodeFixture.options(1));
+    fixture.stateMachineContext = tasks::add;
+    Future<Buffer> scheduled = fixture.apply(node, "schedule");
+    while (fixture.diskLast() < Slice.CALLS_MAX) {
+      if (!tasks.isEmpty()) {
+        tasks.remove().run();
+      }
+      fixture.scheduler.advance(SECOND / 100);
+    }
+    pass(2);
+
+    Future<Buffer> late = fixture.apply(node, "hold");
+    runTasks();
+
+    assertThat(late.result().getLong(0) - scheduled.result().getLong(0))
+        .isGreaterThanOrEqualTo(2_000);
+  }
+
+  @Test
+  void aForwardedCommandThatWaitsForItsEvaluationMayBeRetriedAfterATransfer() {
+    MemberGroup group = new MemberGroup();
+    upgrade(group);
+    group.advance(20_000);
+    String leader = group.leader();
+    NodeFixture leading = group.fixtures.get(leader);
+    Executor context = leading.stateMachineContext;
+    leading.stateMachineContext = tasks::add;
+    Future<Buffer> forwarded = group.apply("n3", "a");
+
+    group.nodes.get(leader).transferLeadership(leader.equals("n1") ? "n2" : "n1");
+    group.advance(500);
+    leading.stateMachineContext = context;
+    tasks.forEach(context::execute);
+    group.advance(2_000);
+
+    assertThat(forwarded.cause())
+        .isInstanceOfSatisfying(
+            Rejected.class, e -> assertThat(e.reason()).isEqualTo(Rejected.Reason.NOT_LEADER));
+  }
+
   @Test
   void anEvaluatedEnvelopeCannotBeForwarded() {
     byte[] command = Envelope.allocate(Envelope.Kind.COMMAND, false, false, 1, 1, 1, 4);
@@ -134,7 +220,8 @@ class EvaluationsTest {
 
   /** Restarts a member with a release that evaluates at version 1, or with the one before it. */
   private static void deploy(MemberGroup group, String id, int version) {
-    group.fixtures.get(id).evaluating = version == 0 ? null : new Handlers(1, () -> {});
+    group.fixtures.get(id).evaluating =
+        version == 0 ? null : applier -> new Handlers(applier, 1, () -> {});
     group.fixtures.get(id).applicationVersion = version;
     group.restart(id);
   }

@@ -243,7 +243,7 @@ public final class SimNode implements NodeProbe {
     runtime =
         new NodeRuntime(
             options,
-            isWitness ? stateMachine : ExposedStateMachine.of(stateMachine, application),
+            stateMachine,
             StateMachineContext.of(
                 application instanceof EvaluatingState && deployment.mayLag()
                     ? new LaggingContext(life.scheduler(), pace)

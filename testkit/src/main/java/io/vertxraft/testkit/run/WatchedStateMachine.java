@@ -8,13 +8,11 @@ import io.vertxraft.Command;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.StateMachine;
-import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.testkit.sim.SimLoop;
 import java.util.List;
 
 /** Wraps an application's state machine and checks the application's invariant. */
-final class WatchedStateMachine<S extends StateMachine> extends DelegatingStateMachine
-    implements ObservedState.Wrapper {
+final class WatchedStateMachine<S extends StateMachine> extends DelegatingStateMachine {
   private final S watched;
   private final Application<S> application;
   private final SimLoop loop;
@@ -75,11 +73,6 @@ final class WatchedStateMachine<S extends StateMachine> extends DelegatingStateM
     } catch (RuntimeException | AssertionError e) {
       loop.fail("INVARIANT", "the state machine's invariant does not hold: " + e.getMessage(), e);
     }
-  }
-
-  @Override
-  public Object wrapped() {
-    return ObservedState.Wrapper.unwrap(watched);
   }
 
   long stateHash() {

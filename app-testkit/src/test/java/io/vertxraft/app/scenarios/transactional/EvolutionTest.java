@@ -11,6 +11,7 @@ import io.vertxraft.app.testkit.ModelRelease;
 import io.vertxraft.app.testkit.TestModel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -316,6 +317,25 @@ class EvolutionTest {
         .hasMessageContaining("no record in the values of First");
     assertThatThrownBy(() -> RaftModel.managed(First.class).discard(Score.class, "total"))
         .hasMessageContaining("only to a transactional model");
+  }
+
+  record Priced(long points, String currency) {
+    Priced {
+      Objects.requireNonNull(currency, "currency");
+    }
+  }
+
+  record Strict(StateMap<String, Priced> scores) {}
+
+  @Test
+  void theReleaseCheckFindsANewComponentThatRejectsNull() {
+    RaftModel<Strict> strict =
+        RaftModel.transactional(Strict.class).writeVoid("run", Release.Run.class, (s, w, c) -> {});
+
+    assertThat(scored().test.release().check(strict).upgradeProblems())
+        .singleElement()
+        .asString()
+        .contains("a row of scores cannot be read", "currency");
   }
 
   @Test

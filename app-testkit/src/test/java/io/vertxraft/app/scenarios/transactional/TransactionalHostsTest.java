@@ -103,8 +103,6 @@ class TransactionalHostsTest {
     Map<String, ModelStateMachine<State>> machines = new TreeMap<>();
     SimHosts hosts =
         new SimHosts(1, 3, new RaftHostOptions())
-            // The oracles wrap the state machine, which hides that it evaluates.
-            .withoutOracles()
             .stateMachines(
                 (nodeId, groupId) -> {
                   machines.put(nodeId, new ModelStateMachine<>(model, Worker.INLINE));

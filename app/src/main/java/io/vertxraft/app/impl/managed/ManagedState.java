@@ -218,6 +218,13 @@ public final class ManagedState<S> implements RowChanges {
     }
   }
 
+  /** Decodes every row, and throws an {@link IllegalStateException} for the first that fails. */
+  public void requireDecodable() {
+    for (int i = 0; i < tables.length; i++) {
+      new ManagedMap<>(new Rows(this, i)).forEach((key, value) -> {});
+    }
+  }
+
   /** Returns a sum over all rows, to which an empty container adds nothing. */
   public long checksum() {
     long sum = 0;

@@ -378,6 +378,11 @@ public final class ModelStateMachine<S>
     return StateChecks.difference(replica, other.replica);
   }
 
+  /** Returns the rows of a managed or transactional state; otherwise null. */
+  public ManagedState<?> rows() {
+    return replica.managed();
+  }
+
   /** Returns how often a JSON state refers again to a mutable object. */
   public long repeats() throws IOException {
     return StateChecks.repeats(replica);
