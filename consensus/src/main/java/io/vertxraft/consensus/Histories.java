@@ -157,6 +157,9 @@ public final class Histories {
 
   /** Returns the voters of priority 0 that must lead, because only they have awaited entries. */
   public List<String> neededToLead() {
+    if (ahead.isEmpty()) {
+      return List.of();
+    }
     Priorities priorities = state.eligibility().priorities();
     return awaited().stream()
         .map(peer -> ahead.get(peer).history())
@@ -257,6 +260,9 @@ public final class Histories {
 
   /** Returns the peers that have reported committed entries which the local log lacks. */
   public List<String> awaited() {
+    if (ahead.isEmpty()) {
+      return List.of();
+    }
     LogHistory own = own();
     return ahead.keySet().stream()
         .filter(peer -> !own.containsMarkOf(ahead.get(peer).history()))

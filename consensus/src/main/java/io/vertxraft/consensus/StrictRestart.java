@@ -84,7 +84,9 @@ public final class StrictRestart {
    */
   public List<String> awaited() {
     if (!isPending) {
-      return reports.keySet().stream().filter(id -> !isHeld(reports.get(id))).toList();
+      return reports.isEmpty()
+          ? List.of()
+          : reports.keySet().stream().filter(id -> !isHeld(reports.get(id))).toList();
     }
     Set<String> voters = otherVoters();
     Set<String> answered = voters.equals(surveyed) ? confirmed : reports.keySet();

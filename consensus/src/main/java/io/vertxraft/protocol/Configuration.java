@@ -66,6 +66,9 @@ public final class Configuration {
 
   /** Returns all members: the voters of both halves, then the learners. */
   public Set<String> members() {
+    if (outgoing.isEmpty() && learners.isEmpty()) {
+      return voters;
+    }
     Set<String> all = new LinkedHashSet<>(voters);
     all.addAll(outgoing);
     all.addAll(learners);

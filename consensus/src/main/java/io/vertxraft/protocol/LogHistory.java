@@ -53,6 +53,9 @@ public record LogHistory(Lineage lineage, long lastIndex, long markIndex) {
 
   /** Returns the first index at which the logs are known to differ, or {@link #NO_FORK}. */
   public long forkIndex(LogHistory other) {
+    if (lineage.equals(other.lineage)) {
+      return NO_FORK;
+    }
     List<Lineage.Term> mine = lineage.terms();
     List<Lineage.Term> theirs = other.lineage.terms();
     if (mine.isEmpty() || theirs.isEmpty()) {
