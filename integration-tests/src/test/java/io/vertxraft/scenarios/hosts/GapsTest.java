@@ -3,6 +3,8 @@ package io.vertxraft.scenarios.hosts;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.assertRejected;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.inZones;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.started;
+import static io.vertxraft.scenarios.hosts.OperatedHosts.createGroups;
+import static io.vertxraft.scenarios.hosts.OperatedHosts.id;
 import static io.vertxraft.scenarios.hosts.OperatedHosts.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +22,8 @@ import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The registry's leader compares the groups with its record. */
 class GapsTest {
@@ -85,6 +89,30 @@ class GapsTest {
     assertRejected(hosts, hosts.api("n1").setReplicaCount("h", 3), Reason.GROUP_NOT_FOUND, "'h'");
     assertThat(hosts.failureOf(hosts.api("n1").setReplicaCount("g", 0)))
         .hasMessageContaining("expected 1 to 9");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aChangeThatTheLeadersOwnReplicaHasMissedIsReported(boolean isStopped) {
+    hosts = started(1, 5);
+    createGroups(hosts, 40, "n1", "n2", "n3", "n4", "n5");
+    assertNone();
+    String judge = hosts.leader(Roster.REGISTRY).nodeId();
+    List<String> others =
+        hosts.hosts().stream().map(SimHost::nodeId).filter(id -> !id.equals(judge)).toList();
+    String group = id(0);
+    hosts.await(hosts.api(judge).stopReplica(group));
+    hosts.traffic().drop(sent -> group.equals(sent.groupId()) && sent.to().equals(judge));
+    if (!isStopped) {
+      hosts.await(hosts.api(judge).startReplica(group));
+    }
+    hosts.run(5_000);
+
+    MembershipChange change = new MembershipChange().remove(others.get(0));
+    hosts.await(hosts.api(others.get(1)).replica(group).changeMembership(change));
+
+    assertThat(leader().registry().gaps())
+        .containsExactly(new Gap(Kind.FEW_REPLICAS, 1, List.of(group)));
   }
 
   @Test

@@ -2,13 +2,16 @@ package io.vertxraft.runtime.host.listing;
 
 import io.vertx.core.Future;
 import io.vertxraft.GroupInfo;
+import io.vertxraft.NodeState;
 import io.vertxraft.RegistryStatus.Gap;
 import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.impl.host.Placement;
 import io.vertxraft.impl.host.ShardSet;
+import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.Replica;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -19,8 +22,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Compares the groups with what the registry records, on the registry's leader. It wakes no group.
- * Confined to the host's context.
+ * Compares the groups with what the registry records, on the registry's leader. It wakes no group,
+ * and lists the replicas of all nodes only if its own do not suffice. Confined to the host's
+ * context.
  */
 public final class Gaps {
   private static final int PAUSE_TIMEOUTS = 5;
@@ -37,6 +41,15 @@ public final class Gaps {
   /** With fewer voters, a group depends on each of its nodes anyway. */
   private static final int VOTERS_MIN = 3;
 
+  /**
+   * A registered group.
+   *
+   * @param voters its voters once the change in progress has ended; none if they are not known
+   * @param wanted the number in the registry, or 0
+   * @param mayRecord whether the registry may take that number from the voters
+   */
+  private record Group(String id, List<String> voters, int wanted, boolean mayRecord) {}
+
   private final HostParts parts;
   private final Registry registry;
   private final GroupCensus census;
@@ -52,6 +65,9 @@ public final class Gaps {
   /** The ticks that this host has waited as the judge before its first comparison. */
   private int waited;
 
+  /** The ticks that this host has been the judge since all its replicas last had a leader. */
+  private long sinceLed;
+
   public Gaps(HostParts parts, Registry registry, GroupCensus census) {
     this.parts = parts;
     this.registry = registry;
@@ -65,7 +81,9 @@ public final class Gaps {
 
   /** Runs once per election timeout. */
   public void tick() {
+    sinceLed++;
     if (!isJudge()) {
+      sinceLed = 0;
       found = List.of();
       pause = 0;
       waited = 0;
@@ -74,7 +92,8 @@ public final class Gaps {
       waited++;
     } else if (round.isComplete() && (--pause <= 0 || parts.roster().isNewerThan(compared))) {
       compared = parts.roster();
-      round = census.take().compose(this::compare);
+      List<Group> local = localGroups();
+      round = local == null ? census.take().compose(this::compareListed) : compare(local);
     }
   }
 
@@ -92,11 +111,54 @@ public final class Gaps {
     return registry.leads() && parts.roster().isComplete();
   }
 
-  private Future<?> compare(GroupCensus.Result all) {
+  /**
+   * Returns the groups as the local replicas know them, or null if other nodes must be asked. A
+   * replica without a leader may have missed a change, so it counts only for as long as a restart
+   * may take.
+   */
+  private List<Group> localGroups() {
+    List<Group> groups = new ArrayList<>();
+    boolean areLed = true;
+    for (String id : registry.groupIds()) {
+      Replica replica = parts.replicas().get(id);
+      ReplicaView view = replica == null ? null : replica.view();
+      int wanted = registry.wanted(id);
+      if (view == null || wanted == 0 || !isFollowing(view)) {
+        return null;
+      }
+      areLed &= view.leaderId() != null;
+      groups.add(new Group(id, ReplicaRow.nextVoters(view), wanted, false));
+    }
+    if (areLed) {
+      sinceLed = 0;
+    }
+    return sinceLed <= groups.size() / OPENED_PER_TIMEOUT ? groups : null;
+  }
+
+  /** Returns whether a replica learns of membership changes, or will once it is open. */
+  private static boolean isFollowing(ReplicaView view) {
+    return view.failure() == null
+        && (view.state() == NodeState.STARTING
+            || (view.state() == NodeState.RUNNING && view.configuration().isKnown()));
+  }
+
+  private Future<?> compareListed(GroupCensus.Result all) {
     if (!isJudge()) {
       return Future.succeededFuture();
     }
-    pause = PAUSE_TIMEOUTS + all.groups().size() / GROUPS_PER_FURTHER_TIMEOUT;
+    List<Group> groups = new ArrayList<>();
+    for (GroupInfo group : all.groups()) {
+      String id = group.groupId();
+      if (registry.hasGroup(id)) {
+        groups.add(
+            new Group(id, group.quorum().nextVoters(), registry.wanted(id), mayRecord(group)));
+      }
+    }
+    return compare(groups);
+  }
+
+  private Future<?> compare(List<Group> groups) {
+    pause = PAUSE_TIMEOUTS + groups.size() / GROUPS_PER_FURTHER_TIMEOUT;
     Map<Kind, List<String>> ids = new EnumMap<>(Kind.class);
     BiConsumer<Kind, String> add =
         (kind, id) -> ids.computeIfAbsent(kind, none -> new ArrayList<>()).add(id);
@@ -104,16 +166,17 @@ public final class Gaps {
     Placement placement = parts.conditions().placement();
     Map<List<String>, Optional<Kind>> byVoters = new HashMap<>();
     List<Future<?>> records = new ArrayList<>();
-    for (GroupInfo group : all.groups()) {
-      String id = group.groupId();
-      List<String> voters = group.quorum().nextVoters();
-      if (voters.isEmpty() || !registry.hasGroup(id)) {
+    for (Group group : groups) {
+      String id = group.id();
+      List<String> voters = group.voters();
+      if (voters.isEmpty()) {
         continue;
       }
-      int wanted = registry.wanted(id);
-      if (voters.size() < wanted) {
+      if (voters.size() < group.wanted()) {
         add.accept(Kind.FEW_REPLICAS, id);
-      } else if (wanted == 0 && mayRecord(group) && records.size() < RECORDS_PER_ROUND_MAX) {
+      } else if (group.wanted() == 0
+          && group.mayRecord()
+          && records.size() < RECORDS_PER_ROUND_MAX) {
         records.add(registry.wantInitially(id, voters.size()));
       }
       byVoters

@@ -90,6 +90,14 @@ public record ReplicaRow(
     return view.configuration().isChanging() || view.committed().isChanging();
   }
 
+  /** Returns the voters that the group has once the change in progress has ended. */
+  static List<String> nextVoters(ReplicaView view) {
+    return view.configuration().members().stream()
+        .filter(member -> member.wish() == MembershipEntry.Seat.VOTER)
+        .map(MembershipEntry.Member::id)
+        .toList();
+  }
+
   private static GroupInfo.Quorum quorum(
       NodeLiveness nodes, String self, ReplicaView view, Map<String, String> conditions) {
     List<List<String>> sets =
@@ -100,11 +108,6 @@ public record ReplicaRow(
             .filter(set -> !set.isEmpty())
             .distinct()
             .map(List::copyOf)
-            .toList();
-    List<String> next =
-        view.configuration().members().stream()
-            .filter(member -> member.wish() == MembershipEntry.Seat.VOTER)
-            .map(MembershipEntry.Member::id)
             .toList();
     List<String> ineligible =
         view.configuration().members().stream()
@@ -117,7 +120,7 @@ public record ReplicaRow(
             .toList();
     return new GroupInfo.Quorum(
         sets,
-        next,
+        nextVoters(view),
         conditions,
         isChanging(view),
         view.ready(),

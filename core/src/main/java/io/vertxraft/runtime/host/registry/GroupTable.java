@@ -42,6 +42,14 @@ final class GroupTable {
     return all(groupId).stream().filter(Registration::occupies).toList();
   }
 
+  /** Returns the ids that have {@link #occupants}. */
+  List<String> occupied() {
+    return groups.entrySet().stream()
+        .filter(each -> each.getValue().stream().anyMatch(Registration::occupies))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /** Returns the ids that have a group in the phase {@code ENDING}. */
   Set<String> ending() {
     return ending;

@@ -181,6 +181,11 @@ public final class Registry {
     return !server.state().table().occupants(groupId).isEmpty();
   }
 
+  /** Returns the ids of the groups that the local replica records, in order. */
+  public List<String> groupIds() {
+    return server.state().table().occupied();
+  }
+
   /** Returns how many voters a group should have, by the local replica; 0 if that is not known. */
   public int wanted(String groupId) {
     return server.state().table().wanted(groupId);
