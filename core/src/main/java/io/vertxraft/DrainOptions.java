@@ -26,6 +26,9 @@ public class DrainOptions {
   @NumericOption(max = 7L * 86_400_000)
   private long waitMs = DEFAULT_WAIT_MS;
 
+  @NumericOption(max = 9)
+  private int replicaCount;
+
   /** Creates default options. */
   public DrainOptions() {}
 
@@ -34,6 +37,7 @@ public class DrainOptions {
     nodeId = other.nodeId;
     dryRun = other.dryRun;
     waitMs = other.waitMs;
+    replicaCount = other.replicaCount;
   }
 
   /**
@@ -46,12 +50,17 @@ public class DrainOptions {
     nodeId = values.getString("nodeId", nodeId);
     dryRun = values.getBoolean("dryRun", dryRun);
     waitMs = values.getLong("waitMs", waitMs);
+    replicaCount = values.getInteger("replicaCount", replicaCount);
   }
 
   /** Returns the JSON form that {@link #DrainOptions(JsonObject)} reads. */
   public JsonObject toJson() {
     return JsonLists.withoutNulls(
-        new JsonObject().put("nodeId", nodeId).put("dryRun", dryRun).put("waitMs", waitMs));
+        new JsonObject()
+            .put("nodeId", nodeId)
+            .put("dryRun", dryRun)
+            .put("waitMs", waitMs)
+            .put("replicaCount", replicaCount));
   }
 
   /**
@@ -103,6 +112,20 @@ public class DrainOptions {
   /** Sets {@linkplain #getWaitMs() the time to wait}. */
   public DrainOptions setWaitMs(long waitMs) {
     this.waitMs = waitMs;
+    return this;
+  }
+
+  /**
+   * Returns the number of voters that a rebalance records for every group that has a lower one,
+   * before it adds the missing replicas. With 0, the default, the numbers stay as they are.
+   */
+  public int getReplicaCount() {
+    return replicaCount;
+  }
+
+  /** Sets {@linkplain #getReplicaCount() the least number of voters}. */
+  public DrainOptions setReplicaCount(int replicaCount) {
+    this.replicaCount = replicaCount;
     return this;
   }
 

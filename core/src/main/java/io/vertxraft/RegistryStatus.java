@@ -63,7 +63,11 @@ public record RegistryStatus(List<String> voters, String leaderId, List<Gap> gap
     /** The loss of one zone would cost it its quorum, which a rebalance can change. */
     ONE_ZONE,
     /** Likewise, but the cluster has no node in a better zone. This raises no alarm. */
-    FEW_ZONES
+    FEW_ZONES,
+    /**
+     * It has one voter, as recorded, although the cluster could hold three. This raises no alarm.
+     */
+    SINGLE_COPY
   }
 
   /**

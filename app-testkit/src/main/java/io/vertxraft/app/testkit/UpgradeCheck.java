@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -102,15 +101,15 @@ final class UpgradeCheck {
   /** Applies the checks with which a member of a transactional model starts, and reads the rows. */
   private void checkLoad() {
     ModelStateMachine<?> machine = new ModelStateMachine<>(next, Worker.INLINE);
-    if (load(machine)) {
-      machine
-          .rehearse(machine.formatVersion())
-          .map(
-              fits -> {
-                Optional.ofNullable(machine.rows()).ifPresent(rows -> rows.requireDecodable());
-                return fits;
-              })
-          .onFailure(misfit -> upgrade.put(STATE, misfit.getMessage()));
+    Throwable misfit = load(machine) ? machine.rehearse(machine.formatVersion()).cause() : null;
+    if (misfit != null) {
+      upgrade.put(STATE, misfit.getMessage());
+    } else if (machine.rows() != null) {
+      try {
+        machine.rows().requireDecodable();
+      } catch (IllegalStateException e) {
+        upgrade.put(STATE, e.getMessage());
+      }
     }
   }
 

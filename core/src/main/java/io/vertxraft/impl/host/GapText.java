@@ -16,6 +16,7 @@ public final class GapText {
       case MISSING_SHARD -> groups + (isOne ? " is" : " are") + " missing from the store";
       case FEW_REPLICAS -> groups + (isOne ? " lacks" : " lack") + " a replica";
       case ONE_ZONE, FEW_ZONES -> groups + (isOne ? " depends" : " depend") + " on one zone";
+      case SINGLE_COPY -> groups + (isOne ? " has" : " have") + " a single copy";
     };
   }
 
@@ -28,11 +29,10 @@ public final class GapText {
               "Restore it from a backup with 'raftctl groups restore %s FILE', or create it empty with 'raftctl groups create %1$s'.",
               first);
       case FEW_REPLICAS ->
-          format(
-              "Add a member with 'raftctl members add --group %s', or record the lower number with 'raftctl groups set-replica-count'.",
-              first);
+          "Add the missing replicas with 'raftctl nodes rebalance', or record the lower number with 'raftctl groups set-replica-count'.";
       case ONE_ZONE -> "Run 'raftctl nodes rebalance' to spread the voters over the zones.";
       case FEW_ZONES -> "Add nodes in further zones, and run 'raftctl nodes rebalance'.";
+      case SINGLE_COPY -> "Run 'raftctl nodes rebalance --replicas 3' to add copies.";
     };
   }
 }

@@ -83,7 +83,9 @@ public final class NodeAlarms {
 
   private String gaps() {
     List<RegistryStatus.Gap> avoidable =
-        gaps.current().stream().filter(gap -> gap.kind() != RegistryStatus.Kind.FEW_ZONES).toList();
+        gaps.current().stream()
+            .filter(gap -> gap.kind().compareTo(RegistryStatus.Kind.FEW_ZONES) < 0)
+            .toList();
     return avoidable.isEmpty()
         ? null
         : avoidable.stream().map(GapText::problem).collect(Collectors.joining("; "))
