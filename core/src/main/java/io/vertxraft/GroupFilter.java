@@ -29,6 +29,7 @@ public class GroupFilter {
   private String nodeId;
   private String leaderId;
   private boolean readOnly;
+  private boolean fragile;
   private boolean local;
   private boolean worstFirst;
   private String after;
@@ -47,6 +48,7 @@ public class GroupFilter {
     nodeId = other.nodeId;
     leaderId = other.leaderId;
     readOnly = other.readOnly;
+    fragile = other.fragile;
     local = other.local;
     worstFirst = other.worstFirst;
     after = other.after;
@@ -67,6 +69,7 @@ public class GroupFilter {
     nodeId = values.getString("nodeId", nodeId);
     leaderId = values.getString("leaderId", leaderId);
     readOnly = values.getBoolean("readOnly", readOnly);
+    fragile = values.getBoolean("fragile", fragile);
     local = values.getBoolean("local", local);
     worstFirst = values.getBoolean("worstFirst", worstFirst);
     after = values.getString("after", after);
@@ -83,6 +86,7 @@ public class GroupFilter {
             .put("nodeId", nodeId)
             .put("leaderId", leaderId)
             .put("readOnly", readOnly)
+            .put("fragile", fragile)
             .put("local", local)
             .put("worstFirst", worstFirst)
             .put("after", after)
@@ -170,6 +174,20 @@ public class GroupFilter {
   /** Sets {@linkplain #isReadOnly() whether to list only those groups}. */
   public GroupFilter setReadOnly(boolean readOnly) {
     this.readOnly = readOnly;
+    return this;
+  }
+
+  /**
+   * Returns whether to list only the groups that tolerate no failure by their placement: they have
+   * fewer than three voters, or depend on one zone. A cluster of fewer than three nodes has none.
+   */
+  public boolean isFragile() {
+    return fragile;
+  }
+
+  /** Sets {@linkplain #isFragile() whether to list only those groups}. */
+  public GroupFilter setFragile(boolean fragile) {
+    this.fragile = fragile;
     return this;
   }
 

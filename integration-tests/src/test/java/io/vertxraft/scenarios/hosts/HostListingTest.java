@@ -21,6 +21,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.ArrayList;
@@ -168,6 +169,33 @@ class HostListingTest {
 
     assertThat(group(id(0)).state()).isEqualTo(GroupState.MOVING);
     assertThat(group(id(0)).inSync()).isEmpty();
+  }
+
+  @Test
+  void aGroupThatReplacesADeadVoterIsDegraded() {
+    createGroups(started(hosts), 1, "n1", "n2", "n3");
+    leadAll(hosts, "n1");
+    hosts.host("n3").crash();
+    hosts.run(3_000);
+    hosts.traffic().drop(sent -> sent.to().equals("n4") && sent.message() instanceof AppendEntries);
+    assertThat(hosts.api("n1").moveReplica(id(0), "n3", "n4").isComplete()).isFalse();
+    hosts.run(3_000);
+
+    assertThat(group(id(0)).state()).isEqualTo(GroupState.DEGRADED);
+    assertThat(group(id(0)).detail()).isEqualTo("n3 is down, and the members are changing");
+  }
+
+  @Test
+  void groupsThatOneNodeOrZoneCanStopAreFragile() {
+    SimHosts zoned = LifecycleFixture.inZones("aabc", new RaftHostOptions());
+    zoned.create("one", "n1");
+    zoned.create("two", "n1", "n3");
+    zoned.create("zone", "n1", "n2", "n3");
+    zoned.create("spread", "n1", "n3", "n4");
+    zoned.run(3_000);
+
+    assertThat(ids(list(zoned, "n4", new GroupFilter().setFragile(true))))
+        .containsExactly("one", "two", "zone");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,11 @@ public final class GroupCensus {
   private final ReplicaFeed feed;
   private final Map<String, ReplicaMirror> mirrors = new TreeMap<>();
   private final Set<String> changed = new TreeSet<>();
+  private final Map<String, GroupInfo> groups = new TreeMap<>();
+
+  /** The same groups, {@linkplain GroupJudge#listed as listings show them}. */
   private GroupIndex merged = new GroupIndex();
+
   private long agedAt;
   private Set<String> mergedFrom = Set.of();
   private volatile List<String> duplicates = List.of();
@@ -61,7 +66,7 @@ public final class GroupCensus {
 
   /** Lists a page; see {@link RaftHost#listGroups}. */
   public Future<GroupPage> list(GroupFilter filter) {
-    GroupPager pager = new GroupPager(filter.validate());
+    GroupPager pager = new GroupPager(filter.validate(), parts.conditions().placement());
     if (!filter.isLocal()) {
       return take().map(result -> pager.page(merged, result.unreachable()));
     }
@@ -126,13 +131,14 @@ public final class GroupCensus {
       }
       GroupInfo group =
           rows.isEmpty() ? null : GroupMerge.of(rows, mergedFrom, found.contains(groupId));
-      merged.set(
-          groupId, group != null && isWhole ? GroupMerge.withAllHolders(group, rows) : group);
+      GroupInfo whole = group != null && isWhole ? GroupMerge.withAllHolders(group, rows) : group;
+      groups.compute(groupId, (id, old) -> whole);
+      merged.set(groupId, whole == null ? null : GroupJudge.listed(whole));
     }
     changed.clear();
     duplicates = List.copyOf(found);
 
-    return new Result(merged.all(), answered, unreachable);
+    return new Result(Collections.unmodifiableCollection(groups.values()), answered, unreachable);
   }
 
   /** Frees the copies if they are no longer polled. */
@@ -144,6 +150,7 @@ public final class GroupCensus {
     }
     if (inFlight == 0 && now - usedAt > KEPT_NANOS) {
       mirrors.clear();
+      groups.clear();
       merged = new GroupIndex();
       changed.clear();
       mergedFrom = Set.of();

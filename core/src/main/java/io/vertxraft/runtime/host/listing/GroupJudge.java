@@ -41,6 +41,22 @@ final class GroupJudge {
     return with(group, group.state(), group.leaderId(), group.detail(), inSync);
   }
 
+  /**
+   * Returns the group for a listing of the cluster, where a voter that is down outweighs a
+   * membership change. The plans of moves need the state {@code MOVING} instead.
+   */
+  static GroupInfo listed(GroupInfo group) {
+    if (group.state() == GroupState.MOVING) {
+      for (MemberVerdict member : QuorumSummary.of(group).members()) {
+        if (member.voter() && member.condition().isAbsent()) {
+          String detail = member.nodeId() + " is down, and the members are changing";
+          return with(group, GroupState.DEGRADED, group.leaderId(), detail, group.inSync());
+        }
+      }
+    }
+    return group;
+  }
+
   private static String describe(MemberVerdict member) {
     String id = member.nodeId();
     return switch (member.condition()) {

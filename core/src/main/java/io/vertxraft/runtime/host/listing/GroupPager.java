@@ -6,6 +6,8 @@ import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.host.Fragility;
+import io.vertxraft.impl.host.Placement;
 import io.vertxraft.impl.quorum.GroupIndex;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
 /** Filters and orders groups, and cuts out one page. */
 final class GroupPager {
   private final GroupFilter filter;
+  private final Placement placement;
 
   /** The last group of the previous page: its state's rank, which is 0 by id, and its id. */
   private final int afterRank;
@@ -26,8 +29,9 @@ final class GroupPager {
   private final String afterId;
 
   /** Throws {@link IllegalArgumentException} if the filter's cursor does not fit its order. */
-  GroupPager(GroupFilter filter) {
+  GroupPager(GroupFilter filter, Placement placement) {
     this.filter = filter;
+    this.placement = placement;
     String after = filter.getAfter() == null ? "" : filter.getAfter();
     int colon = after.indexOf(':');
     if (!after.isEmpty() && filter.isWorstFirst() != colon > 0) {
@@ -91,6 +95,7 @@ final class GroupPager {
   private boolean matches(GroupInfo group) {
     return (filter.getLeaderId() == null || filter.getLeaderId().equals(group.leaderId()))
         && (!filter.isReadOnly() || group.quorum().readOnly())
+        && (!filter.isFragile() || Fragility.of(group, placement) != null)
         && (filter.getNodeId() == null || ReplicaRow.hasMember(group, filter.getNodeId()));
   }
 }

@@ -6,6 +6,7 @@ import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.host.Placement;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.GroupOverview;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ class GroupPagerTest {
     List<GroupInfo> all = new ArrayList<>();
     GroupPage page;
     do {
-      page = new GroupPager(filter).page(index, List.of());
+      page = new GroupPager(filter, new Placement(Map.of())).page(index, List.of());
       all.addAll(page.groups());
       filter.setAfter(page.next());
     } while (page.next() != null);

@@ -344,8 +344,7 @@ final class GroupActions {
                         from, id, Words.list(group.voters())));
               }
               // A learner, or a voter during a change, may be left from an interrupted move.
-              if (from.equals(to)
-                  || (group.voters().contains(to) && group.state() != GroupState.MOVING)) {
+              if (from.equals(to) || (group.voters().contains(to) && !group.quorum().changing())) {
                 return refuse(
                     format("%s already has a replica of group %s: choose another node", to, id));
               }
