@@ -9,6 +9,8 @@ import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.console.impl.host.NodeOutage.End;
 import io.vertxraft.impl.host.HostNotes;
+import io.vertxraft.impl.host.ShardRegistry;
+import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import io.vertxraft.impl.quorum.RegisteredNodes;
@@ -60,7 +62,10 @@ public final class NodeOutages {
     this.notes = host instanceof HostNotes own ? own : null;
   }
 
-  /** Takes a sample. A node that has never joined the cluster has no outage. Never fails. */
+  /**
+   * Takes a sample. A node has no outage if it has never joined the cluster or had no replica, or
+   * while a new store creates its shards. Never fails.
+   */
   public Future<Void> see(HostStatus status, long nowMs) {
     if (status.nodes().isEmpty()) {
       // The host is starting or closed.
@@ -88,12 +93,15 @@ public final class NodeOutages {
     for (NodeInfo node : status.nodes()) {
       nodes.put(node.nodeId(), node);
       String id = node.nodeId();
-      if (node.up() || ongoing.containsKey(id)) {
+      if (node.up() || ongoing.containsKey(id) || isCreatingStore()) {
         continue;
       }
-      if (node.contactAgeMs() >= 0) {
+      boolean wasHeard = node.contactAgeMs() >= 0;
+      if (wasHeard && node.replicas() > 0) {
         begin(new NodeOutage(id, node.replicas(), node.leaders(), nowMs - node.contactAgeMs()));
-      } else if (nowMs - loadedAtMs >= FIRST_CONTACT_MS && RegisteredNodes.of(host).contains(id)) {
+      } else if (!wasHeard
+          && nowMs - loadedAtMs >= FIRST_CONTACT_MS
+          && RegisteredNodes.of(host).contains(id)) {
         begin(NodeOutage.sinceStart(id, loadedAtMs));
       }
     }
@@ -113,6 +121,11 @@ public final class NodeOutages {
       }
     }
     store(nowMs);
+  }
+
+  private boolean isCreatingStore() {
+    ShardSet store = host instanceof ShardRegistry registry ? registry.recordedShards() : null;
+    return store != null && !store.isComplete();
   }
 
   private void begin(NodeOutage outage) {
