@@ -432,6 +432,7 @@ paths:
         - {name: node, in: query, schema: {type: string}, description: 'On a host, only groups with a replica there.'}
         - {name: leader, in: query, schema: {type: string}, description: 'On a host, only groups that it leads.'}
         - {name: readOnly, in: query, schema: {type: boolean}, description: 'On a host, only read-only groups.'}
+        - {name: fragile, in: query, schema: {type: boolean}, description: 'On a host, only fragile groups.'}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Groups'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -1303,6 +1304,11 @@ components:
         learners: {$ref: '#/components/schemas/Ids', description: Only on a host.}
         inSync: {$ref: '#/components/schemas/Ids', description: Only on a host.}
         readOnly: {type: boolean, description: Only on a host.}
+        fragile:
+          type: boolean
+          description: >-
+            Only on a host. Whether the group has fewer than three voters or depends on one zone, in a cluster of at least
+            three nodes.
         clusterId: {type: string, description: 'Not on a host, like the following fields.'}
         nodeId: {type: string, description: 'Not on a host, like the following fields.'}
         banner: {$ref: '#/components/schemas/Banner'}
@@ -1351,7 +1357,7 @@ components:
               draining: {type: boolean}
               decommissioning: {type: boolean}
               contactAgeMs: {type: integer, format: int64}
-              replicas: {type: integer, format: int64}
+              replicas: {type: integer, format: int64, description: 'For a node that is down, the groups that still list it.'}
               leaders: {type: integer, format: int64, description: 0 for a node that is down.}
               budget: {type: [object, 'null'], additionalProperties: {type: integer, format: int64}}
               zone: {type: [string, 'null']}
@@ -1378,6 +1384,7 @@ components:
             highest), from the nodes that answer; see io.vertxraft.HostStatus.Traffic.
           additionalProperties: {type: [number, 'null'], format: double}
         events: {type: array, items: {$ref: '#/components/schemas/ClusterEvent'}, description: 'The last 20, oldest first.'}
+        fragile: {type: integer, format: int64, description: The number of fragile groups.}
         finalizationsPending:
           type: integer
           format: int64
@@ -1403,19 +1410,20 @@ components:
       type: object
       properties:
         kind: {type: string, enum: [DRAIN, DECOMMISSION, REBALANCE, REPAIR]}
-        nodeId: {type: string}
+        nodeId: {type: string, description: An asterisk for the repair that adds missing replicas.}
         runsOn: {type: string}
+        pauseReason: {type: [string, 'null'], description: Set while it is unfinished and every listed step has a problem.}
         dryRun: {type: boolean}
         finished: {type: boolean}
         done: {type: integer, format: int64}
         remaining: {type: integer, format: int64}
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}}
     Step:
-      description: A leadership transfer or the move of a replica.
+      description: A leadership transfer, or the move or addition of a replica.
       type: object
       properties:
         groupId: {type: string}
-        from: {type: string}
+        from: {type: [string, 'null'], description: Null if the step adds a replica.}
         to: {type: [string, 'null']}
         problem: {type: [string, 'null']}
     HostStopCheck:

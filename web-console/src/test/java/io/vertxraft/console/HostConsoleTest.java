@@ -209,6 +209,16 @@ class HostConsoleTest {
   }
 
   @Test
+  void theGroupsThatDependOnOneZoneCanBeListed() {
+    serve(5, builder -> builder);
+    host.zones.putAll(Map.of("n1", "a", "n2", "a"));
+
+    assertThat(ids("fragile=true")).containsExactly("g00000", "g00004");
+    assertThat(column(get("api/v1/groups").json(), "groups", "fragile"))
+        .containsExactly(true, false, false, false, true);
+  }
+
+  @Test
   void aQuorumLossIsStatedOnceAndHasItsOwnNextStep() {
     serveWithActions();
     host.down.addAll(List.of("n3", "n4"));
@@ -348,7 +358,8 @@ class HostConsoleTest {
   @Test
   void wrongListParametersAreNamed() {
     serve(1, builder -> builder);
-    for (String query : List.of("state=asleep", "limit=201", "offset=9990", "sort=size")) {
+    for (String query :
+        List.of("state=asleep", "limit=201", "offset=9990", "sort=size", "fragile=1")) {
       Answer answer = get("api/v1/groups?" + query);
       assertThat(answer.status()).isEqualTo(400);
       assertThat(query).startsWith(answer.json().getString("parameter"));

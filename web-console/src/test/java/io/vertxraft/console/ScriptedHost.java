@@ -50,6 +50,9 @@ public final class ScriptedHost {
 
   public final Set<String> down = ConcurrentHashMap.newKeySet();
 
+  /** The nodes that are not in a zone of their own. */
+  public final Map<String, String> zones = new ConcurrentHashMap<>();
+
   /** The nodes that are up and run no host. */
   final Set<String> plain = ConcurrentHashMap.newKeySet();
 
@@ -66,7 +69,7 @@ public final class ScriptedHost {
   final Map<String, ScriptedNode> replicas = new ConcurrentHashMap<>();
   final Map<String, List<RaftAlarm>> alarms = new ConcurrentHashMap<>();
   volatile Future<Void> outcome = Future.succeededFuture();
-  volatile List<DrainReport> operations = List.of();
+  public volatile List<DrainReport> operations = List.of();
   volatile List<RegistryStatus.Gap> gaps = List.of();
   private final long createdNanos = System.nanoTime();
   private final Map<String, GroupInfo> groups = new ConcurrentSkipListMap<>();
@@ -155,7 +158,7 @@ public final class ScriptedHost {
                         size / 5,
                         operations.stream().anyMatch(o -> o.nodeId().equals(id)),
                         false,
-                        "zone-" + id,
+                        zoneOf(id),
                         down.contains(id) ? "connection refused" : null))
             .toList();
     Map<String, String> attributes = new TreeMap<>();
@@ -176,7 +179,7 @@ public final class ScriptedHost {
         nodes,
         attributes,
         0,
-        "zone-" + nodeId,
+        zoneOf(nodeId),
         new ProcessStatus()
             .setVersion("1.2.3")
             .setCpuPercent(12)
@@ -186,6 +189,10 @@ public final class ScriptedHost {
         new HostStatus.Traffic(
             elapsedMs(), 3 * elapsedMs(), 1_500, 9_000, down.size() * elapsedMs()),
         nodeId.equals("n2") ? new RegistryStatus(NODES, "n2", gaps) : null);
+  }
+
+  private String zoneOf(String nodeId) {
+    return zones.getOrDefault(nodeId, "zone-" + nodeId);
   }
 
   private long elapsedMs() {
@@ -201,6 +208,10 @@ public final class ScriptedHost {
             .filter(
                 g -> filter.getIdContains() == null || g.groupId().contains(filter.getIdContains()))
             .filter(g -> !filter.isReadOnly() || readOnly.contains(g.groupId()))
+            .filter(
+                g ->
+                    !filter.isFragile()
+                        || g.voters().stream().map(this::zoneOf).distinct().count() < 3)
             .filter(g -> member == null || g.voters().contains(member))
             .toList();
     List<GroupInfo> matching =

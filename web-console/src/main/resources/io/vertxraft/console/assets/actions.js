@@ -54,7 +54,7 @@ function effectTable(effect) {
 /** The first steps of a drain, a decommission or a rebalance. */
 function stepTable({ steps = [] }) {
   return steps.length > 0 && table('First steps', [['Group'], ['From'], ['To', 'wrap']], steps.slice(0, STEPS_MAX).map((step, i) =>
-    ({ key: i, cells: [step.groupId, step.from, [step.to, step.problem].filter(Boolean).join(': ') || 'none'] })), 'compact');
+    ({ key: i, cells: [step.groupId, step.from ?? 'new replica', [step.to, step.problem].filter(Boolean).join(': ') || 'none'] })), 'compact');
 }
 
 export class ActionDialog {

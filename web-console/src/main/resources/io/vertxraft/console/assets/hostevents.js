@@ -14,12 +14,13 @@ const TYPES = {
   NODE_DOWN: ['Down', 'bad'], NODE_UP: ['Up', 'ok'], NODE_STOPPING: ['Stopping', 'note'], NODE_ADDED: ['Added', 'role'], NODE_REMOVED: ['Removed', 'role'],
   REPLICAS_NO_LEADER: ['No leader', 'bad'], REPLICAS_FAILED: ['Failed', 'bad'], REPLICAS_RECOVERED: ['Recovered', 'ok'],
   ALARM_RAISED: ['Alarm', 'bad'], ALARM_CLEARED: ['Cleared', 'ok'], OPERATION_STARTED: ['Operation', 'role'], OPERATION_ENDED: ['Operation', 'note'],
+  OPERATION_PAUSED: ['Paused', 'bad'],
 };
 
 export function incidentsCard(outages) {
   return [
     h('h2', {}, 'Node outages'),
-    outages.length === 0 ? h('p', { class: 'empty muted' }, 'No incidents. A report appears here when a node is down.')
+    outages.length === 0 ? h('p', { class: 'empty muted' }, 'No incidents. A report appears here when a node with replicas is down.')
       : table('Outages, ongoing ones first', [['Start'], ['Duration', 'number'], ['Summary', 'wrap']],
         outages.map((outage) => ({ key: outage.id, cells: [when(outage.fromMs), duration(outage.durationMs), outage.headline] }))),
   ];

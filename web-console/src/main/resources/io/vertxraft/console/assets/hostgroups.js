@@ -16,8 +16,13 @@ export const STATES = {
   MOVING: ['Moving', 'ok'], ACTIVE: ['Active', 'ok'], QUIESCENT: ['Quiescent', 'ok'],
 };
 
-/** A filter among the states, although a group in any state can be read-only. */
-const READ_ONLY = 'READ_ONLY';
+/** The query of each filter that stands among the states, although it applies to groups in any state. */
+const TRAITS = { READ_ONLY: { readOnly: true }, FRAGILE: { fragile: true } };
+
+/** The class of a group's sign. A fragile group is not green. */
+export function kindOfGroup({ state, fragile }) {
+  return fragile && STATES[state][1] === 'ok' ? 'warning' : STATES[state][1];
+}
 
 const membersOf = (group) => [...group.voters, ...group.learners];
 
@@ -71,7 +76,7 @@ export class HostGroups {
     const first = (this.cursors.length - 1) * PAGE;
     const result = await get('groups', {
       search: byId('host-search').value.trim(), node: byId('host-node').value, sort: byId('host-sort').value,
-      ...this.state === READ_ONLY ? { readOnly: true } : { state: this.state }, after: this.cursors.at(-1), limit: PAGE,
+      ...TRAITS[this.state] ?? { state: this.state }, after: this.cursors.at(-1), limit: PAGE,
     }).then((answer) => ({ answer: { ...answer, first }, problem: null }), (problem) => ({ problem: problem.message }));
     if (number === this.requests) {
       Object.assign(this, result, { isTurning: false });
@@ -95,7 +100,8 @@ export class HostGroups {
 
   row(group, canAct) {
     const { groupId } = group;
-    const [word, kind] = STATES[group.state];
+    const [word] = STATES[group.state];
+    const kind = kindOfGroup(group);
     return {
       key: groupId,
       cells: [
@@ -127,12 +133,13 @@ export class HostGroups {
     const button = (state, ...content) => h('button', {
       class: 'button', type: 'button', 'data-key': state || 'all', 'data-act': 'host-state', 'data-state': state,
       'aria-pressed': String(state === this.state) }, content);
-    const readOnly = this.page.newest?.availability.readOnly ?? 0;
+    const trait = (state, word, groups, icon) => (groups > 0 || this.state === state) && button(state, icon, `${word} ${count(groups)}`);
+    const { newest } = this.page;
     show(byId('host-states'), button('', `All ${count(total)}`), Object.entries(STATES).map(([state, [word, kind]]) =>
       button(state, states[state] > 0 && sign(kind, 14), `${word} ${count(states[state])}`)),
-    (readOnly > 0 || this.state === READ_ONLY) && button(READ_ONLY, `Read-only ${count(readOnly)}`));
+    trait('FRAGILE', 'Fragile', newest?.fragile ?? 0, sign('warning', 14)), trait('READ_ONLY', 'Read-only', newest?.availability.readOnly ?? 0));
     show(byId('host-node'), h('option', { value: '' }, 'Any'),
-      (this.page.newest?.nodes ?? []).map(({ nodeId }) => h('option', { value: nodeId, 'data-key': nodeId }, nodeId)));
+      (newest?.nodes ?? []).map(({ nodeId }) => h('option', { value: nodeId, 'data-key': nodeId }, nodeId)));
   }
 
   drawPager({ first, groups, matching, next }) {

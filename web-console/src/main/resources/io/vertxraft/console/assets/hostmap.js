@@ -3,8 +3,8 @@
 import { sign } from './banner.js';
 import { h, s } from './dom.js';
 import { count } from './format.js';
-import { STATES } from './hostgroups.js';
-import { dutyOf } from './hostnodes.js';
+import { kindOfGroup, STATES } from './hostgroups.js';
+import { byZone, dutyOf } from './hostnodes.js';
 
 const WIDTH = 1000;
 /** One group among thousands stays visible. */
@@ -30,7 +30,8 @@ function stateBar({ nodeId, groups: { states } }, mostGroups) {
 }
 
 function chip(page, group) {
-  const [word, kind] = STATES[group.state];
+  const [word] = STATES[group.state];
+  const kind = kindOfGroup(group);
   const isBusy = ['ACTIVE', 'QUIESCENT', 'DEGRADED'].includes(group.state);
   return h('li', { 'data-key': group.groupId }, kind !== 'ok' && sign(kind, 14), page.groups.name(group),
     h('span', { class: 'muted' }, isBusy ? `${count(group.entriesPerSecond)}/s` : word.toLowerCase()));
@@ -38,8 +39,14 @@ function chip(page, group) {
 
 const groupsOf = (node) => Object.values(node.groups.states).reduce((sum, groups) => sum + groups, 0);
 
+function zoneHeading(zone, nodes) {
+  const up = nodes.filter((node) => node.up).length;
+  return h('h3', { class: up === 0 ? 'map-zone down' : 'map-zone', 'data-key': `zone ${zone}` },
+    `${zone === null ? 'No zone' : `Zone ${zone}`}: ${up === 0 ? 'down' : `${up} of ${nodes.length} up`}`);
+}
+
 export function mapCard(page) {
-  const nodes = page.newest.nodes.toSorted((a, b) => Number(a.up) - Number(b.up));
+  const { nodes } = page.newest;
   const mostGroups = Math.max(1, ...nodes.map(groupsOf));
   const mostEntries = Math.max(10, ...nodes.map((node) => node.groups.entriesPerSecond));
   const row = (node) => {
@@ -55,6 +62,8 @@ export function mapCard(page) {
     h('div', { class: 'card-head' }, h('h2', {}, 'Groups by node'),
       h('ul', { class: 'map-legend muted' }, Object.entries(STATES).filter(([state]) => page.newest.states[state] > 0).map(([state, [word]]) =>
         h('li', { 'data-key': state }, h('i', { class: `state-${state.toLowerCase()}` }), word)))),
-    h('ul', { class: 'map' }, nodes.map(row)),
+    byZone(nodes).map(([zone, ofZone]) => [
+      nodes.some((node) => node.zone !== null) && zoneHeading(zone, ofZone),
+      h('ul', { class: 'map', 'data-key': `nodes ${zone}` }, ofZone.map(row))]),
   ];
 }

@@ -16,6 +16,12 @@ export function dutyOf(node) {
     : node.draining && (node.leaders === 0 ? 'drained' : 'draining');
 }
 
+/** The nodes of each zone, as pairs. Nodes that are down come first, and so do their zones. */
+export function byZone(nodes) {
+  const sorted = nodes.toSorted((a, b) => Number(a.up) - Number(b.up) || (a.zone ?? '').localeCompare(b.zone ?? ''));
+  return [...new Set(sorted.map(({ zone }) => zone))].map((zone) => [zone, sorted.filter((node) => node.zone === zone)]);
+}
+
 function status(node) {
   const duty = dutyOf(node);
   const kind = node.up ? (duty ? 'warning' : 'ok') : 'critical';
@@ -47,13 +53,14 @@ function registryText({ nodes, registry: { voters, leaderId } }) {
     : `Registry: ${up} of ${voters.length} voters up (${voters.join(', ')}), ${leaderId ? `led by ${leaderId}` : 'without a leader'}.`;
 }
 
-/** The nodes, those that are down first. */
 export function nodesCard(page) {
   const canAct = page.capabilities.actions.length > 0;
-  const nodes = page.newest.nodes.toSorted((a, b) => Number(a.up) - Number(b.up));
+  const { nodes } = page.newest;
+  const rows = byZone(nodes).flatMap(([, ofZone], z) => ofZone.map((node, i) =>
+    ({ ...row(page, node, canAct), attributes: { class: z > 0 && i === 0 ? 'zone-start' : null } })));
   return [
     h('h2', {}, 'Nodes'),
-    table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, nodes.map((node) => row(page, node, canAct))),
+    table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, rows),
     h('p', { class: 'node-note muted', id: 'host-registry' }, registryText(page.newest)),
     nodes.filter((node) => node.trouble).map(({ nodeId, trouble }) => h('p', { class: 'node-note muted', 'data-key': nodeId }, `${nodeId}: ${trouble}`)),
   ];

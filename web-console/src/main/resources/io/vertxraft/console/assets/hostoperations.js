@@ -1,5 +1,6 @@
 // The drains, decommissions, rebalances and repairs of a cluster: a strip for each running one, and the Operations tab.
 
+import { sign } from './banner.js';
 import { h, table } from './dom.js';
 import { count } from './format.js';
 
@@ -8,16 +9,25 @@ const TITLES = {
   REPAIR: ['Rebuilding the replicas of', 'Rebuilt the replicas of'],
 };
 
+/** The repair that concerns no node. */
+const ADDITION = ['Adding missing replicas', 'Added missing replicas'];
+
 const keyOf = ({ kind, nodeId, runsOn }) => `${kind} ${nodeId} ${runsOn}`;
 
+function titleOf({ kind, nodeId, finished }) {
+  return nodeId === '*' ? ADDITION[Number(finished)] : TITLES[kind][Number(finished)] + (kind === 'REBALANCE' ? '' : ` ${nodeId}`);
+}
+
 function strip(page, operation) {
-  const { kind, nodeId, done, remaining, steps, finished } = operation;
-  const title = TITLES[kind][Number(finished)] + (kind === 'REBALANCE' ? '' : ` ${nodeId}`);
+  const { kind, nodeId, done, remaining, steps, finished, pauseReason } = operation;
+  const title = titleOf(operation);
+  const progress = `${count(done)} of ${count(done + remaining)} ${kind === 'DRAIN' ? 'transfers' : 'moves'} done`;
   const stuck = steps.find((step) => step.problem);
-  return h('div', { class: 'change', 'data-key': keyOf(operation) },
-    h('p', { class: 'change-text' }, `${title}: ${count(done)} of ${count(done + remaining)} ${kind === 'DRAIN' ? 'transfers' : 'moves'} done`,
-      stuck && h('small', {}, `${stuck.groupId}: ${stuck.problem}`)),
-    h('progress', { class: 'bar', max: Math.max(1, done + remaining), value: finished ? Math.max(1, done + remaining) : done, 'aria-label': title }),
+  return h('div', { class: pauseReason ? 'change warning' : 'change', 'data-key': keyOf(operation) },
+    pauseReason ? [sign('warning', 18), h('p', { class: 'change-text' }, `${title} is paused: ${pauseReason}`, h('small', {}, progress))] : [
+      h('p', { class: 'change-text' }, `${title}: ${progress}`, stuck && h('small', {}, `${stuck.groupId}: ${stuck.problem}`)),
+      h('progress', { class: 'bar', max: Math.max(1, done + remaining), value: finished ? Math.max(1, done + remaining) : done, 'aria-label': title }),
+    ],
     kind === 'REBALANCE' ? !finished && page.actions.button('cancel-rebalance', 'Cancel')
       : kind !== 'REPAIR' && page.actions.button('undrain', finished ? 'Return to service' : 'Cancel', { node: nodeId }));
 }
@@ -27,7 +37,8 @@ export function operationStrips(page) {
 }
 
 function stepTable(operation) {
-  const rows = operation.steps.map(({ groupId, from, to, problem }) => ({ key: groupId, cells: [groupId, from, to ?? '–', problem ?? 'none'] }));
+  const rows = operation.steps.map(({ groupId, from, to, problem }, i) =>
+    ({ key: i, cells: [groupId, from ?? 'new replica', to ?? '–', problem ?? 'none'] }));
   return rows.length > 0 && table(`Next steps of ${keyOf(operation).toLowerCase()}`, [['Group'], ['From'], ['To'], ['Problem', 'wrap']], rows, 'compact');
 }
 

@@ -27,8 +27,7 @@ const TOPICS = {
     title: 'Groups differ from the registry’s record',
     manual: 'Operating hosts, “Gaps”',
     steps: [
-      ['Spread the groups that depend on one zone:', 'raftctl nodes rebalance'],
-      ['Give a group the voter that it lacks:', 'raftctl members add --group ID NODE=HOST:PORT'],
+      ['Add the replicas that groups lack, and spread the groups that depend on one zone:', 'raftctl nodes rebalance'],
       ['Restore a shard that is missing:', 'raftctl groups restore ID backup.zip'],
     ],
   },

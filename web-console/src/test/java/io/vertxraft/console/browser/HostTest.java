@@ -5,10 +5,12 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Route;
 import io.vertx.core.Future;
+import io.vertxraft.DrainReport;
 import io.vertxraft.GroupState;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.ScriptedHost;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.DisplayName;
@@ -87,6 +89,43 @@ class HostTest {
 
     assertThat(visitor.at("#action-outcome")).containsText("Done: all groups accept writes");
     Assertions.assertThat(host.changes).containsExactly("setReadOnly[false]");
+  }
+
+  @Test
+  void aLostZoneAndItsPausedRepairAreShownAsSuch(Visitor visitor, PageServer server) {
+    host.zones.putAll(Map.of("n1", "a", "n2", "b", "n3", "a", "n4", "c", "n5", "c"));
+    host.down.add("n5");
+    String reason = "the whole zone c is down, so nothing is repaired";
+    List<DrainReport.Step> steps =
+        List.of(
+            new DrainReport.Step("g00001", "n4", null, reason),
+            new DrainReport.Step("g00002", "n4", null, reason));
+    List<DrainReport.Step> additions = List.of(new DrainReport.Step("g00005", null, "n2", null));
+    host.operations =
+        List.of(
+            new DrainReport(DrainReport.Kind.REPAIR, "n4", false, false, 0, 2, steps),
+            new DrainReport(DrainReport.Kind.REPAIR, "*", false, false, 3, 1, additions));
+    open(visitor, server, "host-zones");
+
+    assertThat(visitor.at("#host-banner")).containsText("zone c is down (n4 and n5)");
+    assertThat(visitor.at("#host-operations .warning.change"))
+        .containsText("n4 is paused: " + reason);
+    assertThat(visitor.at("#host-operations progress")).hasCount(1);
+    assertThat(visitor.at("#host-map h3"))
+        .hasText(new String[] {"Zone c: down", "Zone a: 2 of 2 up", "Zone b: 1 of 1 up"});
+    assertThat(visitor.at("#host-nodes tbody th"))
+        .hasText(new String[] {"n4", "n5", "n1", "n3", "n2"});
+    visitor.inspects("host-zones");
+
+    visitor.at("#host-states [data-state=FRAGILE]").click();
+    assertThat(visitor.at("#host-place")).hasText("1 to 50 of 6,000");
+    assertThat(visitor.at(ROWS).last()).containsText("but depends on one zone");
+    assertThat(visitor.at(ROWS + " .status.ok")).hasCount(0);
+    visitor.inspects("host-fragile");
+
+    visitor.opensTab("Operations");
+    assertThat(visitor.at("#host-operation-list")).containsText("Adding missing replicas: 3 of 4");
+    assertThat(visitor.at("#host-operation-list tbody tr").last()).containsText("new replica");
   }
 
   @Test

@@ -22,11 +22,16 @@ import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Puts the verdict on a cluster into words, in the form of a group's banner. */
 final class ClusterBanner {
   private static final int NAMES_MAX = 5;
+
+  /** The operations that move all replicas off their node. */
+  private static final Set<DrainReport.Kind> EMPTYING =
+      Set.of(DrainReport.Kind.REPAIR, DrainReport.Kind.DECOMMISSION);
 
   private final HostPicture picture;
   private final GroupTotals totals;
@@ -61,7 +66,16 @@ final class ClusterBanner {
 
   private List<String> problems() {
     List<String> problems = new ArrayList<>();
-    name(problems, ids(node -> !node.up()), " is down", " are down");
+    List<String> others = new ArrayList<>(ids(node -> !node.up()));
+    picture
+        .layout()
+        .lostZones()
+        .forEach(
+            (zone, ids) -> {
+              problems.add(format("zone %s is down (%s)", Words.plain(zone), names(ids)));
+              others.removeAll(ids);
+            });
+    name(problems, others, " is down", " are down");
     name(
         problems,
         unlisted.stream().map(NodeInfo::nodeId).toList(),
@@ -110,10 +124,12 @@ final class ClusterBanner {
 
   private static void name(List<String> problems, List<String> nodes, String one, String many) {
     if (!nodes.isEmpty()) {
-      problems.add(
-          (nodes.size() > NAMES_MAX ? nodes.size() + " nodes" : Words.list(nodes))
-              + (nodes.size() == 1 ? one : many));
+      problems.add(names(nodes) + (nodes.size() == 1 ? one : many));
     }
+  }
+
+  private static String names(List<String> nodes) {
+    return nodes.size() > NAMES_MAX ? nodes.size() + " nodes" : Words.list(nodes);
   }
 
   private void count(List<String> problems, GroupState counted, String one, String many) {
@@ -219,7 +235,8 @@ final class ClusterBanner {
           "No node holds %s. Bring back a directory that does, or restore a backup. To discard a group, run 'raftctl groups destroy %s --confirm %2$s --force'.",
           Words.list(totals.lost().first()), totals.worstId());
     } else if (!gaps.isEmpty() && culprit == null) {
-      return GapText.remedy(gaps.get(0));
+      String remedy = GapText.remedy(gaps.get(0));
+      return namesMissingShards() ? remedy : unlessStarted(remedy);
     } else if (culprit != null) {
       String remedy =
           culprit.condition() == MemberCondition.DOWN
@@ -231,7 +248,7 @@ final class ClusterBanner {
           ? BannerText.AWAIT_ELECTION
           : "See the warnings and the groups.";
     }
-    return totals.count(Writes.READ_ONLY) > 0 ? BannerText.END_READ_ONLY : null;
+    return advice();
   }
 
   private String afterNodeFailure() {
@@ -245,14 +262,56 @@ final class ClusterBanner {
       return start
           + " Empty no data directory. If a majority is lost for good, follow \"Quorum loss\" in the manual.";
     }
-    List<DrainReport> repairs =
-        picture.operations().stream().filter(one -> one.kind() == DrainReport.Kind.REPAIR).toList();
-    if (repairs.size() == down.size() && repairs.stream().allMatch(DrainReport::finished)) {
+    List<String> needed = ids(node -> !node.up() && picture.replicasOnDown(node) > 0);
+    if (needed.isEmpty()) {
       return format(
-          "The replicas of %s were rebuilt. Decommission a node that will not return, or start it and rebalance.",
+          "No group has a replica on %s. Decommission a node that will not return, or start it and rebalance.",
           Words.list(ids(node -> !node.up())));
     }
-    return start + " Decommission a node that is lost.";
+    List<DrainReport> movers =
+        unfinished(one -> EMPTYING.contains(one.kind()) && needed.contains(one.nodeId()));
+    if (movers.isEmpty()) {
+      return start + " Decommission a node that is lost.";
+    }
+    boolean isSufficient =
+        needed.stream().allMatch(id -> movers.stream().anyMatch(one -> one.nodeId().equals(id)))
+            && movers.stream().allMatch(one -> Operations.pauseReason(one) == null);
+    return isSufficient ? await(movers) : await(movers) + " " + start;
+  }
+
+  private List<DrainReport> unfinished(Predicate<DrainReport> test) {
+    return picture.operations().stream().filter(one -> !one.finished()).filter(test).toList();
+  }
+
+  /** Names the first of some operations that is paused, or else the first of all. */
+  private static String await(List<DrainReport> operations) {
+    for (DrainReport one : operations) {
+      String pause = Operations.pauseReason(one);
+      if (pause != null) {
+        return format("The %s is paused: %s.", Operations.nameOf(one), Words.plain(pause));
+      }
+    }
+    return format("Wait for the %s to finish.", Operations.nameOf(operations.get(0)));
+  }
+
+  /** Returns a remedy that moves or adds replicas, unless an operation is doing so already. */
+  private String unlessStarted(String remedy) {
+    List<DrainReport> movers = unfinished(one -> one.kind() != DrainReport.Kind.DRAIN);
+    return movers.isEmpty() ? remedy : await(movers);
+  }
+
+  /** Returns what would improve a healthy cluster, or null. */
+  private String advice() {
+    if (totals.count(Writes.READ_ONLY) > 0) {
+      return BannerText.END_READ_ONLY;
+    }
+    List<String> underused = new ArrayList<>();
+    name(underused, picture.layout().underused(), " holds", " hold");
+    return underused.isEmpty()
+        ? null
+        : unlessStarted(
+            underused.get(0)
+                + " far fewer replicas than other nodes. Run 'raftctl nodes rebalance'.");
   }
 
   JsonObject toJson() {

@@ -32,7 +32,7 @@ public final class ClusterEvents {
   /** An event without its time. */
   private record Notice(String type, String nodeId, String text) {}
 
-  /** A condition, with the events of its beginning and its end; the latter may be null. */
+  /** A condition, with the events of its beginning and its end; either may be null. */
   private record Fact(Notice begin, Notice end) {}
 
   private final String epoch = UUID.randomUUID().toString();
@@ -71,8 +71,9 @@ public final class ClusterEvents {
     compare(ofNodes, now, nowMs);
     ofNodes = now;
     for (HostStatus status : statuses) {
-      Map<String, Fact> facts = factsOf(status);
-      compare(reported.getOrDefault(status.nodeId(), Map.of()), facts, nowMs);
+      Map<String, Fact> before = reported.getOrDefault(status.nodeId(), Map.of());
+      Map<String, Fact> facts = factsOf(status, before.keySet());
+      compare(before, facts, nowMs);
       reported.put(status.nodeId(), facts);
     }
   }
@@ -88,7 +89,7 @@ public final class ClusterEvents {
         });
     now.forEach(
         (key, fact) -> {
-          if (!before.containsKey(key)) {
+          if (!before.containsKey(key) && fact.begin() != null) {
             add(fact.begin(), nowMs);
           }
         });
@@ -109,7 +110,7 @@ public final class ClusterEvents {
     return facts;
   }
 
-  private static Map<String, Fact> factsOf(HostStatus status) {
+  private static Map<String, Fact> factsOf(HostStatus status, Set<String> before) {
     String id = status.nodeId();
     Map<String, Fact> facts = new LinkedHashMap<>();
     if (status.attributes().containsKey(Observation.STOPPING)) {
@@ -128,29 +129,30 @@ public final class ClusterEvents {
                 new Notice("ALARM_CLEARED", id, id + " cleared the alarm " + alarm.getCode())));
       }
     }
-    for (DrainReport operation : status.operations()) {
-      String name = nameOf(operation);
-      Notice ended = new Notice("OPERATION_ENDED", id, name + " ended");
-      facts.put(
-          name,
-          new Fact(
-              new Notice("OPERATION_STARTED", id, name + " started"),
-              operation.finished() ? null : ended));
-      if (operation.finished()) {
-        facts.put(
-            name + " finished", new Fact(new Notice(ended.type(), id, name + " finished"), null));
-      }
-    }
+    status.operations().forEach(operation -> operation(facts, id, operation, before));
     return facts;
   }
 
-  private static String nameOf(DrainReport operation) {
-    return switch (operation.kind()) {
-      case DRAIN -> "The drain of " + operation.nodeId();
-      case DECOMMISSION -> "The decommission of " + operation.nodeId();
-      case REBALANCE -> "The rebalance on " + operation.nodeId();
-      case REPAIR -> "The repair of " + operation.nodeId();
-    };
+  private static void operation(
+      Map<String, Fact> facts, String id, DrainReport operation, Set<String> before) {
+    String name = "The " + Operations.nameOf(operation);
+    String pause = Operations.pauseReason(operation);
+    facts.put(
+        name,
+        new Fact(
+            pause != null ? null : new Notice("OPERATION_STARTED", id, name + " started"),
+            operation.finished() ? null : new Notice("OPERATION_ENDED", id, name + " ended")));
+    String paused = name + " is paused";
+    if (pause != null) {
+      String text = paused + ": " + Words.plain(pause);
+      facts.put(paused, new Fact(new Notice("OPERATION_PAUSED", id, text), null));
+    } else if (operation.finished()) {
+      String text = name + " finished";
+      facts.put(text, new Fact(new Notice("OPERATION_ENDED", id, text), null));
+    } else if (before.contains(paused)) {
+      String text = name + " continues";
+      facts.put(text, new Fact(new Notice("OPERATION_STARTED", id, text), null));
+    }
   }
 
   private static void replicas(

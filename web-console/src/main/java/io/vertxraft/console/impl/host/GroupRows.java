@@ -50,24 +50,33 @@ public final class GroupRows {
   }
 
   /** Returns a row. It links to the group's page if the host runs a replica. */
-  public static JsonObject row(GroupInfo group, RaftHost host) {
+  public static JsonObject row(GroupInfo group, RaftHost host, NodeLayout layout) {
     boolean isLocal = host.replica(group.groupId()) != null;
     JsonObject row = group.toJson();
     row.remove("detail");
     row.remove("quorum");
     QuorumSummary summary = QuorumSummary.of(group);
-    String headline =
-        group.detail() == null ? headline(group.state()) : Words.plain(group.detail());
+    String fragility = layout.fragility(group);
+    String headline = headline(group, fragility);
     boolean isReadOnly = group.quorum().readOnly();
     return row.put("health", BannerText.healthOf(GroupTotals.stateOf(group, summary)).name())
         .put("headline", isReadOnly ? headline + "; read-only" : headline)
         .put("readOnly", isReadOnly)
+        .put("fragile", fragility != null)
         .put("role", isLocal ? role(group, host.nodeId()) : null)
         .put("href", isLocal ? "groups/" + group.groupId() + "/" : null);
   }
 
   private static String role(GroupInfo group, String nodeId) {
     return nodeId.equals(group.leaderId()) ? "LEADER" : "FOLLOWER";
+  }
+
+  private static String headline(GroupInfo group, String fragility) {
+    if (group.detail() == null && group.state().isHealthy() && fragility != null) {
+      return "Available, but " + fragility;
+    }
+    String text = group.detail() == null ? headline(group.state()) : Words.plain(group.detail());
+    return fragility == null ? text : text + "; the group " + fragility;
   }
 
   private static String headline(GroupState state) {

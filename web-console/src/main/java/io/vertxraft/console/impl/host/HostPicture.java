@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
  * @param groups the counts of all groups
  * @param totals the verdicts on all groups
  * @param map the groups of each node
+ * @param layout how the replicas are spread
  * @param figures the rates and the latency of the cluster
  * @param consoles the configured URLs of the nodes' consoles
  */
@@ -37,6 +38,7 @@ public record HostPicture(
     GroupPage groups,
     GroupTotals totals,
     ClusterMap map,
+    NodeLayout layout,
     JsonObject figures,
     Map<String, String> consoles) {
   private static final int STEPS_MAX = 10;
@@ -128,7 +130,8 @@ public record HostPicture(
                     row(node)
                         .put(
                             "groups",
-                            map.toJson(node.nodeId(), group -> GroupRows.row(group, host)))));
+                            map.toJson(
+                                node.nodeId(), group -> GroupRows.row(group, host, layout)))));
     JsonArray operations = new JsonArray();
     for (HostStatus status : statuses) {
       status.operations().forEach(one -> operations.add(brief(one).put("runsOn", status.nodeId())));
@@ -166,10 +169,21 @@ public record HostPicture(
     return healthJson()
         .put("warnings", warnings.toJson())
         .put("summary", figures)
+        .put("fragile", layout.fragileGroups())
         .put("finalizationsPending", finalizationsPending())
         .put("nodes", nodes)
         .put("operations", operations)
         .put("alarms", alarms);
+  }
+
+  /**
+   * Returns the number of groups that still have a node that is down as a member. Its last ping
+   * counts instead if it may hold groups that the listing lacks.
+   */
+  int replicasOnDown(NodeInfo node) {
+    int listed = layout.replicas(node.nodeId());
+    boolean isComplete = totals.lost().count() == 0 && registry().leaderId() != null;
+    return isComplete ? listed : Math.max(listed, node.replicas());
   }
 
   /** Prefers a node's own figures to those that its last ping carried. */
@@ -182,7 +196,7 @@ public record HostPicture(
             .findFirst()
             .orElse(node);
     return node.toJson()
-        .put("replicas", self.replicas())
+        .put("replicas", node.up() ? self.replicas() : replicasOnDown(node))
         .put("leaders", node.up() ? self.leaders() : 0)
         .put("draining", node.draining() || self.draining())
         .put("decommissioning", node.decommissioning() || self.decommissioning())
@@ -196,6 +210,9 @@ public record HostPicture(
   private static JsonObject brief(DrainReport report) {
     List<JsonObject> steps =
         report.steps().stream().limit(STEPS_MAX).map(DrainReport.Step::toJson).toList();
-    return report.toJson().put("steps", new JsonArray(steps));
+    return report
+        .toJson()
+        .put("steps", new JsonArray(steps))
+        .put("pauseReason", Operations.pauseReason(report));
   }
 }

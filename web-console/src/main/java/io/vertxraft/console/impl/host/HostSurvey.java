@@ -43,12 +43,14 @@ public final class HostSurvey {
   private final GroupLoad load = new GroupLoad();
 
   /** By filter, the least recently used first. */
-  private final Map<String, Future<Timed<GroupPage>>> listings =
-      new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, Future<Timed<Listing>>> listings = new LinkedHashMap<>(16, 0.75f, true);
 
   private final ClusterHistory history;
   private Future<Timed<HostPicture>> picture;
   private Future<Timed<List<HostStatus>>> sample;
+
+  /** A page of groups, and the zones by which its rows are judged. */
+  public record Listing(GroupPage page, NodeLayout layout) {}
 
   /** A result, when it arrived, and how long it may be reused. */
   public record Timed<T>(T value, long timeMs, long nanos, long freshMs) {
@@ -76,14 +78,14 @@ public final class HostSurvey {
   }
 
   /** Returns a recent page. Fails if too many different listings are in flight. */
-  public Future<Timed<GroupPage>> groups(GroupFilter filter) {
+  public Future<Timed<Listing>> groups(GroupFilter filter) {
     String key = filter.toJson().encode();
-    Future<Timed<GroupPage>> kept = listings.get(key);
+    Future<Timed<Listing>> kept = listings.get(key);
     if (isUsable(kept)) {
       return kept;
     }
     listings.values().removeIf(listing -> !isUsable(listing));
-    Iterator<Future<Timed<GroupPage>>> oldestFirst = listings.values().iterator();
+    Iterator<Future<Timed<Listing>>> oldestFirst = listings.values().iterator();
     while (listings.size() >= LISTINGS_MAX && oldestFirst.hasNext()) {
       if (oldestFirst.next().isComplete()) {
         oldestFirst.remove();
@@ -93,8 +95,13 @@ public final class HostSurvey {
       return Future.failedFuture(
           format("%d listings are in flight; retry with backoff", LISTINGS_MAX));
     }
-    Future<Timed<GroupPage>> listing =
-        host.listGroups(filter).map(page -> Timed.now(page, freshMs(page)));
+    Future<Timed<Listing>> listing =
+        host.status()
+            .map(own -> new NodeLayout(List.of(own), List.of()))
+            .compose(
+                layout ->
+                    host.listGroups(filter)
+                        .map(page -> Timed.now(new Listing(page, layout), freshMs(page))));
     listings.put(key, listing);
     return listing;
   }
@@ -164,6 +171,7 @@ public final class HostSurvey {
         new GroupPage(List.of(), null, 0, groups.counts(), groups.unreachable()),
         totals,
         new ClusterMap(groups, rates),
+        new NodeLayout(statuses, groups.cohorts()),
         history.figures(),
         options.getMemberConsoles());
   }

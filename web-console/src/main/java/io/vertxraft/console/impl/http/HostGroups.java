@@ -283,7 +283,7 @@ final class HostGroups implements GroupSource {
                 .groups(new GroupFilter().setGroupId(groupId))
                 .compose(
                     found ->
-                        found.value().groups().isEmpty()
+                        found.value().page().groups().isEmpty()
                             ? Future.succeededFuture(
                                 ActionRuns.Reply.error(
                                     404,
@@ -294,7 +294,8 @@ final class HostGroups implements GroupSource {
                                 .picture()
                                 .map(
                                     taken ->
-                                        holders(found.value().groups().get(0), taken.value()))));
+                                        holders(
+                                            found.value().page().groups().get(0), taken.value()))));
   }
 
   private ActionRuns.Reply holders(GroupInfo group, HostPicture picture) {

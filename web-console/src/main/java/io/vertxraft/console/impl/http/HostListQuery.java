@@ -43,7 +43,8 @@ record HostListQuery(ListQuery common, GroupFilter filter) {
             .setLimit((int) common.offset() + common.limit())
             .setNodeId(text(request, "node"))
             .setLeaderId(text(request, "leader"))
-            .setReadOnly(isReadOnly(request))
+            .setReadOnly(flag(request, "readOnly"))
+            .setFragile(flag(request, "fragile"))
             .setAfter(text(request, "after"));
     QueryParameters.list(request, "state").stream()
         .map(HostListQuery::state)
@@ -56,11 +57,11 @@ record HostListQuery(ListQuery common, GroupFilter filter) {
     return QueryParameters.has(request, name) ? request.request().getParam(name) : null;
   }
 
-  private static boolean isReadOnly(RoutingContext request) {
-    String text = text(request, "readOnly");
+  private static boolean flag(RoutingContext request, String name) {
+    String text = text(request, name);
     if (text != null && !text.equals("true") && !text.equals("false")) {
       throw new WrongParameter(
-          "readOnly", format("readOnly is '%s': it must be true or false", Words.plain(text)));
+          name, format("%s is '%s': it must be true or false", name, Words.plain(text)));
     }
     return "true".equals(text);
   }
@@ -79,10 +80,12 @@ record HostListQuery(ListQuery common, GroupFilter filter) {
   }
 
   /** Returns the response, which has the fields of the list of plain nodes and more. */
-  JsonObject toJson(HostSurvey.Timed<GroupPage> taken, RaftHost host) {
-    GroupPage page = taken.value();
+  JsonObject toJson(HostSurvey.Timed<HostSurvey.Listing> taken, RaftHost host) {
+    GroupPage page = taken.value().page();
     JsonArray rows = new JsonArray();
-    page.groups().stream().skip(common.offset()).forEach(one -> rows.add(GroupRows.row(one, host)));
+    page.groups().stream()
+        .skip(common.offset())
+        .forEach(one -> rows.add(GroupRows.row(one, host, taken.value().layout())));
     return GroupRows.counts(page)
         .put("kind", "groups")
         .put("seenFrom", host.nodeId())

@@ -130,6 +130,26 @@ class ClusterHistoryTest {
   }
 
   @Test
+  void aPausedRepairIsReportedWithItsReasonAndNotAsStarted() {
+    for (String problem :
+        new String[] {"zone a is down", "zone a is down", null, null, "no heap"}) {
+      List<DrainReport.Step> steps = List.of(new DrainReport.Step("*", "n2", null, problem));
+      operations =
+          List.of(new DrainReport(DrainReport.Kind.REPAIR, "n2", false, false, 0, 1, steps));
+      see(IDLE);
+    }
+    operations = List.of();
+    see(IDLE);
+
+    assertThat(events())
+        .containsExactly(
+            "The repair of n2 is paused: zone a is down",
+            "The repair of n2 continues",
+            "The repair of n2 is paused: no heap",
+            "The repair of n2 ended");
+  }
+
+  @Test
   void anOperationEndsOnce() {
     for (boolean isFinished : List.of(false, true)) {
       operations =
