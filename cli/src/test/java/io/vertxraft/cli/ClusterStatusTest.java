@@ -126,6 +126,29 @@ class ClusterStatusTest extends LiveStory {
   }
 
   @Test
+  void nodes_are_ordered_by_zone_and_a_paused_repair_says_why() {
+    JsonObject cluster = current();
+    cluster.getJsonArray("nodes").getJsonObject(0).put("zone", "west");
+    cluster.getJsonArray("nodes").getJsonObject(1).put("zone", "east");
+    JsonObject repair =
+        JsonObject.of("kind", "REPAIR", "finished", false, "done", 1, "remaining", 2);
+    cluster.put(
+        "operations",
+        JsonArray.of(
+            repair.copy().put("nodeId", "n3").put("pauseReason", "n2 is short of heap"),
+            repair.copy().put("nodeId", "*")));
+    console.on(NODES, cluster);
+
+    assertThat(raftctl("status")).as(err()).isEqualTo(ExitCodes.UNHEALTHY);
+    assertThat(out())
+        .containsSubsequence(
+            "east",
+            "west",
+            "the repair of n3: paused with 1 of 3 moves done: n2 is short of heap",
+            "the addition of missing replicas: 1 of 3 moves done");
+  }
+
+  @Test
   void a_group_prints_an_advertised_warning_once() {
     JsonObject alert = current().getJsonArray("warnings").getJsonObject(0);
     console.on(

@@ -7,7 +7,9 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Formats a console's status of a cluster of hosts as text. The responses of earlier releases may
@@ -87,7 +89,9 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
       columns.add("ZONE");
     }
     Table table = new Table(columns.toArray(String[]::new));
-    for (JsonObject node : nodes) {
+    Comparator<JsonObject> byZone =
+        Comparator.comparing(node -> Objects.toString(node.getString("zone"), ""));
+    for (JsonObject node : nodes.stream().sorted(byZone).toList()) {
       long ageMs = node.getLong("contactAgeMs");
       boolean isUp = node.getBoolean("up");
       Object[] cells = {

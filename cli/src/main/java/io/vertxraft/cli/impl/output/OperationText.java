@@ -4,19 +4,22 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
 
-/** Formats the report of a drain, decommission or rebalance. */
+/** Formats the report of a drain, decommission, rebalance or repair. */
 public final class OperationText {
   private OperationText() {}
 
   /** Returns the name of the operation in a report, such as {@code the drain of n2}. */
   public static String subject(JsonObject report) {
     String kind = PlainText.name(report.getString("kind"));
+    if ("*".equals(report.getString("nodeId"))) {
+      return "the addition of missing replicas";
+    }
     return kind.equals("rebalance")
         ? "the rebalance"
         : format("the %s of %s", kind, report.getString("nodeId"));
   }
 
-  /** Returns a report's progress and its first problem. */
+  /** Returns a report's progress, and why it is paused or else its first problem. */
   public static String state(JsonObject report) {
     int done = report.getInteger("done");
     String figures =
@@ -25,6 +28,9 @@ public final class OperationText {
             done,
             done + report.getInteger("remaining"),
             report.getString("kind").equals("DRAIN") ? "transfers" : "moves");
+    if (report.getString("pauseReason") != null) {
+      return format("paused with %s: %s", figures, report.getString("pauseReason"));
+    }
     return StatusText.objects(report.getJsonArray("steps")).stream()
         .filter(step -> step.getString("problem") != null)
         .findFirst()
