@@ -302,7 +302,8 @@ paths:
         | `rebuild-registry` | optionally `lost` (`n4,n5`) |
         | `drain`, `undrain`, `decommission` | `node` |
         | `read-only` | `enabled`; applies to all groups |
-        | `rebalance`, `cancel-rebalance`, `finalize-upgrade` | none |
+        | `rebalance` | optionally `replicaCount`, to which it raises every group's number of voters |
+        | `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
         - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}

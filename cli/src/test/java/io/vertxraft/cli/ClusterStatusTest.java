@@ -149,6 +149,21 @@ class ClusterStatusTest extends LiveStory {
   }
 
   @Test
+  void a_rebalance_sends_a_number_of_replicas_only_if_it_has_one() {
+    JsonObject report = JsonObject.of("finished", true, "steps", new JsonArray());
+    console.on(
+        "api/v1/actions/rebalance",
+        JsonObject.of("outcome", "DONE", "text", "ok", "result", report));
+
+    assertThat(raftctl("nodes", "rebalance", "--replicas", "3")).as(err()).isZero();
+    assertThat(console.requests)
+        .last()
+        .returns("{\"replicaCount\":3}", ScriptedConsole.Request::body);
+    assertThat(raftctl("nodes", "rebalance")).as(err()).isZero();
+    assertThat(console.requests).last().returns("{}", ScriptedConsole.Request::body);
+  }
+
+  @Test
   void a_group_prints_an_advertised_warning_once() {
     JsonObject alert = current().getJsonArray("warnings").getJsonObject(0);
     console.on(

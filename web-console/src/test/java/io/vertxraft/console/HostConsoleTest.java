@@ -474,6 +474,14 @@ class HostConsoleTest {
   }
 
   @Test
+  void aRebalanceCanRaiseTheNumberOfReplicas() {
+    serveWithActions();
+
+    assertThat(send(action("rebalance?dryRun=true"), "{'replicaCount':3}").body())
+        .contains("needs 2 new or moved replicas", "\"from\":null");
+  }
+
+  @Test
   void badRequestsChangeNothing() {
     serveWithActions();
     host.down.add("n5");
@@ -497,6 +505,8 @@ class HostConsoleTest {
         stop-replica | {'group':'g00001'} | n1 has no replica of group g00001
         stop-replica | {'group':'g00000','node':'n2'} | use the console of n2
         stop-replica | {'group':'g00000'} | would be unavailable
+        rebalance | {'replicaCount':10} | replicaCount
+        rebalance | {'replicaCount':4294967299} | replicaCount
         drain | {'node':'n9'} | it must be one of
         """;
     cases

@@ -257,10 +257,11 @@ public final class ScriptedHost {
 
   private DrainReport operate(String name, DrainOptions options) {
     String nodeId = Objects.requireNonNullElse(options.getNodeId(), "n1");
+    String from = options.validate().getReplicaCount() > 0 ? null : nodeId;
     List<DrainReport.Step> steps =
         groups.keySet().stream()
             .limit(DrainReport.STEPS_MAX)
-            .map(id -> new DrainReport.Step(id, nodeId, "n4", null))
+            .map(id -> new DrainReport.Step(id, from, "n4", null))
             .toList();
     DrainReport report =
         new DrainReport(

@@ -165,8 +165,10 @@ final class GroupChanges {
   /** Records the number of replicas. */
   @Command(
       name = "set-replica-count",
-      description =
-          "Records how many voters a group should have, so that fewer are reported. It changes no members.",
+      description = {
+        "Records how many voters a group should have. It removes no replica.",
+        "A rebalance adds the missing replicas; with replaceAfterMs set, the cluster adds them by itself after that time."
+      },
       mixinStandardHelpOptions = true)
   static final class SetReplicaCount extends OfGroup {
     @Parameters(index = "1", paramLabel = "N", description = "The number of voters, 1 to 9.")

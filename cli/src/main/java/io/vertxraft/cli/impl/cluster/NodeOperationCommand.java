@@ -15,6 +15,7 @@ import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Option;
 
 /** Base class of the commands that start a drain, a decommission or a rebalance and follow it. */
@@ -116,7 +117,7 @@ abstract class NodeOperationCommand extends HostActionCommand {
         step ->
             table.row(
                 step.getString("groupId"),
-                step.getString("from"),
+                Objects.toString(step.getString("from"), "(new)"),
                 step.getString("to"),
                 step.getString("problem")));
     if (!table.isEmpty()) {

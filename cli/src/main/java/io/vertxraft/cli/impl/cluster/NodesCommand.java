@@ -128,9 +128,15 @@ public final class NodesCommand extends ConsoleCommand {
   @Command(
       name = "rebalance",
       description =
-          "Moves replicas from the fullest nodes to the emptiest. Use it after adding nodes.",
+          "Adds missing replicas, and moves replicas from the fullest nodes to the emptiest. Use it after adding nodes.",
       mixinStandardHelpOptions = true)
   static final class Rebalance extends NodeOperationCommand {
+    @Option(
+        names = "--replicas",
+        paramLabel = "N",
+        description = "Raises every group to at least this number of voters, 1 to 9.")
+    private Integer replicas;
+
     Rebalance() {}
 
     @Override
@@ -140,7 +146,7 @@ public final class NodesCommand extends ConsoleCommand {
 
     @Override
     JsonObject parameters() {
-      return new JsonObject();
+      return replicas == null ? new JsonObject() : JsonObject.of("replicaCount", replicas);
     }
   }
 

@@ -360,7 +360,7 @@ final class GroupActions {
     return new HostAction(
         "set-replica-count",
         "Set number of replicas",
-        "Records how many voters a group should have. It changes no members.",
+        "Records how many voters a group should have. A rebalance adds the missing replicas; with replaceAfterMs set, the cluster adds them by itself after that time.",
         "group",
         List.of(
             GROUP,
@@ -371,7 +371,7 @@ final class GroupActions {
                 true,
                 List.of(),
                 null,
-                "a group with fewer voters is reported")),
+                "1 to 9; a lower number removes no replica")),
         p ->
             existing(id(p))
                 .map(

@@ -65,8 +65,13 @@ final class NodeActions {
         operation(
             "rebalance",
             "Rebalance replicas",
-            "Moves replicas from the fullest nodes to the emptiest. Use it after adding nodes.",
-            List.of(),
+            "Adds missing replicas, and moves replicas from the fullest nodes to the emptiest. Use it after adding nodes.",
+            List.of(
+                HostAction.optional(
+                    "replicaCount",
+                    "Number of replicas",
+                    ActionParameter.Type.NUMBER,
+                    "raises every group to at least this number of voters, 1 to 9")),
             host::rebalance),
         new HostAction(
             "cancel-rebalance",
@@ -183,7 +188,11 @@ final class NodeActions {
   }
 
   private static DrainOptions options(JsonObject parameters) {
-    return new DrainOptions().setNodeId(parameters.getString("node")).setWaitMs(0);
+    long count = parameters.getLong("replicaCount", 0L);
+    return new DrainOptions()
+        .setNodeId(parameters.getString("node"))
+        .setReplicaCount((int) Math.max(Integer.MIN_VALUE, Math.min(count, Integer.MAX_VALUE)))
+        .setWaitMs(0);
   }
 
   private static Preview preview(DrainReport plan) {
@@ -208,6 +217,9 @@ final class NodeActions {
   }
 
   private static String steps(DrainReport report) {
+    if (report.steps().stream().anyMatch(step -> step.from() == null)) {
+      return Words.count(report.remaining(), "new replica", "new or moved replicas");
+    }
     return report.kind() == DrainReport.Kind.DRAIN
         ? Words.count(report.remaining(), "leadership transfer", "leadership transfers")
         : Words.count(report.remaining(), "replica move", "replica moves");

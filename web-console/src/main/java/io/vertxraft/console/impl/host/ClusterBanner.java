@@ -50,14 +50,18 @@ final class ClusterBanner {
     this.down = nodes(node -> !node.up());
     this.unlisted =
         nodes(node -> node.up() && picture.groups().unreachable().contains(node.nodeId()));
-    this.gaps =
-        picture.registry().gaps().stream().filter(gap -> gap.kind() != Kind.FEW_ZONES).toList();
+    this.gaps = picture.registry().gaps().stream().filter(gap -> !isNote(gap)).toList();
     this.lacksRegistry =
         picture.statuses().stream()
             .flatMap(status -> status.alarms().stream())
             .anyMatch(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()));
     this.state =
         totals.state() == State.HEALTHY && !problems().isEmpty() ? State.DEGRADED : totals.state();
+  }
+
+  /** Returns whether a gap may be intended or unavoidable, and so leaves the cluster healthy. */
+  private static boolean isNote(Gap gap) {
+    return gap.kind() == Kind.FEW_ZONES || gap.kind() == Kind.SINGLE_COPY;
   }
 
   private List<NodeInfo> nodes(Predicate<NodeInfo> test) {
@@ -199,8 +203,10 @@ final class ClusterBanner {
         " is drained",
         " are drained");
     for (Gap gap : picture.registry().gaps()) {
-      if (gap.kind() == Kind.FEW_ZONES) {
-        notes.add("With the present nodes, " + GapText.problem(gap));
+      if (isNote(gap)) {
+        String opening =
+            gap.kind() == Kind.FEW_ZONES ? "With the present nodes, " : "As recorded, ";
+        notes.add(opening + GapText.problem(gap));
       }
     }
     return notes;
@@ -304,6 +310,11 @@ final class ClusterBanner {
   private String advice() {
     if (totals.count(Writes.READ_ONLY) > 0) {
       return BannerText.END_READ_ONLY;
+    }
+    for (Gap gap : picture.registry().gaps()) {
+      if (gap.kind() == Kind.SINGLE_COPY) {
+        return unlessStarted(GapText.remedy(gap));
+      }
     }
     List<String> underused = new ArrayList<>();
     name(underused, picture.layout().underused(), " holds", " hold");

@@ -201,6 +201,16 @@ class ClusterBannerTest {
         .isEqualTo("Wait for the addition of missing replicas to finish.");
   }
 
+  @Test
+  void singleCopiesAreNamedWithTheirRemedyButAreNoFault() {
+    place(4, "a1");
+    gaps = List.of(new Gap(Kind.SINGLE_COPY, 4, List.of("g0")));
+
+    assertThat(banner("state")).isEqualTo("HEALTHY");
+    assertThat(banner("effect")).endsWith("As recorded, 4 groups have a single copy.");
+    assertThat(banner("nextStep")).contains("raftctl nodes rebalance --replicas 3");
+  }
+
   private String headline(int number) {
     return GroupRows.row(group(number), host, picture().layout()).getString("headline");
   }
