@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param kind the operation
  * @param nodeId the node that is drained, decommissioned or down; for a rebalance, the node that
- *     runs it
+ *     was asked for it; {@code *} for the repair that adds missing replicas
  * @param dryRun whether this is only a plan
  * @param finished whether nothing remains to be done
  * @param done the steps completed since the operation started or resumed
@@ -63,20 +63,20 @@ public record DrainReport(
     DRAIN,
     /** Moves all replicas off a node; each step is a move. */
     DECOMMISSION,
-    /** Moves replicas from the fullest nodes to the emptiest; each step is a move. */
+    /** Moves replicas from the fullest nodes to the emptiest, and adds missing ones. */
     REBALANCE,
     /**
      * Rebuilds the replicas of a node that has been down for {@link
-     * RaftHostOptions#getReplaceAfterMs()}; each step is a move.
+     * RaftHostOptions#getReplaceAfterMs()}, or adds those that groups have lacked for as long.
      */
     REPAIR
   }
 
   /**
-   * One leadership transfer or replica move.
+   * One leadership transfer, or the move or addition of one replica.
    *
    * @param groupId the group, or {@code *} for groups that cannot be listed
-   * @param from the node that gives up the leadership or replica
+   * @param from the node that gives up the leadership or replica; null if a replica is added
    * @param to the node that receives it; null if none can at present
    * @param problem why the step cannot proceed or last failed, or null
    */

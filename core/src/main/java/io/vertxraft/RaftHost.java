@@ -147,7 +147,8 @@ public interface RaftHost {
 
   /**
    * Records how many voters a group should have, without changing its members. A group with fewer
-   * raises {@link RaftAlarm#REPLICATION_GAP}. The initial number is that of its creation.
+   * raises {@link RaftAlarm#REPLICATION_GAP} until a {@linkplain #rebalance() rebalance} or a
+   * repair adds them. The initial number is that of its creation.
    *
    * @param count 1 to 9
    * @return fails with {@code VERSION_UNSUPPORTED} until the cluster's upgrade is {@linkplain
@@ -273,9 +274,9 @@ public interface RaftHost {
   /**
    * Drains a node and moves its replicas, four at a time, to the nodes with the fewest replicas
    * among those with disk space in suitable {@linkplain RaftHostOptions#getZone() zones}. The node
-   * may be down, provided that its groups have a quorum without it. The operation resumes after a
-   * restart. It is refused if a replica has no node to go to. The empty node leaves the node list
-   * once it is down.
+   * may be down, provided that its groups have a quorum without it. The operation continues
+   * whichever node is lost. It is refused if a replica has no node to go to. The empty node leaves
+   * the node list once it is down.
    */
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> decommission(DrainOptions options);
@@ -288,16 +289,17 @@ public interface RaftHost {
 
   /**
    * Moves replicas, four at a time, from the fullest nodes to the emptiest until their numbers
-   * differ by at most one, as far as disk space and zones permit. It first moves voters out of a
-   * zone whose loss would cost their group its quorum. Use it after adding nodes. Nodes that are
-   * down or drained take no part. The operation resumes after a restart of this node.
+   * differ by at most one, as far as disk space and zones permit. It first adds the replicas that
+   * groups lack, and moves voters out of a zone whose loss would cost their group its quorum. Use
+   * it after adding nodes. Nodes that are down or drained take no part, and a step waits while its
+   * target is short of heap or disk space. The operation continues whichever node is lost.
    *
    * @param options must not name a node
    */
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> rebalance(DrainOptions options);
 
-  /** Cancels the rebalance on every node that is up. Moves that have started are completed. */
+  /** Cancels the rebalance. Moves that have started are completed. */
   Future<Void> cancelRebalance();
 
   /**

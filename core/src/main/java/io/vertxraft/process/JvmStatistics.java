@@ -62,12 +62,16 @@ record JvmStatistics(
     }
   }
 
-  /** Sums each heap pool's usage after its latest collection, which excludes most garbage. */
+  /**
+   * Sums what the latest collection has left in each heap pool. Young collections fill the old
+   * generation of G1, Parallel and Serial without counting as collections of that pool.
+   */
   private static long liveBytes() {
     long bytes = 0;
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      MemoryUsage collected = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
-      if (collected != null) {
+      boolean isOld = pool.getName().endsWith("Old Gen") || pool.getName().equals("Tenured Gen");
+      MemoryUsage collected = isOld ? pool.getUsage() : pool.getCollectionUsage();
+      if (pool.getType() == MemoryType.HEAP && collected != null) {
         bytes += collected.getUsed();
       }
     }

@@ -199,7 +199,8 @@ final class GroupMember {
             identity,
             versions::hasOlderFormat,
             () -> applier.sessions().isReadOnly(),
-            logTime::isAwaited);
+            logTime::isAwaited,
+            snapshots::replicaBytes);
     this.hosted = new HostedMember(parts, health, replicas, views);
     this.turns =
         new TurnSequence(

@@ -13,6 +13,7 @@ import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** Publishes a hosted replica's {@link ReplicaView} when it changes. Confined to its context. */
 final class ViewPublisher {
@@ -24,6 +25,7 @@ final class ViewPublisher {
   private final BooleanSupplier hasOlderFormat;
   private final BooleanSupplier isReadOnly;
   private final BooleanSupplier hasTimers;
+  private final LongSupplier bytes;
   private final ReplicaFate fate;
   private boolean hasReportedTimers;
   private ReplicaView view = ReplicaView.STARTING;
@@ -36,7 +38,9 @@ final class ViewPublisher {
       MemberIdentity identity,
       BooleanSupplier hasOlderFormat,
       BooleanSupplier isReadOnly,
-      BooleanSupplier hasTimers) {
+      BooleanSupplier hasTimers,
+      LongSupplier bytes) {
+    this.bytes = bytes;
     this.hasTimers = hasTimers;
     this.fate = parts.shared().fate();
     this.isReadOnly = isReadOnly;
@@ -112,7 +116,8 @@ final class ViewPublisher {
             divergence,
             core.log().lineage(),
             core.histories().hasConflicts(),
-            isBehind());
+            isBehind(),
+            bytes.getAsLong());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

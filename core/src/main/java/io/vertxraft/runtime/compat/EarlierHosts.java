@@ -22,4 +22,10 @@ public final class EarlierHosts {
   public static boolean recordsIntent(int formatVersion) {
     return formatVersion > 0;
   }
+
+  /** Returns whether a registry of this format records rebalances. */
+  @Since("0.0.7")
+  public static boolean recordsRebalances(int formatVersion) {
+    return formatVersion > 1;
+  }
 }

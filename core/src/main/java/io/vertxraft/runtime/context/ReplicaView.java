@@ -29,6 +29,7 @@ import java.util.List;
  * @param lineage the last terms of its log
  * @param hasConflict whether a peer has another history
  * @param isBehind whether it is an older copy, and lacks entries that it has acknowledged
+ * @param bytes the size of its newest snapshot and of the entries that it has applied since
  */
 public record ReplicaView(
     NodeState state,
@@ -52,7 +53,8 @@ public record ReplicaView(
     String divergence,
     Lineage lineage,
     boolean hasConflict,
-    boolean isBehind) {
+    boolean isBehind,
+    long bytes) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -77,7 +79,8 @@ public record ReplicaView(
           null,
           Lineage.NONE,
           false,
-          false);
+          false,
+          0);
 
   /** Returns the view after the replica has stopped or failed. */
   public ReplicaView ended(NodeState end, String why) {
@@ -103,6 +106,7 @@ public record ReplicaView(
         null,
         lineage,
         hasConflict,
-        isBehind);
+        isBehind,
+        bytes);
   }
 }

@@ -33,6 +33,7 @@ final class HostHandlers {
     calls.handleFrom(HostProtocol.UNKNOWN, groups.joins()::memberLacksReplica);
     calls.handle(HostProtocol.JOIN, groups.joins()::join);
     calls.handle(HostProtocol.MOVE, groups.moves()::step);
+    calls.handle(HostProtocol.ADD, groups.moves()::step);
     calls.handle(HostProtocol.AUDIT, groups.audit()::requested);
     calls.handle(HostProtocol.DESTROY, groups.destruction()::terminate);
     calls.handle(HostProtocol.DESTROYED, groups.destruction()::destroyed);
@@ -41,12 +42,15 @@ final class HostHandlers {
     calls.handle(HostProtocol.ROSTER, news -> parts.cluster().adopt(news.roster()));
     calls.handle(HostProtocol.SURVEY, groups.founding()::accept);
     calls.handle(HostProtocol.SUPPORTS_INTENT, none -> Future.succeededFuture());
+    calls.handle(HostProtocol.SUPPORTS_RECONCILIATION, none -> Future.succeededFuture());
     calls.handle(HostProtocol.CHECK, none -> groups.founding().check());
 
     calls.handle(HostProtocol.BEGIN, node.duties()::begin);
     calls.handle(HostProtocol.REPORT, node.duties()::report);
+    calls.handle(HostProtocol.PLAN, node.reconciler()::plan);
+    calls.handle(HostProtocol.PROGRESS, node.reconciler()::progress);
     calls.handle(HostProtocol.CANCEL, node.duties()::cancel);
-    calls.handle(HostProtocol.RETIRE, node.duties()::retired);
+    calls.handle(HostProtocol.RETIRE, node.duties().unrecorded()::retired);
     calls.handleFrom(HostProtocol.OFFER, node.offers()::answer);
     calls.handle(HostProtocol.SWITCH_MODE, node.readOnly()::batch);
     calls.handle(HostProtocol.FINALIZE, node.upgrade()::batch);

@@ -164,9 +164,10 @@
  * and takes at most half the difference, counting transfers in flight. Several senders therefore
  * cannot overfill it.
  *
- * <p><b>Operations store no plan.</b> A decommission or rebalance stores only that it runs, and
- * plans from the present groups. The console's action ends once that is stored, so {@code
- * raftctl}'s wait survives a restart of the console.
+ * <p><b>Operations store no plan.</b> The registry records only that a decommission or rebalance
+ * runs. Its leader plans them from the present groups, together with the repairs ({@code
+ * Reconciler}). The console's action ends once that is recorded, so {@code raftctl}'s wait survives
+ * a restart of the console.
  *
  * <h2>Failover under load</h2>
  *

@@ -131,17 +131,22 @@ final class SaveTriggers {
     if (isReached(appliedIndex - newestIndex, options.getEntries(), DEFAULT_ENTRIES, waits)) {
       return format("%d entries since the last", appliedIndex - newestIndex);
     }
-    if (isReached(sizes.total() - newestSum, options.getLogBytes(), DEFAULT_LOG_BYTES, waits)) {
-      return format("%d bytes of log since the last", sizes.total() - newestSum);
+    if (isReached(logBytes(), options.getLogBytes(), DEFAULT_LOG_BYTES, waits)) {
+      return format("%d bytes of log since the last", logBytes());
     }
     return timeIsUp ? format("intervalMs = %d has elapsed", options.getIntervalMs()) : null;
+  }
+
+  /** Returns the size of the entries that were applied since the newest snapshot. */
+  long logBytes() {
+    return sizes.total() - newestSum;
   }
 
   /** See section 5.1.2 of the Raft thesis. */
   private boolean waitsForLog(long newestBytes, Room room) {
     long spare = Math.max(SPARE_BYTES_MIN, room.totalBytes() / SPARE_PART_OF_DISK);
     return options.isProportional()
-        && sizes.total() - newestSum < newestBytes
+        && logBytes() < newestBytes
         && (room.usableBytes() - spare) / SNAPSHOTS_OF_SPACE >= newestBytes;
   }
 

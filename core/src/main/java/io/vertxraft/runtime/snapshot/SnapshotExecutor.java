@@ -238,6 +238,11 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     saveIfDue();
   }
 
+  /** Returns the size of the newest snapshot and of the entries that were applied since. */
+  public long replicaBytes() {
+    return catalog.newestBytes() + triggers.logBytes();
+  }
+
   /** Starts an automatic snapshot if one is due; called whenever that may have changed. */
   public void saveIfDue() {
     if (stopped || save != null || unsupported != null) {

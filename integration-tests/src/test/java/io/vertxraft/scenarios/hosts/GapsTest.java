@@ -85,7 +85,8 @@ class GapsTest {
 
     hosts.await(hosts.api("n1").destroyGroup("g"));
     hosts.create("g", "n1");
-    assertNone();
+    assertGap(Kind.SINGLE_COPY, "g");
+    assertThat(leader().alarms()).isEmpty();
     assertRejected(hosts, hosts.api("n1").setReplicaCount("h", 3), Reason.GROUP_NOT_FOUND, "'h'");
     assertThat(hosts.failureOf(hosts.api("n1").setReplicaCount("g", 0)))
         .hasMessageContaining("expected 1 to 9");
@@ -140,7 +141,7 @@ class GapsTest {
     assertThat(hosts.await(hosts.host("n1").api().recordShards(store))).isEqualTo(store);
     assertThat(hosts.await(hosts.host("n2").api().recordShards(new ShardSet(5, 1, true))))
         .isEqualTo(store);
-    hosts.create("shard-0-of-2", "n1");
+    hosts.create("shard-0-of-2", "n1", "n2", "n3");
     assertNone();
 
     hosts.await(hosts.host("n2").api().recordShards(store.completed()));

@@ -67,6 +67,7 @@ class HostCallsGoldenTest {
             });
 
     makeEveryCall();
+    reconcile();
 
     assertThat(shapes.kinds()).containsAll(parts("n1").calls().kinds());
     Files.writeString(OBSERVED, shapes.toString());
@@ -228,6 +229,15 @@ class HostCallsGoldenTest {
             hosts, "n4", "k", on("n1"), HostedBackups.download(hosts, "n4", "j")));
     hosts.await(outsider.destroyGroup("j"));
     hosts.await(outsider.forceDestroyGroup("h"));
+  }
+
+  /** These calls need a roster with all its fields. */
+  private void reconcile() {
+    hosts.await(call("n4", "n1", "registry.format.2", new JsonObject()));
+    hosts.await(hosts.api("n4").createGroup("l", on("n1")));
+    hosts.await(hosts.api("n4").createGroup("m", on("n3")));
+    hosts.await(hosts.api("n2").rebalance(new DrainOptions().setReplicaCount(2)));
+    hosts.await(hosts.api("n4").rebalance());
   }
 
   private void createAndFail(RaftHost caller) {

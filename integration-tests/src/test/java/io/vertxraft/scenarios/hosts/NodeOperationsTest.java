@@ -21,12 +21,15 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drain, decommission, rebalance and placement. */
 class NodeOperationsTest {
@@ -39,7 +42,12 @@ class NodeOperationsTest {
   }
 
   private static SimHosts cluster(int nodes, int groups) {
-    SimHosts hosts = started(new SimHosts(1, nodes, unbalanced()));
+    return cluster(nodes, groups, true);
+  }
+
+  private static SimHosts cluster(int nodes, int groups, boolean hasRegistry) {
+    SimHosts hosts = new SimHosts(1, nodes, unbalanced());
+    started(hasRegistry ? hosts : hosts.withoutRegistry());
     createGroups(hosts, groups, "n1", "n2", "n3");
     return hosts;
   }
@@ -180,9 +188,10 @@ class NodeOperationsTest {
     assertThat(replicas(hosts)).containsExactly(2, 2, 2, 0);
   }
 
-  @Test
-  void aDecommissionResumesAfterARestart() {
-    SimHosts hosts = cluster(4, 10);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDecommissionResumesAfterARestart(boolean hasRegistry) {
+    SimHosts hosts = cluster(4, 10, hasRegistry);
     Future<DrainReport> report = hosts.api("n2").decommission(of("n1"));
     hosts.require(() -> replicas(hosts).get(3) > 4, 30_000, "some replicas have moved");
 
@@ -191,13 +200,14 @@ class NodeOperationsTest {
     hosts.startAll();
 
     assertThat(hosts.await(report).finished()).isTrue();
-    assertThat(replicas(hosts)).containsExactly(0, 10, 10, 10);
+    hosts.require(() -> replicas(hosts).equals(List.of(0, 10, 10, 10)), 30_000, "n1 is empty");
     hosts.finish();
   }
 
-  @Test
-  void aDeadNodeIsDecommissionedByTheCalledNodeAlsoAcrossItsRestart() {
-    SimHosts hosts = cluster(4, 10);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDeadNodeIsDecommissionedAlsoAcrossARestartOfTheCalledNode(boolean hasRegistry) {
+    SimHosts hosts = cluster(4, 10, hasRegistry);
     hosts.host("n1").crash();
     hosts.run(4_000);
     hosts.await(hosts.api("n4").decommission(of("n1").setWaitMs(0)));
@@ -213,12 +223,14 @@ class NodeOperationsTest {
         .hasSize(10)
         .allMatch(
             group -> group.state().isHealthy() && group.voters().equals(List.of("n2", "n3", "n4")));
-    assertThat(status(hosts, "n4").operations()).singleElement().matches(DrainReport::finished);
+    String reporter = hasRegistry ? hosts.leader(Roster.REGISTRY).nodeId() : "n4";
+    assertThat(status(hosts, reporter).operations()).singleElement().matches(DrainReport::finished);
   }
 
-  @Test
-  void aNodeThatReturnsTakesOverItsDecommission() {
-    SimHosts hosts = cluster(4, 2);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNodeThatReturnsTakesOverItsDecommission(boolean hasRegistry) {
+    SimHosts hosts = cluster(4, 2, hasRegistry);
     hosts.host("n1").kill();
     // Without a quorum nothing can move until n1 returns.
     hosts.await(hosts.api("n2").stopReplica(id(0)));
@@ -236,9 +248,10 @@ class NodeOperationsTest {
     assertThat(status(hosts, "n1").nodes().get(0).decommissioning()).isTrue();
   }
 
-  @Test
-  void undrainCancelsADecommission() {
-    SimHosts hosts = cluster(4, 12);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void undrainCancelsADecommission(boolean hasRegistry) {
+    SimHosts hosts = cluster(4, 12, hasRegistry);
     Future<DrainReport> report = hosts.api("n2").decommission(of("n1"));
     hosts.require(() -> replicas(hosts).get(3) > 0, 30_000, "a move begins");
 
@@ -252,9 +265,10 @@ class NodeOperationsTest {
     assertThat(replicas(hosts)).containsExactly(8, 12, 12, 4);
   }
 
-  @Test
-  void aRebalanceFillsNewNodesWithTheFewestMoves() {
-    SimHosts hosts = cluster(5, 10);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRebalanceFillsNewNodesWithTheFewestMoves(boolean hasRegistry) {
+    SimHosts hosts = cluster(5, 10, hasRegistry);
     assertThat(
             hosts.await(hosts.api("n4").rebalance(new DrainOptions().setDryRun(true))).remaining())
         .isEqualTo(12);
@@ -269,9 +283,10 @@ class NodeOperationsTest {
     hosts.finish();
   }
 
-  @Test
-  void aRebalanceResumesAfterARestartUnlessItWasCancelled() {
-    SimHosts hosts = cluster(4, 24);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRebalanceResumesAfterARestartUnlessItWasCancelled(boolean hasRegistry) {
+    SimHosts hosts = cluster(4, 24, hasRegistry);
     hosts.await(hosts.api("n2").rebalance(new DrainOptions().setWaitMs(0)));
     hosts.await(hosts.api("n3").cancelRebalance());
     hosts.run(5_000);

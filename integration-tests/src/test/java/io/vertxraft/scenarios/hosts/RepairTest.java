@@ -10,6 +10,7 @@ import static io.vertxraft.scenarios.hosts.OperatedHosts.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
@@ -158,6 +159,7 @@ class RepairTest {
   void aZoneThatVanishesIsWaitedForAndItsLastNodeGetsTheDelayAgain() {
     start("aabbccdd");
     hosts.create("g", "n1", "n3", "n5");
+    hosts.create("h", "n1", "n3", "n6");
     kill("n5", "n6");
     hosts.run(4 * DELAY_MS);
     assertHeld("the whole zone c is down");
@@ -173,12 +175,31 @@ class RepairTest {
   void nothingMovesWhileHalfOfTheNodesAreDown() {
     start("--------");
     hosts.create("g", "n1", "n2", "n8");
+    hosts.create("h", "n1", "n2", "n3", "n4", "n5", "n6", "n7");
     kill("n5", "n6", "n7", "n8");
 
     hosts.run(6 * DELAY_MS);
 
     assertHeld("4 of 8 nodes are down");
     assertThat(voters("g")).contains("n8");
+  }
+
+  @Test
+  void aNodeThatNoGroupListsIsNoPartOfAnOutage() {
+    start("------");
+    hosts.create("g", "n1", "n2", "n3");
+
+    for (String lost : List.of("n1", "n2", "n3")) {
+      kill(lost);
+      hosts.require(
+          () -> hosts.leader("g") != null && !voters("g").contains(lost),
+          6 * DELAY_MS,
+          lost + " is replaced");
+      hosts.run(60_000);
+    }
+
+    assertThat(voters("g")).containsExactly("n4", "n5", "n6");
+    hosts.await(hosts.api("n4").decommission(new DrainOptions().setNodeId("n1")));
   }
 
   @Test

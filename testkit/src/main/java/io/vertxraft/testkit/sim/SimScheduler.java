@@ -1,10 +1,12 @@
 package io.vertxraft.testkit.sim;
 
+import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Time, timers, randomness and the serial context of one life of a node. A restarted node gets a
@@ -14,6 +16,7 @@ public final class SimScheduler extends SimContext implements RaftScheduler {
   private final NodeClock clock;
   private final SimRandom random;
   private final List<PendingTimer> pending = new ArrayList<>();
+  private Supplier<ProcessUse> processUse = () -> ProcessUse.UNKNOWN;
   private long timers;
 
   SimScheduler(SimLoop loop, int owner, NodeClock clock, SimRandom random) {
@@ -30,6 +33,16 @@ public final class SimScheduler extends SimContext implements RaftScheduler {
   @Override
   public long clockEpoch() {
     return clock.stops();
+  }
+
+  /** Sets the source of {@link #processUse()}, whose values are unknown by default. */
+  public void processUse(Supplier<ProcessUse> source) {
+    processUse = source;
+  }
+
+  @Override
+  public ProcessUse processUse() {
+    return processUse.get();
   }
 
   @Override

@@ -33,7 +33,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Lists groups, balances leaders, and drains and repairs nodes. Confined to the host's context. */
@@ -43,6 +42,7 @@ public final class HostOperations {
       ReplicaFeed feed,
       LeaderOffers offers,
       NodeDuties duties,
+      Reconciler reconciler,
       HostUpgrade upgrade,
       HostReadOnly readOnly,
       LostGroups lost) {}
@@ -53,7 +53,9 @@ public final class HostOperations {
   private final GroupCensus census;
   private final Registry registry;
   private final Gaps gaps;
-  private final Repairs repairs;
+  private final Mover mover;
+  private final Reconciler reconciler;
+  private final RecordedOperations recorded;
   private final NodeAlarms alarms;
   private final Refill refill;
   private final LeaderOffers offers;
@@ -79,25 +81,25 @@ public final class HostOperations {
     this.offers = new LeaderOffers(parts);
     this.balancer = new LeaderBalancer(parts, offers);
     this.drain = new LeaderDrain(parts, offers);
-    Function<DrainReport.Step, Future<Void>> move =
-        step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to());
-    this.duties = new NodeDuties(parts, registry, census, drain, move);
-    this.repairs = new Repairs(parts, registry, census, move);
-    this.operations = new OperationCalls(parts);
+    this.mover = new Mover(parts, lifecycle, census);
+    this.duties = new NodeDuties(parts, registry, drain, mover);
+    this.reconciler = new Reconciler(parts, registry, gaps, mover);
+    this.recorded = new RecordedOperations(parts, registry);
+    this.operations = new OperationCalls(parts, recorded);
     this.upgrade = new HostUpgrade(parts, lifecycle);
     this.readOnly = new HostReadOnly(parts, census);
     this.lost = new LostGroups(parts, census);
   }
 
   public Servers servers() {
-    return new Servers(feed, offers, duties, upgrade, readOnly, lost);
+    return new Servers(feed, offers, duties, reconciler, upgrade, readOnly, lost);
   }
 
   /** Starts; the host counts as starting until its replicas are {@code reopened}. */
   public void start(Future<Void> reopened) {
     reopened.onComplete(done -> state = NodeState.RUNNING);
     balancer.start();
-    duties.start();
+    duties.unrecorded().start();
     refill.start();
     tick();
   }
@@ -115,7 +117,7 @@ public final class HostOperations {
     }
     balancer.stop();
     duties.close();
-    repairs.close();
+    mover.close();
     refill.close();
     operations.close();
     return Future.succeededFuture();
@@ -127,7 +129,8 @@ public final class HostOperations {
     census.tick(now);
     offers.tick(now);
     duties.tick();
-    repairs.tick(now);
+    reconciler.tick(now);
+    recorded.tick();
     gaps.tick();
     alarms.tick(now);
   }
@@ -177,7 +180,9 @@ public final class HostOperations {
         parts.liveness().wakeUps(),
         parts.nodeFactory().budgets().describe(parts.options().getGroupsMax()),
         alarms.current(now),
-        Stream.concat(duties.reports().stream(), repairs.reports().stream()).toList(),
+        Stream.of(duties.reports(), recorded.reports(), reconciler.repairs())
+            .flatMap(List::stream)
+            .toList(),
         parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
         attributes.all(),
         upgrade.pending(feed),
@@ -194,6 +199,7 @@ public final class HostOperations {
     // A node that has moved is still in the options with its former address.
     Member located = peer == null || !peer.wasHeard() ? node : peer.announced();
     String address = MembershipEntry.Member.address(located.getHost(), located.getPort());
+    boolean isLeaving = parts.roster().excludes(id) || duties.unrecorded().decommissions(id);
     if (peer == null) {
       return new NodeInfo(
           id,
@@ -203,7 +209,7 @@ public final class HostOperations {
           parts.replicas().size(),
           liveness.leaders(),
           liveness.isDraining(id),
-          duties.decommissions(id),
+          isLeaving,
           parts.nodes().zone(id),
           null);
     }
@@ -215,7 +221,7 @@ public final class HostOperations {
         peer.replicas(),
         peer.leaders(),
         peer.isDraining() || (!peer.isUp() && parts.roster().intent().drained().contains(id)),
-        peer.isDecommissioning() || parts.roster().excludes(id) || duties.decommissions(id),
+        peer.isDecommissioning() || isLeaving,
         parts.nodes().zone(id),
         peer.isUp() ? null : parts.endpoint().trouble(id));
   }
@@ -245,7 +251,9 @@ public final class HostOperations {
   }
 
   public Future<Void> cancelRebalance() {
-    return operations.cancel(Kind.REBALANCE, parts.nodeId());
+    return operations
+        .cancel(Kind.REBALANCE, parts.nodeId())
+        .compose(ended -> recorded.cancelRebalance());
   }
 
   /** See {@link GroupCensus#duplicates}. */

@@ -7,6 +7,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.listing.ReplicaFeed;
+import io.vertxraft.runtime.host.model.Intent;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.OperationMessages.Finalize;
@@ -66,6 +67,6 @@ public final class HostUpgrade {
       return lifecycle.rebuildRegistry(List.of());
     }
     // The sweep finds nothing to do while the registry has no leader.
-    return lifecycle.registry().client().requireIntent();
+    return lifecycle.registry().client().require(Intent::isReconciled);
   }
 }

@@ -10,6 +10,7 @@ import io.vertxraft.runtime.host.listing.ReplicaRow;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
-/** Plans replica moves to the nodes that a {@link Placement} prefers. */
+/** Plans moves and additions of replicas, to the nodes that a {@link Placement} prefers. */
 public final class MovePlan {
   static final String NO_TARGET =
       "every other node is a member already, down, drained, out of disk space or at groupsMax, or would leave only voters of priority 0";
@@ -30,28 +33,40 @@ public final class MovePlan {
 
   private final Collection<GroupInfo> groups;
   private final Placement placement;
+  private final Capacity capacity;
   private final Map<String, List<Step>> begun;
+
+  /** The groups that have a step so far, which a rebalance leaves alone. */
+  private final Set<String> claimed = new HashSet<>();
 
   /**
    * Creates a plan for one use.
    *
    * @param groups all groups, ordered by id
    * @param placement has counted no replicas yet
+   * @param capacity likewise
    * @param begun the moves, by group, that count as made whether or not {@code groups} shows them
    */
   public MovePlan(
-      Collection<GroupInfo> groups, Placement placement, Map<String, List<Step>> begun) {
+      Collection<GroupInfo> groups,
+      Placement placement,
+      Capacity capacity,
+      Map<String, List<Step>> begun) {
     this.groups = groups;
     this.placement = placement;
+    this.capacity = capacity;
     this.begun = begun;
-
+    claimed.addAll(begun.keySet());
     for (GroupInfo group : groups) {
       Set<String> members = new TreeSet<>(group.voters());
       members.addAll(group.learners());
+      Set<String> joining = new TreeSet<>(group.quorum().changing() ? group.learners() : List.of());
       for (Step move : begun.getOrDefault(group.groupId(), List.of())) {
-        members.remove(move.from());
+        members.removeIf(id -> id.equals(move.from()));
         members.add(move.to());
+        joining.add(move.to());
       }
+      joining.forEach(member -> capacity.reserve(member, group.groupId()));
       members.forEach(member -> placement.addReplicas(member, 1));
     }
   }
@@ -62,11 +77,7 @@ public final class MovePlan {
     for (GroupInfo group : groups) {
       if (ReplicaRow.hasMember(group, nodeId) && !begun.containsKey(group.groupId())) {
         String target = target(group, nodeId);
-        if (target != null) {
-          placement.addReplicas(target, 1);
-        }
-        String problem = target == null ? NO_TARGET : obstacle(group);
-        steps.add(new Step(group.groupId(), nodeId, target, problem));
+        steps.add(place(group, nodeId, target, target == null ? NO_TARGET : obstacle(group)));
       }
     }
     return steps;
@@ -82,14 +93,56 @@ public final class MovePlan {
       if (ReplicaRow.hasMember(group, nodeId) && !begun.containsKey(group.groupId())) {
         String target = target(group, nodeId);
         if (target == null || crowding(group, nodeId, target) > crowding(group, nodeId, nodeId)) {
-          steps.add(new Step(group.groupId(), nodeId, null, target == null ? NO_TARGET : NO_ZONE));
+          steps.add(place(group, nodeId, null, target == null ? NO_TARGET : NO_ZONE));
         } else {
-          placement.addReplicas(target, 1);
-          steps.add(new Step(group.groupId(), nodeId, target, obstacleToRepair(group, nodeId)));
+          steps.add(place(group, nodeId, target, obstacleToRepair(group, nodeId)));
         }
       }
     }
     return steps;
+  }
+
+  /**
+   * Returns the additions that bring each group to its number of voters, as far as the nodes that
+   * are not drained allow.
+   */
+  List<Step> fill(ToIntFunction<String> wanted) {
+    List<Step> steps = new ArrayList<>();
+    for (GroupInfo group : groups) {
+      List<String> voters = new ArrayList<>(group.quorum().nextVoters());
+      int size =
+          voters.isEmpty() || claimed.contains(group.groupId())
+              ? 0
+              : wanted.applyAsInt(group.groupId());
+      long free =
+          voters.size() >= size
+              ? 0
+              : placement.nodes(Condition.DOWN).stream()
+                  .filter(id -> !ReplicaRow.hasMember(group, id) && !voters.contains(id))
+                  .count();
+      for (long left = Math.min(free, size - voters.size()); left > 0; left--) {
+        String target = choose(group, id -> true, voters, size);
+        Optional.ofNullable(target).ifPresent(voters::add);
+        steps.add(place(group, null, target, target == null ? NO_TARGET : obstacle(group)));
+      }
+    }
+    return steps;
+  }
+
+  /** Counts a step. One that would exhaust its target gets that problem, and reserves nothing. */
+  private Step place(GroupInfo group, String from, String to, String problem) {
+    String id = group.groupId();
+    claimed.add(id);
+    if (to != null) {
+      placement.addReplicas(to, 1);
+      if (!capacity.fits(to, id)) {
+        return new Step(id, from, to, capacity.shortage(to, id));
+      }
+      if (problem == null) {
+        capacity.reserve(to, id);
+      }
+    }
+    return new Step(id, from, to, problem);
   }
 
   private static String obstacleToRepair(GroupInfo group, String nodeId) {
@@ -103,12 +156,23 @@ public final class MovePlan {
 
   /** Returns the best node for a member's replica, or null. */
   private String target(GroupInfo group, String from) {
+    return choose(
+        group,
+        id -> keepsLeader(group, from, id, List.of()),
+        fellowVoters(group, from),
+        group.voters().size());
+  }
+
+  /** Zones matter more than capacity, which an operator can add later. */
+  private String choose(GroupInfo group, Predicate<String> suits, List<String> voters, int size) {
     List<String> candidates =
         placement.nodes(Condition.READY).stream()
-            .filter(
-                id -> !ReplicaRow.hasMember(group, id) && keepsLeader(group, from, id, List.of()))
+            .filter(id -> !ReplicaRow.hasMember(group, id) && suits.test(id))
             .toList();
-    return placement.choose(candidates, fellowVoters(group, from), group.voters().size());
+    Comparator<String> preference =
+        Comparator.comparing((String id) -> !capacity.fits(id, group.groupId()))
+            .thenComparing(placement.byLoad());
+    return placement.choose(candidates, voters, size, (one, other) -> 0, preference);
   }
 
   /** Returns whether a move leaves a voter that may lead, in any order with the planned ones. */
@@ -147,7 +211,7 @@ public final class MovePlan {
   public List<Step> even() {
     List<GroupInfo> movable =
         groups.stream()
-            .filter(group -> !begun.containsKey(group.groupId()))
+            .filter(group -> !claimed.contains(group.groupId()))
             .sorted(Comparator.comparing(group -> !isSteady(group)))
             .toList();
     List<Step> steps = new ArrayList<>();
@@ -157,7 +221,6 @@ public final class MovePlan {
           steps.add(step);
           planned.computeIfAbsent(step.groupId(), id -> new ArrayList<>()).add(step);
           placement.addReplicas(step.from(), -1);
-          placement.addReplicas(step.to(), 1);
         };
     movable.forEach(group -> spread(group).ifPresent(add));
     // A group that does not suit a pair of nodes never will, so each pair passes over it once.
@@ -185,13 +248,14 @@ public final class MovePlan {
     return group.voters().stream()
         .filter(from -> crowding(group, from, from) > 0)
         .sorted(placement.byLoad().reversed())
-        .map(from -> step(group, from, target(group, from)))
+        .map(from -> new Step(group.groupId(), from, target(group, from), null))
         .filter(
             step ->
                 step.to() != null
                     && crowding(group, step.from(), step.to())
                         < crowding(group, step.from(), step.from()))
-        .findFirst();
+        .findFirst()
+        .map(found -> step(group, found.from(), found.to()));
   }
 
   /**
@@ -207,8 +271,8 @@ public final class MovePlan {
             || (planned.isEmpty() && crowding(group, from, to) <= crowding(group, from, from)));
   }
 
-  private static Step step(GroupInfo group, String from, String to) {
-    return new Step(group.groupId(), from, to, isSteady(group) ? null : group.detail());
+  private Step step(GroupInfo group, String from, String to) {
+    return place(group, from, to, isSteady(group) ? null : group.detail());
   }
 
   private static boolean isSteady(GroupInfo group) {

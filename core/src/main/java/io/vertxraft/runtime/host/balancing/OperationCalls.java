@@ -20,22 +20,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts, awaits and cancels operations on whichever node runs them; see {@link NodeDuties}. A node
- * runs its own drain and decommission. The called node runs a rebalance, and the decommission of a
- * node that is down, unless another node already does. Confined to the host's context.
+ * Starts, awaits and cancels operations. They are {@linkplain RecordedOperations recorded} if the
+ * registry allows it; otherwise they go to the {@link NodeDuties} of some node, as every drain
+ * does. Confined to the host's context.
  */
 final class OperationCalls {
   private static final int BEGIN_TIMEOUTS = 10;
 
   private final HostParts parts;
+  private final RecordedOperations recorded;
   private final Set<Wait> waits = new LinkedHashSet<>();
 
-  OperationCalls(HostParts parts) {
+  OperationCalls(HostParts parts, RecordedOperations recorded) {
+    this.recorded = recorded;
     this.parts = parts;
   }
 
@@ -47,10 +51,21 @@ final class OperationCalls {
               "nodeId is '%s', but a rebalance concerns all nodes: remove it",
               options.getNodeId()));
     }
+    if (kind != Kind.REBALANCE && options.getReplicaCount() > 0) {
+      throw new IllegalArgumentException(
+          format(
+              "replicaCount is %d, but only a rebalance adds replicas: remove it",
+              options.getReplicaCount()));
+    }
     String nodeId = options.getNodeId() == null ? parts.nodeId() : options.getNodeId();
     requireKnown(nodeId);
     if (kind == Kind.DRAIN || parts.endpoint().isOlder(nodeId)) {
       requireUp(nodeId);
+    }
+    if (kind != Kind.DRAIN && (recorded.isAvailable() || options.getReplicaCount() > 0)) {
+      return recorded
+          .begin(new Duty(kind, nodeId, options.isDryRun()), options.getReplicaCount())
+          .compose(report -> await(null, report, options));
     }
     Future<String> runner =
         kind != Kind.REBALANCE && parts.liveness().isUp(nodeId)
@@ -66,11 +81,19 @@ final class OperationCalls {
                     HostProtocol.BEGIN,
                     new Duty(kind, kind == Kind.REBALANCE ? node : nodeId, options.isDryRun()),
                     timeoutMs)
-                .compose(
-                    report ->
-                        options.isDryRun() || options.getWaitMs() == 0
-                            ? Future.succeededFuture(report)
-                            : new Wait(node, report, options.getWaitMs()).start()));
+                .compose(report -> await(node, report, options)));
+  }
+
+  private Future<DrainReport> await(String runner, DrainReport first, DrainOptions options) {
+    return options.isDryRun() || options.getWaitMs() == 0
+        ? Future.succeededFuture(first)
+        : new Wait(runner, first, options.getWaitMs()).start();
+  }
+
+  static String name(DrainReport report) {
+    return report.kind() == Kind.REBALANCE
+        ? "rebalance"
+        : report.kind().name().toLowerCase(Locale.ROOT) + " of " + report.nodeId();
   }
 
   /** Returns the node on which an operation is in progress, or null. */
@@ -109,7 +132,7 @@ final class OperationCalls {
     return findRunner(Kind.DECOMMISSION, nodeId)
         .compose(
             runner -> {
-              if (runner == null) {
+              if (runner == null && !parts.roster().excludes(nodeId)) {
                 requireUp(nodeId);
               }
               return cancel(Kind.DRAIN, nodeId);
@@ -159,7 +182,7 @@ final class OperationCalls {
               Unknown.Reason.NODE_STOPPED,
               format(
                   "%s was closed before the %s had finished; it continues",
-                  parts.nodeId(), wait.name()),
+                  parts.nodeId(), name(wait.last)),
               null));
     }
   }
@@ -168,7 +191,10 @@ final class OperationCalls {
   private final class Wait {
     private final Promise<DrainReport> result = Promise.promise();
     private final long waitMs;
+
+    /** Null for a recorded operation. */
     private String runner;
+
     private DrainReport last;
     private RaftScheduler.Timer deadline;
 
@@ -185,12 +211,6 @@ final class OperationCalls {
       return result.future();
     }
 
-    String name() {
-      return last.kind() == Kind.REBALANCE
-          ? "rebalance"
-          : last.kind().name().toLowerCase(Locale.ROOT) + " of " + last.nodeId();
-    }
-
     private void next() {
       if (last.finished()) {
         end(null);
@@ -200,27 +220,34 @@ final class OperationCalls {
     }
 
     private void poll() {
-      parts
-          .calls()
-          .call(runner, HostProtocol.REPORT, new Duty(last.kind(), last.nodeId()))
-          .onComplete(
-              (reply, cause) -> {
-                if (cause == null && reply.isPresent()) {
-                  last = reply.get();
-                } else if (cause == null
-                    && !runner.equals(last.nodeId())
-                    && parts.liveness().isUp(last.nodeId())) {
-                  // A node that returns takes over its own decommission.
-                  runner = last.nodeId();
-                } else if (cause == null) {
-                  end(
-                      new Rejected(
-                          Rejected.Reason.MEMBERSHIP_ENDED,
-                          format("the %s was cancelled", name()),
-                          null));
-                }
-                next();
-              });
+      if (last.kind() == Kind.DECOMMISSION && recorded.isAvailable()) {
+        runner = null;
+      }
+      Future<Optional<DrainReport>> report =
+          runner == null
+              ? recorded.poll(last)
+              : parts
+                  .calls()
+                  .call(runner, HostProtocol.REPORT, new Duty(last.kind(), last.nodeId()));
+      report.onComplete(
+          (reply, cause) -> {
+            if (cause == null && reply.isPresent()) {
+              last = reply.get();
+            } else if (cause == null
+                && runner != null
+                && !runner.equals(last.nodeId())
+                && parts.liveness().isUp(last.nodeId())) {
+              // A node that returns takes over its own decommission.
+              runner = last.nodeId();
+            } else if (cause == null) {
+              end(
+                  new Rejected(
+                      Rejected.Reason.MEMBERSHIP_ENDED,
+                      format("the %s was cancelled", name(last)),
+                      null));
+            }
+            next();
+          });
     }
 
     private void expire() {
@@ -235,7 +262,13 @@ final class OperationCalls {
               Unknown.Reason.DEADLINE,
               format(
                   "the %s has not finished within waitMs = %d, and continues with %d steps left%s: follow it in the status of %s",
-                  name(), waitMs, last.remaining(), problem, runner),
+                  name(last),
+                  waitMs,
+                  last.remaining(),
+                  problem,
+                  parts.liveness().isUp(last.nodeId())
+                      ? last.nodeId()
+                      : Objects.requireNonNullElse(runner, parts.nodeId())),
               null));
     }
 

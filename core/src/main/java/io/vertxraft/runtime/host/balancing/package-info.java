@@ -1,2 +1,4 @@
-/** Operations on nodes: leader balancing, drains, decommissions, rebalances and upgrades. */
+/**
+ * Operations on nodes: leader balancing, drains, repairs, decommissions, rebalances and upgrades.
+ */
 package io.vertxraft.runtime.host.balancing;

@@ -178,6 +178,11 @@ public final class GroupLifecycle {
         .andThen(done -> router.forget(groupId));
   }
 
+  /** Adds voters to a group if it has the given number afterwards. */
+  public Future<Void> addReplicas(String groupId, List<String> to, int voters) {
+    return moves.add(groupId, to, voters).andThen(done -> router.forget(groupId));
+  }
+
   public Future<Void> setReplicaCount(String groupId, int count) {
     if (count < 1 || count > GroupCreation.VOTERS_MAX) {
       throw new IllegalArgumentException(

@@ -28,9 +28,10 @@ import io.vertxraft.spi.GroupIdentity;
 import java.util.List;
 
 /**
- * Serves {@code moveReplica}. A move is one membership change, which any leader continues without
- * the caller: {@link ReplicaJoins} creates the target's replica once the change lists it, and
- * {@link ReplicaAudit} deletes the replica that the outcome omits. Confined to the host's context.
+ * Serves {@code moveReplica}, and adds voters by a move without a source. A move is one membership
+ * change, which any leader continues without the caller: {@link ReplicaJoins} creates the target's
+ * replica once the change lists it, and {@link ReplicaAudit} deletes the replica that the outcome
+ * omits. Confined to the host's context.
  */
 public final class ReplicaMoves {
   private final HostParts parts;
@@ -52,41 +53,61 @@ public final class ReplicaMoves {
       throw new IllegalArgumentException(
           format("from and to are both '%s': choose another target", from));
     }
-    Attempts attempts = new Attempts(leader, from, calls.node(to));
-    return calls
-        .repeat(attempts::next)
-        .compose(
-            done -> audit(from, groupId),
-            cause ->
-                audit(to, groupId)
-                    .transform(audited -> Future.failedFuture(leader.outcome(cause))));
+    return new Attempts(leader, from, List.of(to), 0)
+        .run(groupId)
+        .compose(done -> audit(List.of(from), groupId));
   }
 
-  /** Waits until a node that is up has deleted a replica that is no longer a member. */
-  private Future<Void> audit(String node, String groupId) {
-    return parts.liveness().isUp(node)
-        ? calls.toAll(List.of(node), HostProtocol.AUDIT, GroupRef.any(groupId))
-        : Future.succeededFuture();
+  /**
+   * Adds voters in one change, so that a single voter never depends on a single new one.
+   *
+   * @param voters their number afterwards; otherwise the change is refused
+   */
+  Future<Void> add(String groupId, List<String> to, int voters) {
+    return new Attempts(new LeaderRequest(parts, calls, inventory, groupId), null, to, voters)
+        .run(groupId);
+  }
+
+  /** Waits until the nodes that are up have deleted a replica that is no longer a member. */
+  private Future<Void> audit(List<String> nodes, String groupId) {
+    List<String> up = nodes.stream().filter(parts.liveness()::isUp).toList();
+    return calls.toAll(up, HostProtocol.AUDIT, GroupRef.any(groupId));
   }
 
   /** The requests of one call. */
   private final class Attempts {
     private final LeaderRequest leader;
     private final String from;
-    private final Member to;
+    private final List<String> targets;
+    private final List<Member> to;
+    private final int voters;
     private final long since = parts.scheduler().nanoTime();
     private Long version;
 
-    Attempts(LeaderRequest leader, String from, Member to) {
+    Attempts(LeaderRequest leader, String from, List<String> targets, int voters) {
       this.leader = leader;
       this.from = from;
-      this.to = to;
+      this.targets = targets;
+      this.to = targets.stream().map(calls::node).toList();
+      this.voters = voters;
+    }
+
+    Future<Void> run(String groupId) {
+      return calls
+          .repeat(this::next)
+          .<Void>mapEmpty()
+          .recover(
+              cause ->
+                  audit(targets, groupId)
+                      .transform(audited -> Future.failedFuture(leader.outcome(cause))));
     }
 
     /** Yields null while the move is not done. */
-    Future<MoveProgress> next() {
+    private Future<MoveProgress> next() {
       return leader
-          .send(HostProtocol.MOVE, group -> new Move(group, from, to, version))
+          .send(
+              from == null ? HostProtocol.ADD : HostProtocol.MOVE,
+              group -> new Move(group, from, to, voters, version))
           .map(this::read);
     }
 
@@ -95,7 +116,7 @@ public final class ReplicaMoves {
         return answer;
       }
       if (answer.stage() == Stage.TARGET_SILENT && calls.hasWaitedForNode(since)) {
-        throw calls.missing(List.of(to.getNodeId()));
+        throw calls.missing(targets);
       }
       if (answer.stage() == Stage.MOVING) {
         leader.progressed();
@@ -127,14 +148,14 @@ public final class ReplicaMoves {
       Replica replica, NodeRuntime node, ReplicaControl.Standing standing, Move request) {
     String groupId = replica.groupId();
     String from = request.from();
-    Member to = request.to();
+    List<String> to = request.targets();
     MembershipEntry now = standing.newest();
     Rejected older = LeaderRequest.olderMember(parts, now, from);
     if (!now.isKnown() || standing.committedIndex() < standing.newestIndex()) {
       return Future.succeededFuture(MoveProgress.PENDING);
     }
-    if (stays(now, to.getNodeId()) && !stays(now, from)) {
-      if (request.version() == null && now.member(from) == null) {
+    if (to.stream().allMatch(id -> stays(now, id)) && (from == null || !stays(now, from))) {
+      if (from != null && request.version() == null && now.member(from) == null) {
         // A mistyped source must not pass for a move that is done.
         calls.node(from);
       }
@@ -149,21 +170,22 @@ public final class ReplicaMoves {
     if (request.version() == null) {
       return Future.succeededFuture(new MoveProgress(Stage.PENDING, version));
     }
-    MembershipChange change = new MembershipChange().remove(from).setExpectedVersion(version);
-    if (now.member(from).wish() == MembershipEntry.Seat.VOTER) {
-      change.add(to);
-    } else {
-      change.addLearner(to);
+    MembershipChange change = new MembershipChange().setExpectedVersion(version);
+    boolean votes = from == null || now.member(from).wish() == MembershipEntry.Seat.VOTER;
+    request.to().forEach(votes ? change::add : change::addLearner);
+    if (from != null) {
+      change.remove(from);
     }
     return inventory
-        .take(groupId, standing.identity(), to.getNodeId()::equals)
-        .compose(found -> begin(replica, node, change, to.getNodeId(), found));
+        .take(groupId, standing.identity(), to::contains)
+        .compose(found -> begin(replica, node, change, to, found));
   }
 
   /** Returns why a move that is neither done nor in progress cannot begin, or null. */
   private static Rejected refusal(String groupId, MembershipEntry now, Move request) {
     String from = request.from();
-    String to = request.to().getNodeId();
+    List<String> targets = request.targets();
+    String to = String.join(" and ", targets);
     if (now.isChanging()) {
       return LifecycleErrors.busy(format("the members of group '%s' are changing", groupId));
     }
@@ -172,13 +194,21 @@ public final class ReplicaMoves {
       return LifecycleErrors.rejected(
           Rejected.Reason.MEMBERSHIP_ENDED,
           format(
-              "the replica of group '%s' has not moved from %s to %s: %s",
+              "the replica of group '%s' has not %s to %s: %s",
               groupId,
-              from,
+              from == null ? "been added" : "moved from " + from,
               to,
               cause.isEmpty()
                   ? "the members have changed meanwhile; check them and retry"
                   : cause));
+    }
+    if (from == null) {
+      boolean fits =
+          now.configuration().voters().size() + targets.size() == request.voters()
+              && targets.stream().noneMatch(id -> stays(now, id));
+      return fits
+          ? null
+          : LifecycleErrors.busy(format("the members of group '%s' have changed", groupId));
     }
     if (stays(now, from) && !stays(now, to)) {
       return null;
@@ -191,8 +221,8 @@ public final class ReplicaMoves {
             groupId, now.members().stream().map(MembershipEntry.Member::id).toList(), from, to));
   }
 
-  private Future<MoveProgress> begin(
-      Replica replica, NodeRuntime node, MembershipChange change, String to, Holdings found) {
+  /** Returns the answer if a node cannot take a replica now; otherwise null. */
+  private Future<MoveProgress> obstacle(Replica replica, String to, Holdings found) {
     String groupId = replica.groupId();
     Holding target = found.byNode().get(to);
     if (target == null) {
@@ -216,7 +246,7 @@ public final class ReplicaMoves {
               LifecycleErrors.rejected(
                   Rejected.Reason.GROUP_EXISTS,
                   format("%s holds another group '%s': choose another node", to, groupId)))
-          : audit(to, groupId).map(MoveProgress.PENDING);
+          : audit(List.of(to), groupId).map(MoveProgress.PENDING);
     }
     if (target.refusal(to) != null) {
       return Future.failedFuture(target.refusal(to));
@@ -226,6 +256,17 @@ public final class ReplicaMoves {
           LifecycleErrors.rejected(
               Rejected.Reason.STORAGE_FULL,
               parts.conditions().fullDisks(to::equals) + ", or choose another node"));
+    }
+    return null;
+  }
+
+  private Future<MoveProgress> begin(
+      Replica replica, NodeRuntime node, MembershipChange change, List<String> to, Holdings found) {
+    for (String target : to) {
+      Future<MoveProgress> obstacle = obstacle(replica, target, found);
+      if (obstacle != null) {
+        return obstacle;
+      }
     }
     Future<MembershipReport> ended = node.changeMembership(change);
     return calls

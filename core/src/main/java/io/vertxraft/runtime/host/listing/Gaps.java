@@ -166,6 +166,7 @@ public final class Gaps {
     Placement placement = parts.conditions().placement();
     Map<List<String>, Optional<Kind>> byVoters = new HashMap<>();
     List<Future<?>> records = new ArrayList<>();
+    int nodes = candidates(placement).size();
     for (Group group : groups) {
       String id = group.id();
       List<String> voters = group.voters();
@@ -178,6 +179,9 @@ public final class Gaps {
           && group.mayRecord()
           && records.size() < RECORDS_PER_ROUND_MAX) {
         records.add(registry.wantInitially(id, voters.size()));
+      }
+      if (voters.size() == 1 && group.wanted() <= 1 && nodes >= VOTERS_MIN) {
+        add.accept(Kind.SINGLE_COPY, id);
       }
       byVoters
           .computeIfAbsent(voters, same -> zoneGap(placement, same))
@@ -209,14 +213,17 @@ public final class Gaps {
   }
 
   /** A node that is down or drained still counts as a better place, because it will be back. */
+  private List<String> candidates(Placement placement) {
+    return placement.nodes(Placement.Condition.DRAINED).stream()
+        .filter(id -> !parts.roster().excludes(id))
+        .toList();
+  }
+
   private Optional<Kind> zoneGap(Placement placement, List<String> voters) {
     if (voters.size() < VOTERS_MIN || !placement.dependsOnZone(voters)) {
       return Optional.empty();
     }
-    List<String> candidates =
-        placement.nodes(Placement.Condition.DRAINED).stream()
-            .filter(id -> !parts.roster().excludes(id))
-            .toList();
+    List<String> candidates = candidates(placement);
     Comparator<String> any = Comparator.comparingInt(id -> 0);
     List<String> best = new ArrayList<>();
     while (best.size() < Math.min(voters.size(), candidates.size())) {

@@ -7,12 +7,14 @@ import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.runtime.context.ProcessReports;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.wire.ListingMessages.Changes;
 import io.vertxraft.runtime.host.wire.ListingMessages.ChangesSince;
+import io.vertxraft.runtime.host.wire.ListingMessages.Resources;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -95,6 +97,7 @@ public final class ReplicaFeed {
         upTo,
         byNumber.higherKey(upTo) != null,
         parts.options().getGroupsMax(),
+        Resources.of(ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room())),
         rows,
         removed);
   }

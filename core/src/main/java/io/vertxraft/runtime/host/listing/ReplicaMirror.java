@@ -8,6 +8,7 @@ import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.ListingMessages.Changes;
 import io.vertxraft.runtime.host.wire.ListingMessages.ChangesSince;
+import io.vertxraft.runtime.host.wire.ListingMessages.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ public final class ReplicaMirror {
   private long epoch;
   private long since;
   private int groupsMax;
+  private Resources resources = Resources.UNKNOWN;
 
   /** The fetch in flight, and the one that its later callers wait for; each may be null. */
   private Promise<Void> current;
@@ -42,6 +44,10 @@ public final class ReplicaMirror {
 
   public int groupsMax() {
     return groupsMax;
+  }
+
+  public Resources resources() {
+    return resources;
   }
 
   /** Completes when the copy includes everything that happened before this call. */
@@ -112,5 +118,6 @@ public final class ReplicaMirror {
     }
     since = page.upTo();
     groupsMax = page.groupsMax();
+    resources = page.resources();
   }
 }

@@ -23,9 +23,15 @@ import java.util.stream.Stream;
  * @param leads whether the replica is the leader
  * @param isEarlier whether it runs an earlier release, which reports no quorum
  * @param isDiverged whether its state differs from that of other members
+ * @param bytes see {@link ReplicaView#bytes}; 0 from an earlier release
  */
 public record ReplicaRow(
-    GroupInfo info, long identity, boolean leads, boolean isEarlier, boolean isDiverged) {
+    GroupInfo info,
+    long identity,
+    boolean leads,
+    boolean isEarlier,
+    boolean isDiverged,
+    long bytes) {
   private static final int DETAIL_CHARS_MAX = 500;
 
   /**
@@ -83,7 +89,8 @@ public record ReplicaRow(
         view.identity(),
         view.leads(),
         false,
-        view.divergence() != null);
+        view.divergence() != null,
+        view.bytes());
   }
 
   private static boolean isChanging(ReplicaView view) {

@@ -35,7 +35,7 @@ final class RowCodec {
             .add(row.leads())
             .add(String.join(",", info.inSync()))
             .add(encode(info.quorum()));
-    return row.isDiverged() ? json.add(true) : json;
+    return json.add(row.isDiverged()).add(row.bytes());
   }
 
   /** Ids contain none of the separators. Only a merge knows the stuck members. */
@@ -71,7 +71,8 @@ final class RowCodec {
         json.getLong(8),
         json.getBoolean(9),
         json.size() <= 11,
-        json.size() > 12 && Boolean.TRUE.equals(json.getValue(12)));
+        json.size() > 12 && Boolean.TRUE.equals(json.getValue(12)),
+        json.size() > 13 && json.getValue(13) instanceof Number bytes ? bytes.longValue() : 0);
   }
 
   private List<String> list(String text) {

@@ -19,10 +19,15 @@ import java.util.TreeMap;
  * @param zones by node, for those that have one
  * @param drained the nodes that are marked for maintenance
  * @param store null if the cluster has none
+ * @param rebalance null below format version 2
  */
 public record Intent(
-    boolean isRecorded, Map<String, String> zones, List<String> drained, ShardSet store) {
-  public static final Intent NONE = new Intent(false, Map.of(), List.of(), null);
+    boolean isRecorded,
+    Map<String, String> zones,
+    List<String> drained,
+    ShardSet store,
+    Rebalance rebalance) {
+  public static final Intent NONE = new Intent(false, Map.of(), List.of(), null, null);
 
   /** Copies the collections. */
   public Intent {
@@ -31,7 +36,16 @@ public record Intent(
   }
 
   public Intent recorded(boolean recorded) {
-    return new Intent(recorded, zones, drained, store);
+    return new Intent(recorded, zones, drained, store, rebalance);
+  }
+
+  /** Returns whether the registry's leader runs the decommissions and rebalances. */
+  public boolean isReconciled() {
+    return isRecorded && rebalance != null;
+  }
+
+  public Intent with(Rebalance latest) {
+    return new Intent(isRecorded, zones, drained, store, latest);
   }
 
   /** Returns a copy with the facts of a node; the zone may be null. */
@@ -43,7 +57,7 @@ public record Intent(
     if (isDrained) {
       newDrained.add(nodeId);
     }
-    return new Intent(isRecorded, newZones, newDrained, store);
+    return new Intent(isRecorded, newZones, newDrained, store, rebalance);
   }
 
   /** Returns a copy with a store, if that is the first one or completes it. */
@@ -51,7 +65,7 @@ public record Intent(
     boolean completes =
         store != null && store.shards() == declared.shards() && declared.isComplete();
     ShardSet next = completes ? store.completed() : Objects.requireNonNullElse(store, declared);
-    return new Intent(isRecorded, zones, drained, next);
+    return new Intent(isRecorded, zones, drained, next, rebalance);
   }
 
   /** Decodes an intent; null is {@link #NONE}. */
@@ -60,11 +74,13 @@ public record Intent(
       return NONE;
     }
     JsonObject store = json.getJsonObject("store");
+    JsonObject rebalance = json.getJsonObject("rebalance");
     return new Intent(
         json.getBoolean("recorded", false),
         JsonLists.texts(json.getJsonObject("zones")),
         JsonLists.strings(json.getJsonArray("drained")),
-        store == null ? null : ShardSet.fromJson(store));
+        store == null ? null : ShardSet.fromJson(store),
+        rebalance == null ? null : Rebalance.fromJson(rebalance));
   }
 
   JsonObject toJson() {
@@ -76,6 +92,9 @@ public record Intent(
             JsonLists.object(zones),
             "drained",
             new JsonArray(drained));
+    if (rebalance != null) {
+      json.put("rebalance", rebalance.toJson());
+    }
     return store == null ? json : json.put("store", store.toJson());
   }
 }

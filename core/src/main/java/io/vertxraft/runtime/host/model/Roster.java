@@ -49,12 +49,13 @@ public record Roster(
   public static final Roster NONE =
       new Roster(0, 0, 0, STAMP, Map.of(), List.of(), 0, List.of(), Intent.NONE);
 
-  /** A host of an earlier release passes a roster on without its intent. */
+  /** A host of an earlier release passes a roster on without the parts that it does not know. */
   private static final Comparator<Roster> AGE =
       Comparator.comparingLong(Roster::generation)
           .thenComparingLong(Roster::registry)
           .thenComparingLong(Roster::version)
-          .thenComparing(roster -> roster.intent().isRecorded());
+          .thenComparing(roster -> roster.intent().isRecorded())
+          .thenComparing(roster -> roster.intent().isReconciled());
 
   /** How far a node's decommission has come. The names are part of the format. */
   public enum State {

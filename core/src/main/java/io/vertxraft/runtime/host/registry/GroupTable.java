@@ -89,6 +89,11 @@ final class GroupTable {
     }
   }
 
+  /** Records a number of voters for every group that has a lower one. */
+  void raise(int replicas) {
+    live().stream().filter(id -> wanted(id) < replicas).forEach(id -> wanted.put(id, replicas));
+  }
+
   List<String> duplicates() {
     return duplicates.stream().limit(DUPLICATES_NAMED_MAX).toList();
   }

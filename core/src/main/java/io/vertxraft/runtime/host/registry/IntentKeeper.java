@@ -9,6 +9,7 @@ import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Describe;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -79,19 +80,23 @@ final class IntentKeeper {
     if (!pending.isComplete()) {
       return;
     }
+    Roster roster = state.roster();
+    List<Future<?>> work = new ArrayList<>();
     if (own.view().hasOlderFormat()) {
       // A member was late at the first start, and a cluster without groups has nothing to roll
       // back.
-      if (state.roster().isComplete() && state.table().isEmpty()) {
-        pending = finalizeUpgrade(own, parts.liveness()::isUp);
+      if (roster.isComplete() && state.table().isEmpty()) {
+        work.add(finalizeUpgrade(own, parts.liveness()::isUp));
       } else if (parts.options().getGroupDefaults().isAutoFinalizeUpgrade()) {
-        pending = finalizeUpgrade(own, any -> true);
+        work.add(finalizeUpgrade(own, any -> true));
       }
-    } else if (!state.roster().intent().isRecorded()) {
-      pending = client.refresh();
-    } else {
-      pending = Future.join(announcedDrains(state.roster()).stream().map(client::record).toList());
+    } else if (!roster.intent().isReconciled()) {
+      work.add(client.refresh());
     }
+    if (roster.intent().isRecorded()) {
+      announcedDrains(roster).forEach(node -> work.add(client.record(node)));
+    }
+    pending = Future.join(work);
   }
 
   /**
@@ -105,7 +110,7 @@ final class IntentKeeper {
     return Future.all(
             roster.nodes().keySet().stream()
                 .filter(id -> !roster.excludes(id) && mustAnswer.test(id))
-                .map(id -> parts.calls().call(id, HostProtocol.SUPPORTS_INTENT, null))
+                .map(id -> parts.calls().call(id, HostProtocol.SUPPORTS_RECONCILIATION, null))
                 .toList())
         .compose(supported -> calls.here(own.node().finalizeUpgrade()))
         .compose(raised -> client.refresh());

@@ -5,11 +5,14 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.host.ShardRegistry;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
+import io.vertxraft.runtime.host.model.Intent;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
+import io.vertxraft.runtime.host.model.Rebalance;
 import io.vertxraft.runtime.host.model.Registration;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -17,6 +20,7 @@ import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.routing.GroupRouter;
 import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.RegistryMessages.Applied;
 import io.vertxraft.runtime.host.wire.RegistryMessages.Apply;
@@ -31,6 +35,7 @@ import io.vertxraft.runtime.host.wire.RegistryOperation.Read;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Refresh;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Release;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Reserve;
+import io.vertxraft.runtime.host.wire.RegistryOperation.SetRebalance;
 import io.vertxraft.runtime.host.wire.RegistryOperation.SetState;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Want;
 import java.util.ArrayDeque;
@@ -38,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Sends operations to the registry. Those that wait together share one message and one log entry.
@@ -125,20 +131,20 @@ public final class RegistryClient {
     return submit(new Enrol(calls.node(parts.nodeId()))).mapEmpty();
   }
 
-  /** Fails with {@code VERSION_UNSUPPORTED} unless the registry has format 1. */
-  public Future<Void> requireIntent() {
-    boolean mayBeStale = parts.roster().exists() && !parts.roster().intent().isRecorded();
+  /** Fails with {@code VERSION_UNSUPPORTED} unless the record shows a certain format. */
+  public Future<Void> require(Predicate<Intent> hasFormat) {
+    boolean mayBeStale = parts.roster().exists() && !hasFormat.test(parts.roster().intent());
     return (mayBeStale ? refresh() : Future.succeededFuture(parts.roster()))
         .compose(
             roster ->
-                roster.intent().isRecorded()
+                hasFormat.test(roster.intent())
                     ? Future.succeededFuture()
                     : Future.failedFuture(LifecycleErrors.notFinalized()));
   }
 
   /** Submits an operation of format 1, which a replica of an earlier release could not apply. */
   Future<Optional<IdStatus>> record(RegistryOperation op) {
-    return requireIntent().compose(recorded -> submit(op));
+    return require(Intent::isRecorded).compose(recorded -> submit(op));
   }
 
   /** Records the cluster's store; see {@link ShardRegistry#recordShards}. */
@@ -148,7 +154,7 @@ public final class RegistryClient {
 
   /** Records how many voters a group should have. */
   public Future<Void> want(String groupId, int replicas) {
-    return requireIntent()
+    return require(Intent::isRecorded)
         .compose(recorded -> read(groupId))
         .compose(
             status -> {
@@ -159,6 +165,65 @@ public final class RegistryClient {
               return record(new Want(group, replicas, true));
             })
         .mapEmpty();
+  }
+
+  /**
+   * Begins or cancels the rebalance; needs format 2.
+   *
+   * @param replicas see {@link SetRebalance}
+   */
+  public Future<Void> rebalance(Rebalance.State state, int replicas) {
+    return refresh()
+        .compose(
+            roster -> {
+              Rebalance known = roster.intent().rebalance();
+              if (known.isRunning() == (state == Rebalance.State.RUNNING) && replicas == 0) {
+                return Future.succeededFuture();
+              }
+              return submit(new SetRebalance(known.next(state, parts.nodeId()), replicas))
+                  .compose(
+                      done -> requireOwn(known.next(state, parts.nodeId())),
+                      cause ->
+                          Future.failedFuture(
+                              LifecycleErrors.undecided("the rebalance may have changed", cause)));
+            });
+  }
+
+  private Future<Void> requireOwn(Rebalance submitted) {
+    Rebalance now = parts.roster().intent().rebalance();
+    // It may have finished before the reply has arrived.
+    return now.equals(submitted) || now.equals(submitted.next(Rebalance.State.FINISHED, null))
+        ? Future.succeededFuture()
+        : Future.failedFuture(LifecycleErrors.busy("another call has changed the rebalance"));
+  }
+
+  /** Records that a rebalance has finished, unless there has been a further request. */
+  public Future<Void> finish(Rebalance running) {
+    return submit(new SetRebalance(running.next(Rebalance.State.FINISHED, null), 0)).mapEmpty();
+  }
+
+  /** Makes one attempt to call the host of the registry's leader. */
+  public <Q, R> Future<R> ask(HostCall<Q, R> kind, Q request) {
+    return locate()
+        .compose(node -> calls.whileUp(node, kind, request))
+        .onFailure(cause -> router.forget(Roster.REGISTRY));
+  }
+
+  /** Calls the host of the registry's leader, and retries for as long as an operation would. */
+  public <Q, R> Future<R> call(HostCall<Q, R> kind, Q request) {
+    long since = parts.scheduler().nanoTime();
+    return calls.repeat(
+        () ->
+            ask(kind, request)
+                .recover(
+                    cause -> {
+                      if (LifecycleErrors.is(cause, Rejected.Reason.MEMBERSHIP_REFUSED)) {
+                        return Future.failedFuture(cause);
+                      }
+                      return isOverdue(since)
+                          ? Future.failedFuture(unavailable(cause.getMessage()))
+                          : Future.succeededFuture();
+                    }));
   }
 
   /** Brings this host's roster up to date. */
@@ -187,17 +252,19 @@ public final class RegistryClient {
   /**
    * Finishes the decommission of an empty node once the registry has left it too, unless it is
    * cancelled.
+   *
+   * @param leaving the node's record when it was found empty; null without a registry
    */
-  public Future<Void> retire(String nodeId) {
+  public Future<Void> retire(String nodeId, Roster.Node leaving) {
     return calls
         .repeat(
             () ->
-                parts.roster().state(nodeId) != Roster.State.LEAVING
+                !isStill(parts.roster(), leaving)
                     ? Future.succeededFuture(true)
                     : refresh()
                         .compose(
                             roster ->
-                                mayLeave(roster, nodeId)
+                                isStill(roster, leaving) && mayLeave(roster, nodeId)
                                     ? setState(nodeId, Roster.State.LEFT)
                                     : calls.pause(parts.electionTimeoutNanos()))
                         .<Boolean>mapEmpty()
@@ -205,10 +272,13 @@ public final class RegistryClient {
         .mapEmpty();
   }
 
+  private static boolean isStill(Roster roster, Roster.Node leaving) {
+    Roster.Node now = leaving == null ? null : roster.nodes().get(leaving.member().getNodeId());
+    return now != null && now.state() == Roster.State.LEAVING && now.changes() == leaving.changes();
+  }
+
   private boolean mayLeave(Roster roster, String nodeId) {
-    return roster.state(nodeId) == Roster.State.LEAVING
-        && (!members.contains(nodeId)
-            || roster.nodes().keySet().stream().allMatch(roster::excludes));
+    return !members.contains(nodeId) || roster.nodes().keySet().stream().allMatch(roster::excludes);
   }
 
   private Future<Void> setState(String nodeId, Roster.State state) {

@@ -65,6 +65,7 @@ public final class RegistryServer {
     return results.map(
         done -> {
           Roster roster = state.roster();
+          Future<Void> unused = parts.cluster().adopt(roster);
           return new Applied(
               done, members(own), roster.version() > request.version() ? roster : Roster.NONE);
         });

@@ -16,6 +16,7 @@ import io.vertxraft.runtime.compat.EarlierHosts;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.Intent;
+import io.vertxraft.runtime.host.model.Rebalance;
 import io.vertxraft.runtime.host.model.Registration;
 import io.vertxraft.runtime.host.model.Registration.Phase;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
@@ -31,12 +32,14 @@ import io.vertxraft.runtime.host.wire.RegistryOperation.OnGroup;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Purge;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Release;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Reserve;
+import io.vertxraft.runtime.host.wire.RegistryOperation.SetRebalance;
 import io.vertxraft.runtime.host.wire.RegistryOperation.SetState;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Want;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -46,7 +49,8 @@ import java.util.TreeMap;
  * and one for each group id.
  *
  * <p>Format version 1 adds the {@link Intent} and the numbers of replicas. The state records none
- * of that under version 0, so replicas of earlier releases stay equal.
+ * of that under version 0, so replicas of earlier releases stay equal. Version 2 likewise adds the
+ * {@link Rebalance}.
  *
  * <p>The state is readable from any thread.
  */
@@ -68,7 +72,7 @@ public final class RegistryState implements StateMachine {
 
   @Override
   public int formatVersion() {
-    return 1;
+    return 2;
   }
 
   @Override
@@ -77,7 +81,7 @@ public final class RegistryState implements StateMachine {
     for (Command command : batch) {
       List<Optional<IdStatus>> results = new ArrayList<>();
       for (RegistryOperation each : RegistryOperation.decode(new JsonArray(command.payload()))) {
-        execute(each, command.index(), EarlierHosts.recordsIntent(command.formatVersion()));
+        execute(each, command.index(), command.formatVersion());
         results.add(result(each));
       }
       replies.add(RegistryOperation.encodeResults(results).toBuffer());
@@ -85,29 +89,40 @@ public final class RegistryState implements StateMachine {
     return Future.succeededFuture(replies);
   }
 
-  private void execute(RegistryOperation operation, long index, boolean hasIntent) {
+  private void execute(RegistryOperation operation, long index, int format) {
+    boolean hasIntent = EarlierHosts.recordsIntent(format);
     if (!roster.exists() && operation instanceof Begin begin) {
       Roster first = begin.roster();
       roster =
           first
               .with(first.cluster(), Roster.ACCEPTED + 1, first.nodes())
-              .with(hasIntent ? first.intent().recorded(true) : Intent.NONE);
+              .with(hasIntent ? inFormat(first.intent(), format) : Intent.NONE);
     } else if (roster.exists()) {
       if (hasIntent) {
-        record(operation);
+        record(operation, format);
       }
       execute(operation, index);
     }
   }
 
-  private void record(RegistryOperation operation) {
-    Intent intent = roster.intent().recorded(true);
+  private static Intent inFormat(Intent intent, int format) {
+    Rebalance latest = Objects.requireNonNullElse(intent.rebalance(), Rebalance.NONE);
+    return intent.recorded(true).with(EarlierHosts.recordsRebalances(format) ? latest : null);
+  }
+
+  private void record(RegistryOperation operation, int format) {
+    Intent intent = inFormat(roster.intent(), format);
     if (operation instanceof Describe node) {
       intent = intent.with(node.nodeId(), node.zone(), node.isDrained());
     } else if (operation instanceof Declare declare) {
       intent = intent.with(declare.store());
     } else if (operation instanceof Want want) {
       table.want(want.group().groupId(), want.group().identity(), want.replicas(), want.replaces());
+    } else if (operation instanceof SetRebalance change
+        && intent.isReconciled()
+        && change.next().changes() == intent.rebalance().changes() + 1) {
+      intent = intent.with(change.next());
+      table.raise(change.replicas());
     }
     if (!intent.equals(roster.intent())) {
       roster = roster.with(roster.cluster(), roster.version() + 1, roster.nodes()).with(intent);

@@ -27,6 +27,7 @@ import io.vertxraft.runtime.host.wire.OperationMessages.Acceptance;
 import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
 import io.vertxraft.runtime.host.wire.OperationMessages.Finalize;
 import io.vertxraft.runtime.host.wire.OperationMessages.Offer;
+import io.vertxraft.runtime.host.wire.OperationMessages.Proposal;
 import io.vertxraft.runtime.host.wire.OperationMessages.Retire;
 import io.vertxraft.runtime.host.wire.OperationMessages.Swept;
 import io.vertxraft.runtime.host.wire.OperationMessages.SwitchMode;
@@ -96,6 +97,10 @@ public final class HostProtocol {
           new Codec<>(Move::toJson, Move::fromJson),
           new Codec<>(MoveProgress::toJson, MoveProgress::fromJson));
 
+  /** A move without a source, which earlier releases cannot make. */
+  public static final HostCall<Move, MoveProgress> ADD =
+      new HostCall<>("replica.add", MOVE.request(), MOVE.reply());
+
   /** Asks a node to check whether its replica is obsolete. */
   public static final HostCall<GroupRef, Void> AUDIT =
       new HostCall<>("replica.audit", GroupRef.CODEC, Codec.DONE);
@@ -130,6 +135,10 @@ public final class HostProtocol {
   public static final HostCall<Void, Void> SUPPORTS_INTENT =
       new HostCall<>("registry.format.1", Codec.EMPTY, Codec.DONE);
 
+  /** Likewise for version 2. */
+  public static final HostCall<Void, Void> SUPPORTS_RECONCILIATION =
+      new HostCall<>("registry.format.2", Codec.EMPTY, Codec.DONE);
+
   /** Asks the first node to build the registry if that is due. */
   public static final HostCall<Void, Void> CHECK =
       new HostCall<>("registry.check", Codec.EMPTY, Codec.DONE);
@@ -151,6 +160,15 @@ public final class HostProtocol {
                   json.containsKey("kind")
                       ? Optional.of(DrainReport.fromJson(json))
                       : Optional.empty()));
+
+  /** Asks the registry's leader for the steps that an operation would make. */
+  public static final HostCall<Proposal, DrainReport> PLAN =
+      new HostCall<>(
+          "operation.plan", new Codec<>(Proposal::toJson, Proposal::fromJson), BEGIN.reply());
+
+  /** Asks the registry's leader how far a recorded operation has come. */
+  public static final HostCall<Duty, Optional<DrainReport>> PROGRESS =
+      new HostCall<>("operation.progress", Duty.CODEC, REPORT.reply());
 
   public static final HostCall<Duty, Void> CANCEL =
       new HostCall<>("operation.cancel", Duty.CODEC, Codec.DONE);

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.HostStatus;
+import io.vertxraft.ProcessStatus;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.GroupOverview;
 import java.util.List;
@@ -82,6 +83,32 @@ public final class ListingMessages {
     }
   }
 
+  /** A node's heap and disk, in bytes; -1 if unknown. */
+  public record Resources(long heapLive, long heapMax, long diskFree, long diskTotal) {
+    public static final Resources UNKNOWN = new Resources(-1, -1, -1, -1);
+
+    public static Resources of(ProcessStatus process) {
+      return new Resources(
+          process.getHeapLiveBytes(),
+          process.getHeapMaxBytes(),
+          process.getDiskFreeBytes(),
+          process.getDiskTotalBytes());
+    }
+
+    static Resources fromJson(JsonObject json) {
+      return new Resources(
+          json.getLong("heapLive", -1L),
+          json.getLong("heapMax", -1L),
+          json.getLong("diskFree", -1L),
+          json.getLong("diskTotal", -1L));
+    }
+
+    JsonObject toJson() {
+      return JsonObject.of(
+          "heapLive", heapLive, "heapMax", heapMax, "diskFree", diskFree, "diskTotal", diskTotal);
+    }
+  }
+
   /**
    * A page of the changes of a node's replicas.
    *
@@ -93,6 +120,7 @@ public final class ListingMessages {
       long upTo,
       boolean hasMore,
       int groupsMax,
+      Resources resources,
       List<JsonArray> rows,
       List<String> removed) {
 
@@ -102,12 +130,14 @@ public final class ListingMessages {
           json.getLong("upTo"),
           json.getBoolean("more", false),
           json.getInteger("groupsMax"),
+          Resources.fromJson(json),
           json.getJsonArray("rows").stream().map(JsonArray.class::cast).toList(),
           JsonLists.strings(json.getJsonArray("removed")));
     }
 
     JsonObject toJson() {
-      return new JsonObject()
+      return resources
+          .toJson()
           .put("epoch", epoch)
           .put("upTo", upTo)
           .put("more", hasMore)

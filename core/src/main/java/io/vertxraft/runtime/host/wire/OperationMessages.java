@@ -33,6 +33,22 @@ public final class OperationMessages {
     }
   }
 
+  /**
+   * An operation that is not recorded yet.
+   *
+   * @param replicas the number of voters that it would give every group at least, or 0
+   */
+  public record Proposal(Duty duty, int replicas) {
+
+    static Proposal fromJson(JsonObject json) {
+      return new Proposal(Duty.fromJson(json), json.getInteger("replicas"));
+    }
+
+    JsonObject toJson() {
+      return duty.toJson().put("replicas", replicas);
+    }
+  }
+
   /** Reports that a decommissioned node is empty. */
   public record Retire(String nodeId, Roster roster) {
 

@@ -7,6 +7,7 @@ import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
+import io.vertxraft.runtime.host.model.Rebalance;
 import io.vertxraft.runtime.host.model.Registration;
 import io.vertxraft.runtime.host.model.Roster;
 import java.util.List;
@@ -167,6 +168,19 @@ public sealed interface RegistryOperation {
     }
   }
 
+  /**
+   * Replaces the recorded rebalance if the given one is its successor. Needs format 2.
+   *
+   * @param replicas the number of voters for every group that has a lower one, or 0
+   */
+  record SetRebalance(Rebalance next, int replicas) implements RegistryOperation {
+
+    @Override
+    public JsonObject toJson() {
+      return next.toJson().put("op", "SET_REBALANCE").put("replicas", replicas);
+    }
+  }
+
   static JsonArray encode(List<? extends RegistryOperation> operations) {
     return JsonLists.array(operations, RegistryOperation::toJson);
   }
@@ -221,6 +235,8 @@ public sealed interface RegistryOperation {
           new Want(
               GroupRef.fromJson(json), json.getInteger("replicas"), json.getBoolean("replaces"));
       case "DECLARE" -> new Declare(ShardSet.fromJson(json));
+      case "SET_REBALANCE" ->
+          new SetRebalance(Rebalance.fromJson(json), json.getInteger("replicas"));
       default ->
           throw new IllegalArgumentException(
               "the registry's replica does not support the operation '" + name + "': upgrade it");

@@ -108,21 +108,35 @@ public final class ReplicaMessages {
    *
    * @param version the membership version at which the call began, so that a delayed request cannot
    *     start a later move; null until a leader has named it
+   * @param from null to add voters
+   * @param to one node, unless voters are added
+   * @param voters the number of voters after an addition
    */
-  public record Move(GroupRef group, String from, Member to, Long version) {
+  public record Move(GroupRef group, String from, List<Member> to, int voters, Long version) {
 
     static Move fromJson(JsonObject json) {
+      String from = json.getString("from");
       return new Move(
           GroupRef.fromJson(json),
-          json.getString("from"),
-          new Member(json.getJsonObject("to")),
+          from,
+          from == null
+              ? JsonLists.objects(json.getJsonArray("to"), Member::new)
+              : List.of(new Member(json.getJsonObject("to"))),
+          json.getInteger("voters", 0),
           json.getLong("version"));
     }
 
     JsonObject toJson() {
       JsonObject json =
-          new JsonObject().put("from", from).put("to", to.toJson()).mergeIn(group.toJson());
+          from == null
+              ? JsonObject.of("voters", voters, "to", JsonLists.array(to, Member::toJson))
+              : JsonObject.of("from", from, "to", to.get(0).toJson());
+      json.mergeIn(group.toJson());
       return version == null ? json : json.put("version", version);
+    }
+
+    public List<String> targets() {
+      return to.stream().map(Member::getNodeId).toList();
     }
   }
 

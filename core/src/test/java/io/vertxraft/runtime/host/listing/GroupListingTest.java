@@ -8,6 +8,7 @@ import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.impl.host.Placement;
 import io.vertxraft.impl.quorum.QuorumSummary;
+import io.vertxraft.runtime.host.balancing.Capacity;
 import io.vertxraft.runtime.host.balancing.MovePlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,8 @@ class GroupListingTest {
         identity,
         leads,
         false,
-        false);
+        false,
+        0);
   }
 
   @Test
@@ -37,7 +39,8 @@ class GroupListingTest {
     String sent = "[\"g\",\"DEGRADED\",\"n1\",4,\"n1,n2,n3\",\"\",9,\"why\",-7,true";
     ReplicaRow row = row(GroupState.DEGRADED, "n1", 4, -7, true);
 
-    assertThat(RowCodec.encode(row).encode()).isEqualTo(sent + ",\"\",\"n1,n2,n3;n1,n2,n3;;L;\"]");
+    assertThat(RowCodec.encode(row).encode())
+        .isEqualTo(sent + ",\"\",\"n1,n2,n3;n1,n2,n3;;L;\",false,0]");
     assertThat(new RowCodec().decode(new JsonArray(sent + "]"))).isEqualTo(earlier(row));
     JsonArray grown =
         new JsonArray(
@@ -62,11 +65,11 @@ class GroupListingTest {
     GroupInfo info =
         new GroupInfo(
             "g", GroupState.ACTIVE, "n1", term, THREE, List.of(), 9, null, List.of(inSync));
-    return new ReplicaRow(info, 1, leads, false, false);
+    return new ReplicaRow(info, 1, leads, false, false, 0);
   }
 
   private static ReplicaRow earlier(ReplicaRow row) {
-    return new ReplicaRow(row.info(), row.identity(), row.leads(), true, false);
+    return new ReplicaRow(row.info(), row.identity(), row.leads(), true, false, 0);
   }
 
   @Test
@@ -172,7 +175,8 @@ class GroupListingTest {
         (id, limit) ->
             nodes.put(id, new Placement.Node(Placement.Condition.READY, null, limit, 0, true)));
 
-    List<Step> steps = new MovePlan(groups, new Placement(nodes), Map.of()).even();
+    List<Step> steps =
+        new MovePlan(groups, new Placement(nodes), new Capacity(Map.of()), Map.of()).even();
 
     Map<String, Integer> gains = new TreeMap<>();
     for (Step step : steps) {

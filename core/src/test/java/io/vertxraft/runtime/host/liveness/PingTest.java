@@ -89,7 +89,8 @@ class PingTest {
             null,
             Lineage.NONE,
             false,
-            false);
+            false,
+            0);
 
     assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);
   }

@@ -59,6 +59,23 @@ class RegistryFormatTest {
   }
 
   @Test
+  void formatTwoAddsTheRebalanceAndIgnoresADelayedRequest() throws IOException {
+    RegistryState state = new RegistryState();
+    long index = 0;
+    List<String> logs = List.of("log-1.jsonl", "log-intent.jsonl", "log-rebalance.jsonl");
+    for (int format = 0; format < logs.size(); format++) {
+      for (String entry : golden(logs.get(format))) {
+        state.apply(List.of(Command.of(++index, Buffer.buffer(entry)).withFormatVersion(format)));
+      }
+    }
+
+    assertThat(state.roster().toJson().getJsonObject("intent").getJsonObject("rebalance").encode())
+        .isEqualTo("{\"state\":\"RUNNING\",\"node\":\"n2\",\"changes\":2}");
+    assertThat(Roster.fromJson(state.roster().toJson())).isEqualTo(state.roster());
+    assertThat(state.table().live()).isNotEmpty().allMatch(id -> state.table().wanted(id) == 7);
+  }
+
+  @Test
   void theGoldenSnapshotLoadsWithItsIndexes() throws IOException {
     List<String> lines = golden("snapshot-1.jsonl");
     GroupTable table = new GroupTable();

@@ -41,6 +41,7 @@ final class GroupHistory {
   private final Map<String, ReplicaProbe> probes = new LinkedHashMap<>();
   private final OracleSuite oracles;
   private MembershipEntry membership = MembershipEntry.UNKNOWN;
+  private int initialVoters;
   private long destroyedAt;
   private long scanned;
 
@@ -88,6 +89,11 @@ final class GroupHistory {
     return probes.get(nodeId);
   }
 
+  /** Returns the number of voters in the first committed membership. */
+  int initialVoters() {
+    return initialVoters;
+  }
+
   /** Returns the latest committed membership. */
   MembershipEntry membership() {
     scan();
@@ -121,6 +127,8 @@ final class GroupHistory {
       LogEntry entry = ledger.entryAt(scanned);
       if (entry.type() == EntryType.CONFIGURATION) {
         membership = MembershipCodec.decode(entry);
+        initialVoters =
+            initialVoters > 0 ? initialVoters : membership.configuration().voters().size();
       } else if (destroyedAt == 0 && isDestruction(entry)) {
         destroyedAt = scanned;
       }

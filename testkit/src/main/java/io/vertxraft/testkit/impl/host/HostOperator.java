@@ -328,7 +328,11 @@ final class HostOperator {
       run.note(host.nodeId() + " decommissions " + nodeId, host.api().decommission(options))
           .onSuccess(report -> run.reached(HostMark.NODE_DECOMMISSIONED));
     } else {
-      run.note(host.nodeId() + " rebalances", host.api().rebalance());
+      int replicas = draw == 8 ? 0 : HostRun.RAISED_REPLICAS;
+      run.replicasRecorded = Math.max(run.replicasRecorded, replicas);
+      run.note(
+          host.nodeId() + " rebalances with replicaCount = " + replicas,
+          host.api().rebalance(new DrainOptions().setReplicaCount(replicas)));
     }
     run.later(
         random.exponential(10 * run.electionTimeoutMs),

@@ -2,12 +2,15 @@ package io.vertxraft.testkit.impl.host;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
+import io.vertxraft.DrainOptions;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Checks that all groups recover without client traffic: after the faults, after the loss of a node
@@ -72,6 +75,41 @@ final class HostRecovery {
     hosts.network().healAll();
     hosts.startAll();
     settle("after the return of " + victim.nodeId());
+    if (random.chance(0.3) && victim.api().parts().roster().intent().isReconciled()) {
+      decommissionWithout(victim, HostRun.pick(random, HostRun.NODES));
+      settle("after a decommission");
+    }
+  }
+
+  /** A recorded decommission moves every replica that can move, whichever node is lost. */
+  private void decommissionWithout(SimHost victim, String leaving) {
+    Future<?> begun = victim.api().decommission(new DrainOptions().setNodeId(leaving).setWaitMs(0));
+    if (hosts.failureOf(run.note(victim.nodeId() + " decommissions " + leaving, begun)) == null) {
+      hosts.run(random.below(run.electionTimeoutMs));
+      lose(victim);
+      Predicate<GroupHistory> mustMove =
+          group -> {
+            Set<String> voters = group.membership().configuration().voters();
+            return isLive(group)
+                && !group.groupId().equals(HostRun.MIXED_GROUP)
+                && voters.size() >= 3
+                && voters.contains(leaving)
+                && HostRun.NODES.stream()
+                    .anyMatch(id -> !voters.contains(id) && !id.equals(victim.nodeId()));
+          };
+      run.reachedIf(
+          hosts.oracles().histories().stream().anyMatch(mustMove),
+          HostMark.DECOMMISSION_OUTLIVED_A_NODE);
+      await(
+          SimHosts.PROGRESS,
+          CONVERGENCE_TIMEOUTS,
+          "without " + victim.nodeId(),
+          group -> mustMove.test(group) ? "is still on " + leaving : null);
+      hosts.network().healAll();
+      hosts.startAll();
+    }
+    awaitRegistry();
+    hosts.await(hosts.api(leaving).undrain());
   }
 
   /** Waits until all hosts agree on a registry that is complete and has a leader. */
@@ -173,6 +211,14 @@ final class HostRecovery {
     if (membership.isChanging() || !membership.configuration().learners().isEmpty()) {
       return "is still changing its members";
     }
+    int voters = membership.configuration().voters().size();
+    int initial = group.initialVoters();
+    if (voters < initial || voters > Math.max(initial, run.replicasRecorded)) {
+      throw hosts.violation(
+          RepairCheck.SAFE_REPAIR,
+          format("%s has gone from %d to %d voters", group, initial, voters));
+    }
+    run.reachedIf(voters > initial, HostMark.REPLICA_ADDED);
     return hosts.hasConverged(groupId) ? null : "has not converged";
   }
 

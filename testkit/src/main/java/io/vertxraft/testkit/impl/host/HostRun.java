@@ -18,6 +18,9 @@ final class HostRun {
   /** The group that has a member without a host, in some runs. */
   static final String MIXED_GROUP = "mixed";
 
+  /** The number of voters to which the operator may raise all groups. */
+  static final int RAISED_REPLICAS = 3;
+
   static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
   static final long NANOS_PER_MS = 1_000_000;
 
@@ -39,6 +42,9 @@ final class HostRun {
 
   /** Whether clients, operators and faults are active. */
   boolean turbulent = true;
+
+  /** The highest number of voters that may have been recorded for all groups. */
+  int replicasRecorded;
 
   HostRun(SimHosts hosts, long electionTimeoutMs, int groups) {
     this.hosts = hosts;

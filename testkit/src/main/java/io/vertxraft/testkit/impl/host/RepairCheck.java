@@ -37,6 +37,7 @@ final class RepairCheck {
     this.isDrained = drains;
     survivors.stream()
         .filter(group -> !group.groupId().equals(HostRun.MIXED_GROUP))
+        .filter(group -> voters(group).size() >= run.replicasRecorded)
         .forEach(group -> before.put(group, voters(group)));
     if (drains) {
       hosts.await(run.note(victim.nodeId() + " is drained", victim.api().drain()));

@@ -1,0 +1,74 @@
+package io.vertxraft.runtime.host.balancing;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertxraft.DrainReport.Kind;
+import io.vertxraft.DrainReport.Step;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.runtime.host.listing.ReplicaRow;
+import io.vertxraft.runtime.host.model.Roster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** A repair, a decommission or a rebalance of a {@link Mover}. Confined to the host's context. */
+public final class Operation {
+  /** The node of the repair that adds missing replicas, and the group of a step for many. */
+  static final String ALL = "*";
+
+  final Kind kind;
+  final String nodeId;
+
+  /** Returns why no step may begin now, or null. */
+  Supplier<String> hold = () -> null;
+
+  /** Records the end. It receives the roster from before the census that has found no work. */
+  Function<Roster, Future<?>> onDone = planned -> Future.succeededFuture();
+
+  Future<?> ending = Future.succeededFuture();
+  List<Step> waiting = new ArrayList<>();
+
+  /** The groups for whose replica the latest plan has no node. */
+  List<String> homeless = List.of();
+
+  /** Whether the latest plan has found nothing to do. */
+  boolean isDone;
+
+  int done;
+
+  Operation(Kind kind, String nodeId) {
+    this.kind = kind;
+    this.nodeId = nodeId;
+  }
+
+  /** Returns an operation that calls {@code onDone} whenever a plan finds nothing to do. */
+  public static Operation of(Kind kind, String nodeId, Function<Roster, Future<?>> onDone) {
+    Operation operation = new Operation(kind, nodeId);
+    operation.onDone = onDone;
+    return operation;
+  }
+
+  /** Returns whether it takes the replicas off one node. */
+  boolean emptiesNode() {
+    return kind != Kind.REBALANCE && !nodeId.equals(ALL);
+  }
+
+  boolean concerns(GroupInfo group) {
+    return !emptiesNode() || ReplicaRow.hasMember(group, nodeId);
+  }
+
+  /** Refuses a decommission whose plan has no node for a replica. */
+  public void requireTargets() {
+    if (!homeless.isEmpty()) {
+      throw new Rejected(
+          Rejected.Reason.MEMBERSHIP_REFUSED,
+          format(
+              "%s cannot be decommissioned, because no node can take %d of its replicas, such as that of '%s': %s. Add a node first",
+              nodeId, homeless.size(), homeless.get(0), MovePlan.NO_TARGET),
+          null);
+    }
+  }
+}
