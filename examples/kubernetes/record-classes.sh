@@ -3,8 +3,9 @@
 # temporary directory. The archive fits only this JVM, and the jar at this path.
 # Usage: record-classes.sh JAR MAIN_CLASS VARIABLE_PREFIX ARCHIVE
 set -eu
-jar=$1 main=$2 prefix=$3 archive=$4
-raftctl=${RAFTCTL_JAR:-/opt/raftctl.jar}
+absolute() { case $1 in /*) echo "$1" ;; *) echo "$PWD/$1" ;; esac; }
+jar=$(absolute "$1") main=$2 prefix=$3 archive=$(absolute "$4")
+raftctl=$(absolute "${RAFTCTL_JAR:-/opt/raftctl.jar}")
 read -r peer console http bus <<PORTS
 ${TRAINING_PORTS:-7101 8101 8080 7102}
 PORTS

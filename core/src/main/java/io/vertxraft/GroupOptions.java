@@ -113,8 +113,13 @@ public class GroupOptions {
   RaftOptions applyTo(RaftOptions defaults) {
     RaftOptions options = new RaftOptions(defaults);
     if (!overrides.isEmpty()) {
-      JsonObject merged = defaults.toJson().mergeIn(checkedOverrides(), true);
-      RaftOptionsConverter.fromJson(merged, options);
+      JsonObject checked = checkedOverrides();
+      RaftOptionsConverter.fromJson(defaults.toJson().mergeIn(checked, true), options);
+      if (checked.getValue("snapshots") instanceof JsonObject own
+          && !own.containsKey("proportional")
+          && (own.containsKey("entries") || own.containsKey("logBytes"))) {
+        options.getSnapshots().setProportional(false);
+      }
     }
     return options;
   }

@@ -135,4 +135,15 @@ class RaftHostOptionsTest {
         .isThrownBy(new GroupOptions().setReplicas("n1").setReplicaCount(3)::validate)
         .withMessageContaining("set only one");
   }
+
+  @Test
+  void anOverriddenSnapshotTriggerIsExact() {
+    GroupOptions exact =
+        new GroupOptions()
+            .setOverrides(JsonObject.of("snapshots", JsonObject.of("entries", 100_000)));
+    GroupOptions other = new GroupOptions().setOverrides(JsonObject.of("watchesMax", 3));
+
+    assertThat(exact.applyTo(new RaftOptions()).getSnapshots().isProportional()).isFalse();
+    assertThat(other.applyTo(new RaftOptions()).getSnapshots().isProportional()).isTrue();
+  }
 }

@@ -9,13 +9,19 @@ package io.vertxraft.spi;
  * @param reason a human-readable description with location, bytes and remedy; empty unless {@code
  *     low}
  * @param totalBytes the size of the file system; -1 if it is unknown
+ * @param lowBytes the free bytes below which the space is {@code low}; 0 if that is unknown
  */
-public record Room(boolean low, long usableBytes, String reason, long totalBytes) {
+public record Room(boolean low, long usableBytes, String reason, long totalBytes, long lowBytes) {
   /** Unlimited space. */
   public static final Room UNLIMITED = new Room(false, Long.MAX_VALUE, "");
 
   /** Creates a measurement without the size of the file system. */
   public Room(boolean low, long usableBytes, String reason) {
     this(low, usableBytes, reason, -1);
+  }
+
+  /** Creates a measurement without the threshold. */
+  public Room(boolean low, long usableBytes, String reason, long totalBytes) {
+    this(low, usableBytes, reason, totalBytes, 0);
   }
 }

@@ -310,9 +310,17 @@ final class Committer implements WriterThread.Sink {
     Room room = opened.room();
     if (opened.hasFailed()) {
       // Report the failure now, because the next write may be a long time away.
-      room = new Room(true, room.usableBytes(), opened.failure().getMessage(), room.totalBytes());
+      room =
+          new Room(
+              true,
+              room.usableBytes(),
+              opened.failure().getMessage(),
+              room.totalBytes(),
+              room.lowBytes());
     } else if (shortage != null && !room.low()) {
-      room = new Room(true, room.usableBytes(), shortage.getMessage(), room.totalBytes());
+      room =
+          new Room(
+              true, room.usableBytes(), shortage.getMessage(), room.totalBytes(), room.lowBytes());
     }
     host.report(room);
   }

@@ -144,7 +144,8 @@ final class SaveTriggers {
 
   /** See section 5.1.2 of the Raft thesis. */
   private boolean waitsForLog(long newestBytes, Room room) {
-    long spare = Math.max(SPARE_BYTES_MIN, room.totalBytes() / SPARE_PART_OF_DISK);
+    long spare =
+        room.lowBytes() + Math.max(SPARE_BYTES_MIN, room.totalBytes() / SPARE_PART_OF_DISK);
     return options.isProportional()
         && logBytes() < newestBytes
         && (room.usableBytes() - spare) / SNAPSHOTS_OF_SPACE >= newestBytes;

@@ -65,6 +65,10 @@ class SaveTriggersTest {
     assertThat(
             entriesUntilDue(defaults, 1_000 * MIB, new Room(false, 9_000 * MIB, "", 90_000 * MIB)))
         .isEqualTo(100_000);
+    assertThat(
+            entriesUntilDue(
+                defaults, 1_000 * MIB, new Room(false, 7_000 * MIB, "", -1, 2_000 * MIB)))
+        .isEqualTo(100_000);
     assertThat(entriesUntilDue(defaults, 1_000 * MIB, new Room(false, 5_100 * MIB, "")))
         .isEqualTo(8_192_000);
   }

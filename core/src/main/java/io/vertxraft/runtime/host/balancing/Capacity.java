@@ -23,11 +23,6 @@ public final class Capacity {
   /** The received snapshot, and the next one beside it. */
   private static final int DISK_PER_STORED_BYTE = 2;
 
-  /** The default of the space below which appends stop. */
-  private static final long DISK_SPARE_BYTES = 512L << 20;
-
-  private static final int DISK_SPARE_PART_MAX = 4;
-
   private record Use(long heap, long disk) {
     static final Use NONE = new Use(0, 0);
 
@@ -83,12 +78,8 @@ public final class Capacity {
         && node.heapLive() + added.heap() > node.heapMax() / 100 * HEAP_PERCENT_MAX;
   }
 
-  private static long spare(Resources node) {
-    return Math.min(DISK_SPARE_BYTES, node.diskTotal() / DISK_SPARE_PART_MAX);
-  }
-
   private static boolean lacksDisk(Resources node, Use added) {
-    return node.diskFree() >= 0 && node.diskFree() - added.disk() < spare(node);
+    return node.diskFree() >= 0 && node.diskFree() - added.disk() < node.diskLow();
   }
 
   boolean fits(String nodeId, String groupId) {
@@ -110,7 +101,7 @@ public final class Capacity {
             100 - HEAP_PERCENT_MAX)
         : format(
             "%s is short of disk space: %d MiB are free, its new replicas need about %d MiB, and %d MiB must stay free: add a node, or free some space",
-            nodeId, mib(node.diskFree()), mib(added.disk()), mib(spare(node)));
+            nodeId, mib(node.diskFree()), mib(added.disk()), mib(node.diskLow()));
   }
 
   private static long mib(long bytes) {

@@ -7,7 +7,6 @@ import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.MemberCondition;
-import io.vertxraft.runtime.context.ProcessReports;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -97,7 +96,7 @@ public final class ReplicaFeed {
         upTo,
         byNumber.higherKey(upTo) != null,
         parts.options().getGroupsMax(),
-        Resources.of(ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room())),
+        Resources.of(parts.scheduler().processUse(), parts.catalog().room()),
         rows,
         removed);
   }

@@ -4,9 +4,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.HostStatus;
-import io.vertxraft.ProcessStatus;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.spi.ProcessUse;
+import io.vertxraft.spi.Room;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,16 +84,15 @@ public final class ListingMessages {
     }
   }
 
-  /** A node's heap and disk, in bytes; -1 if unknown. */
-  public record Resources(long heapLive, long heapMax, long diskFree, long diskTotal) {
+  /**
+   * A node's heap, its free disk space and the least that it must keep, in bytes; -1 if unknown.
+   */
+  public record Resources(long heapLive, long heapMax, long diskFree, long diskLow) {
     public static final Resources UNKNOWN = new Resources(-1, -1, -1, -1);
 
-    public static Resources of(ProcessStatus process) {
-      return new Resources(
-          process.getHeapLiveBytes(),
-          process.getHeapMaxBytes(),
-          process.getDiskFreeBytes(),
-          process.getDiskTotalBytes());
+    public static Resources of(ProcessUse use, Room room) {
+      long free = room.usableBytes() == Long.MAX_VALUE ? -1 : room.usableBytes();
+      return new Resources(use.heapLiveBytes(), use.heapMaxBytes(), free, room.lowBytes());
     }
 
     static Resources fromJson(JsonObject json) {
@@ -100,12 +100,12 @@ public final class ListingMessages {
           json.getLong("heapLive", -1L),
           json.getLong("heapMax", -1L),
           json.getLong("diskFree", -1L),
-          json.getLong("diskTotal", -1L));
+          json.getLong("diskLow", -1L));
     }
 
     JsonObject toJson() {
       return JsonObject.of(
-          "heapLive", heapLive, "heapMax", heapMax, "diskFree", diskFree, "diskTotal", diskTotal);
+          "heapLive", heapLive, "heapMax", heapMax, "diskFree", diskFree, "diskLow", diskLow);
     }
   }
 

@@ -40,6 +40,13 @@ class ShardArgumentsTest {
   }
 
   @Test
+  void snapshots_of_one_group_are_proportional_unless_a_trigger_is_given() {
+    assertThat(parse("").options().raft().getSnapshots().isProportional()).isTrue();
+    assertThat(parse("--snapshot-entries 100000").options().raft().getSnapshots().isProportional())
+        .isFalse();
+  }
+
+  @Test
   void shards_share_the_capacity_and_the_default_snapshot_triggers() {
     Configured<KvApplication> many = parse("--shards 512");
     assertThat(many.application().groupBytesMax()).isEqualTo(512 << 10);

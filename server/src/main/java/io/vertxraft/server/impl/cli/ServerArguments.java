@@ -253,9 +253,16 @@ public final class ServerArguments {
     RaftOptions raft = new RaftOptions(given.outside().included("raft"));
     String id = id(given, ID, null);
     raft.setNodeId(id).setClusterId(id(given, CLUSTER_ID, RaftOptions.DEFAULT_CLUSTER_ID));
+    boolean isProportional = raft.getSnapshots().isProportional();
     for (Setting setting : Setting.values()) {
       setting.set(raft, setting.flag().valueIn(given));
     }
+    // Setting a trigger turns this off, even if the value is only its default.
+    raft.getSnapshots()
+        .setProportional(
+            isProportional
+                && !given.has(Setting.SNAPSHOT_ENTRIES.flag().option())
+                && !given.has(Setting.SNAPSHOT_LOG_BYTES.flag().option()));
     fitHeartbeat(raft, given);
     String address = MemberArguments.address(id, given);
     String pattern = MemberArguments.pattern(given);

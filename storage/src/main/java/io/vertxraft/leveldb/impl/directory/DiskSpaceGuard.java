@@ -78,7 +78,12 @@ public final class DiskSpaceGuard {
     boolean isKnown = room.totalBytes() >= usable && usable <= room.usableBytes();
     long total = isKnown ? room.totalBytes() : freeSpace.totalBytes(home);
     room =
-        new Room(low, usable, low ? lowReason(usable) : "", total == Long.MAX_VALUE ? -1 : total);
+        new Room(
+            low,
+            usable,
+            low ? lowReason(usable) : "",
+            total == Long.MAX_VALUE ? -1 : total,
+            lowBytes);
     return room;
   }
 
