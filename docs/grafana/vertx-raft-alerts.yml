@@ -22,11 +22,11 @@ groups:
           summary: "The state of {{ $labels.node }} differs from that of other members of {{ $labels.group }}"
           description: "Run 'raftctl replicas check', fix the cause, then run 'raftctl replicas repair' against the member."
       - alert: RaftSecondGroup
-        expr: raft_alarm{code="SECOND_GROUP"} == 1
+        expr: raft_alarm{code=~"SECOND_GROUP|SPLIT_BRAIN"} == 1
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} has data of a second group named {{ $labels.group }}"
-          description: "It acknowledges nothing and keeps its data. Its log names the remedy."
+          summary: "{{ $labels.node }} reports a second group named {{ $labels.group }}"
+          description: "The two groups have different data. Its log names the remedy."
       - alert: RaftGroupAbsent
         expr: max by (cluster, group) (max_over_time(raft_term[1h])) unless max by (cluster, group) (raft_term)
         for: 1m
@@ -174,7 +174,7 @@ groups:
           summary: "{{ $labels.group }} has not reached application version {{ $value }} for an hour"
           description: "A member is older or down, so commands that need this version are rejected. 'raftctl status' shows which."
       - alert: RaftAlarm
-        expr: raft_alarm{code!~"STATE_DIVERGED|SECOND_GROUP|WITNESS_LOG"} == 1
+        expr: raft_alarm{code!~"STATE_DIVERGED|SECOND_GROUP|SPLIT_BRAIN|WITNESS_LOG"} == 1
         for: 1m
         labels: {severity: warning}
         annotations:

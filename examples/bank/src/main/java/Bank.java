@@ -30,7 +30,9 @@ public class Bank {
     http.post("/:id/:n")
         .respond(r -> bank.apply(new Deposit(r.pathParam("id"), Long.parseLong(r.pathParam("n")))));
     http.get("/:id").respond(r -> bank.read(new Balance(r.pathParam("id"))));
-    http.route().failureHandler(HttpFailures::respond);
+    http.route()
+        .failureHandler(HttpFailures::respond)
+        .failureHandler(r -> r.response().setStatusCode(400).end());
     var server = vertx.createHttpServer().requestHandler(http);
     GracefulStop.install(vertx, server); // finishes requests on SIGTERM
     vertx

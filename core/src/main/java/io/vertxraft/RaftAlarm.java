@@ -43,6 +43,12 @@ public class RaftAlarm {
   public static final String SECOND_GROUP = "SECOND_GROUP";
 
   /**
+   * This member's group and another of the same name both acknowledge writes, and were started with
+   * the same list of members. Only an operator can choose between them.
+   */
+  public static final String SPLIT_BRAIN = "SPLIT_BRAIN";
+
+  /**
    * The group has no identity, or a voter is not bound to its storage directory, so a member that
    * loses its disk can make the group lose writes. Earlier releases have started such groups. The
    * alarm ends once all members run together.
@@ -116,7 +122,10 @@ public class RaftAlarm {
 
   /** Returns whether an alarm with this code means that the member's data cannot be trusted. */
   public static boolean isCritical(String code) {
-    return STATE_DIVERGED.equals(code) || SECOND_GROUP.equals(code) || DUPLICATE_GROUP.equals(code);
+    return STATE_DIVERGED.equals(code)
+        || SECOND_GROUP.equals(code)
+        || SPLIT_BRAIN.equals(code)
+        || DUPLICATE_GROUP.equals(code);
   }
 
   /** Creates an empty alarm. */

@@ -76,6 +76,8 @@ public final class BootstrapGuard {
   /** The group that this node heard of while its log was empty; 0 for none. Durable. */
   private long existingGroup;
 
+  private boolean isUnlisted;
+
   /** The group that won against the bootstrap in this node's log; 0 if none is known to have. */
   private long winningRival;
 
@@ -101,6 +103,16 @@ public final class BootstrapGuard {
   /** Returns whether this node learned that its group exists while its log was empty. */
   public boolean knowsOfGroup() {
     return existingGroup != 0;
+  }
+
+  /** Records whether the leader's configuration has this node. No decision depends on it. */
+  public void listedByLeader(boolean isListed) {
+    isUnlisted = !isListed;
+  }
+
+  /** Returns whether the latest leader that has answered does not have this node as a member. */
+  public boolean isUnlisted() {
+    return isUnlisted;
   }
 
   /**

@@ -150,7 +150,9 @@ public final class OptionLoader {
       at = where;
       source.finish();
     } catch (IllegalArgumentException e) {
-      throw within(at, e);
+      // A flat YAML file is also a valid properties file.
+      boolean isYaml = file.matches("(?is).*\\.ya?ml");
+      throw within(isYaml ? at + " (YAML is not supported: use JSON or key=value lines)" : at, e);
     }
   }
 

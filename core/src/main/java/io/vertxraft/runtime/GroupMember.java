@@ -61,6 +61,7 @@ import io.vertxraft.runtime.snapshot.SnapshotLoader;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -167,19 +168,24 @@ final class GroupMember {
             opened.storage(),
             scheduler,
             this::storageFailed);
-    this.health = newHealth(ObservedState.of(stateMachine));
+    this.health =
+        newHealth(
+            Objects.requireNonNullElse(
+                Wrapped.find(stateMachine, ObservedState.class), ObservedState.NONE));
     this.parts = newContext(probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
     SnapshotLoader loader = new SnapshotLoader(parts, opened.toLoad());
-    this.applier = new Applier(parts, opened.state(), loader, ConvertingState.of(stateMachine));
+    this.applier =
+        new Applier(
+            parts, opened.state(), loader, Wrapped.find(stateMachine, ConvertingState.class));
     calls.feeds().attach(parts, applier, this::storageFailed);
     this.snapshots =
         new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);
     this.room = new LogRoom(parts, applier, snapshots, health::witnessLog);
     this.transfers = new TransferCalls(scheduler, options, host, core);
     this.logTime = new LogTime(parts, new AppliedView(applier));
-    EvaluatingState evaluating = EvaluatingState.of(stateMachine);
+    EvaluatingState evaluating = Wrapped.find(stateMachine, EvaluatingState.class);
     this.versions = newVersionGate(evaluating);
     this.finalizer = new UpgradeFinalizer(parts, versions, new AppliedView(applier));
     this.replicas =

@@ -30,7 +30,7 @@ final class MemberRole {
       StateMachine stateMachine,
       GroupStorage storage,
       MemberMetadata metadata) {
-    boolean isWitness = WitnessState.marks(stateMachine);
+    boolean isWitness = Wrapped.find(stateMachine, WitnessState.class) != null;
     String id = options.getNodeId();
     RecoveredLog log = storage.recovered();
     List<SnapshotManifest> snapshots = storage.snapshots().list();

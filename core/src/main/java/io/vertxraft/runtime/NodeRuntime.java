@@ -151,7 +151,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
             this::serve);
     calls.admin(request -> AdminRequests.execute(this, request));
     requireValidVersion(stateMachine);
-    if (shared.isHosted() && WitnessState.marks(stateMachine)) {
+    if (shared.isHosted() && Wrapped.find(stateMachine, WitnessState.class) != null) {
       throw new IllegalArgumentException(
           format(
               "the state machine of group '%s' is StateMachine.witness(), but hosts support no witnesses: return one with a state",

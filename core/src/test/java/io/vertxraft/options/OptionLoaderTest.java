@@ -194,6 +194,13 @@ class OptionLoaderTest {
   }
 
   @Test
+  void aNestedYamlFileIsRefusedAsSuch() throws IOException {
+    Path file = Files.writeString(directory.resolve("raft.yaml"), "members:\n  - n1=h:1\n");
+
+    assertThatThrownBy(() -> loader().addFile(file)).hasMessageContaining("YAML is not supported");
+  }
+
+  @Test
   void anEmptyValueIsJudgedAfterAllSources() {
     loader()
         .add(json("{'credentials': ''}"))

@@ -263,6 +263,7 @@ final class Catalogue {
           RaftAlarm.DISK_FORGOT,
           RaftAlarm.OTHER_GROUP,
           RaftAlarm.SECOND_GROUP,
+          RaftAlarm.SPLIT_BRAIN,
           RaftAlarm.MEMBERS_UNBOUND,
           RaftAlarm.SNAPSHOT_FAILING,
           RaftAlarm.DATA_NOT_SAVED,

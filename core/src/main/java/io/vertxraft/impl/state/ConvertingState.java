@@ -14,11 +14,6 @@ public interface ConvertingState {
     }
   }
 
-  /** Returns the conversions of a state machine, also inside a wrapper; or null. */
-  static ConvertingState of(Object stateMachine) {
-    return Wrapped.find(stateMachine, ConvertingState.class);
-  }
-
   /**
    * Tries the pending conversions without changing the state. Called between batches on the state
    * machine's context, once the member has caught up after its start. The member reports the end of

@@ -26,11 +26,6 @@ public interface EvaluatingState {
   record Moment(
       long term, long timeMs, int applicationVersion, int formatVersion, int entryBytesMax) {}
 
-  /** Returns the evaluation of a state machine, also inside a wrapper; or null. */
-  static EvaluatingState of(Object stateMachine) {
-    return Wrapped.find(stateMachine, EvaluatingState.class);
-  }
-
   /**
    * Returns whether commands are evaluated under an application version, and so under all higher
    * ones. The result must be a constant; any thread may ask for it.

@@ -1,7 +1,6 @@
 package io.vertxraft.impl.state;
 
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Implemented by a state machine that reports on its state. The member polls it from the node's
@@ -16,11 +15,6 @@ public interface ObservedState {
 
   /** The size of a part of the state; the bytes are those of its encoded keys and values. */
   record Container(String name, long rows, long bytes) {}
-
-  /** Returns the reports of a state machine, or {@link #NONE}. */
-  static ObservedState of(Object stateMachine) {
-    return Objects.requireNonNullElse(Wrapped.find(stateMachine, ObservedState.class), NONE);
-  }
 
   /** Returns the text of the alarm {@code DATA_NOT_SAVED}, or null if there is no reason for it. */
   default String loss() {

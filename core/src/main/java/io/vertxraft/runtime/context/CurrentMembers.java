@@ -116,7 +116,7 @@ public final class CurrentMembers {
     boolean toldToBeGone = core.log().memberships().isToldToBeGone() && core.leaderId() == null;
     MembershipEntry newest = core.log().memberships().inForce();
     if (!newest.isKnown()) {
-      boolean isFounder = listed(options, core.nodeId()) != null;
+      boolean isFounder = listed(options, core.nodeId()) != null && !core.bootstrap().isUnlisted();
       return isFounder || core.log().lastIndex() > 0 ? NodeState.RUNNING : NodeState.WAITING;
     }
     MembershipEntry.Member self = newest.member(core.nodeId());

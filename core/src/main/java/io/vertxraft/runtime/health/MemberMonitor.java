@@ -78,6 +78,7 @@ final class MemberMonitor {
   private long handlerFailedAt;
   private Supplier<Map<String, String>> strangers = Map::of;
   private Set<String> reportedStrangers = Set.of();
+  private Supplier<String> splitBrain = () -> null;
   private Supplier<String> certificates = () -> null;
   private Supplier<String> trust = () -> null;
   private Supplier<String> plainText = () -> null;
@@ -116,6 +117,7 @@ final class MemberMonitor {
    */
   void start(Transport.Endpoint endpoint, StartupHandshake handshake) {
     strangers = handshake::alarms;
+    splitBrain = handshake::splitBrain;
     certificates = endpoint::certificateTrouble;
     trust = endpoint::trustTrouble;
     plainText = endpoint::plainTextWarning;
@@ -512,6 +514,7 @@ final class MemberMonitor {
     }
     texts.forEach((id, text) -> alarms.raise(RaftAlarm.OTHER_GROUP, id, now, text, now));
     reportedStrangers = texts.keySet();
+    report(RaftAlarm.SPLIT_BRAIN, splitBrain.get(), "the other group is no longer heard", now);
   }
 
   /** Raises the alarm of a member of a second group, which lasts as long as its directory. */
@@ -569,7 +572,9 @@ final class MemberMonitor {
   // --- this member's disk ------------------------------------------------------------------------
 
   private void lookAtDirectory(long now) {
-    boolean hasForgotten = core.introductions().hasForgotten();
+    boolean hasForgotten =
+        core.introductions().hasForgotten()
+            && CurrentMembers.state(options, core) != NodeState.WAITING;
     // On its first start, a member may learn of its group just before it receives an entry.
     looksWhileForgotten = hasForgotten ? Math.min(looksWhileForgotten + 1, LOOKS_WHILE_EMPTY) : 0;
     boolean isSure =

@@ -48,7 +48,7 @@ final class HostHandlers {
     calls.handle(HostProtocol.BEGIN, node.duties()::begin);
     calls.handle(HostProtocol.REPORT, node.duties()::report);
     calls.handle(HostProtocol.PLAN, node.reconciler()::plan);
-    calls.handle(HostProtocol.PROGRESS, node.reconciler()::progress);
+    calls.handleFrom(HostProtocol.PROGRESS, node.reconciler()::progress);
     calls.handle(HostProtocol.CANCEL, node.duties()::cancel);
     calls.handle(HostProtocol.RETIRE, node.duties().unrecorded()::retired);
     calls.handleFrom(HostProtocol.OFFER, node.offers()::answer);

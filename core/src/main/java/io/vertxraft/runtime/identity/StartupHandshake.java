@@ -4,11 +4,13 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.NodeState;
 import io.vertxraft.RestartCheck;
 import io.vertxraft.consensus.Histories;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.StrictRestart;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
@@ -16,11 +18,14 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.RaftMessage;
+import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.Transport;
+import java.lang.System.Logger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +44,8 @@ import java.util.function.Supplier;
  * peer before the core has compared their logs. Confined to the node's context.
  */
 public final class StartupHandshake {
+  private static final Logger LOG = Logs.of(StartupHandshake.class);
+
   /** Election timeouts for which a conflict with a silent non-member is still reported. */
   private static final int ACTIVE_TIMEOUTS = 10;
 
@@ -50,6 +57,7 @@ public final class StartupHandshake {
   private final LongConsumer claimed;
 
   private final CommitMarker marker;
+  private final SplitBrain splitBrain;
 
   /** The peers whose group was forced to continue without this member, each with the details. */
   private final Map<String, String> successors = new TreeMap<>();
@@ -110,6 +118,7 @@ public final class StartupHandshake {
     this.core = parts.core();
     this.identity = identity;
     this.marker = new CommitMarker(parts);
+    this.splitBrain = new SplitBrain(parts);
     this.failureSink = failureSink;
   }
 
@@ -273,6 +282,9 @@ public final class StartupHandshake {
     }
     known.add(member);
     isLed |= answer.leads();
+    if (answer.leads() && answer.members().isKnown()) {
+      noteListing(answer.members().member(core.nodeId()) != null);
+    }
     successors.remove(member);
     if (strict.round() != before) {
       awaitedMembers().forEach(voter -> ask(voter, now));
@@ -282,6 +294,20 @@ public final class StartupHandshake {
       parts.host().lookAtDeadline();
     }
     completeIfOver(now);
+  }
+
+  /** An empty node that only its own options list must be added; it has not lost its disk. */
+  private void noteListing(boolean isListed) {
+    NodeState before = CurrentMembers.state(parts.options(), core);
+    core.bootstrap().listedByLeader(isListed);
+    if (before != NodeState.WAITING
+        && CurrentMembers.state(parts.options(), core) == NodeState.WAITING) {
+      LOG.log(
+          Logger.Level.WARNING,
+          () ->
+              "the option members lists this node, but its group exists and does not; "
+                  + Rejections.notLeader(parts.options(), core).getMessage());
+    }
   }
 
   private boolean isLater(MembershipEntry theirs) {
@@ -380,6 +406,7 @@ public final class StartupHandshake {
 
   private void foreign(String from, Origin sender, Message message) {
     foreignGroups.heardForeign(from, sender, message);
+    splitBrain.heard(from, sender, message);
     if (message instanceof IntroductionRequest request) {
       endpoint.send(from, core.introduce(request.requestId(), from, 0));
       if (request.claim().isKnown()) {
@@ -523,6 +550,11 @@ public final class StartupHandshake {
     Long heardAt = conflictHeardAt.get(peer);
     long timeout = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
     return heardAt != null && parts.scheduler().nanoTime() - heardAt < ACTIVE_TIMEOUTS * timeout;
+  }
+
+  /** Returns the text of the alarm of a {@link SplitBrain}, or null. */
+  public String splitBrain() {
+    return splitBrain.alarm();
   }
 
   /** Returns the text of an alarm for each node whose messages are not accepted, by its id. */

@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -200,6 +201,9 @@ class ReconciliationTest {
 
     assertThat(hosts.await(report).finished()).isTrue();
     assertThat(replicas(hosts)).containsExactly(0, 12, 12, 12);
+    hosts.run(3_000);
+    assertThat(Stream.of("n2", "n3", "n4").map(id -> status(hosts, id).operations().size()))
+        .containsExactly(1, 0, 0);
   }
 
   @Test

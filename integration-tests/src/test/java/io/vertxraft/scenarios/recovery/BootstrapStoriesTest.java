@@ -28,6 +28,7 @@ import io.vertxraft.testkit.run.SimNode;
 import io.vertxraft.testkit.sim.MessageRule;
 import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimCommand.Operation;
+import io.vertxraft.testkit.sim.SimDisk;
 import io.vertxraft.testkit.sim.SimReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,6 +145,49 @@ class BootstrapStoriesTest {
         () -> status(node).getAlarms().isEmpty() && cluster.hasConverged(), "it is a voter again");
     assertThat(status(node).getGroupIdentity()).isEqualTo(status(n(3)).getGroupIdentity());
     assertThat(read(node, Consistency.LINEARIZABLE)).isEqualTo(7);
+  }
+
+  /** n1 has run alone, and all nodes now list three members. */
+  private void extendTheList() {
+    begin(1, 1);
+    SimDisk.Copy single = n(1).machine().disk().copy();
+    create(3, 3);
+    cluster.world().loop().onStep(owner -> {});
+    n(1).machine().disk().restore(single);
+  }
+
+  @Test
+  void aNodeThatOnlyItsOptionsListWaitsToBeAdded() {
+    extendTheList();
+    cluster.boot(n(1));
+    until(() -> status(n(1)).isLeaderReady(), "n1 leads");
+    cluster.boot(n(2));
+    cluster.run(40 * T);
+
+    assertThat(status(n(2)).getState()).isEqualTo(NodeState.WAITING);
+    assertThat(status(n(2)).getAlarms()).isEmpty();
+    assertThat(put(n(2), 8).cause()).hasMessageContaining("raftctl members add n2=sim:2");
+    change(new MembershipChange().add(new Member("n2", "sim", 2)));
+    assertThat(read(n(2), Consistency.LINEARIZABLE)).isEqualTo(7);
+  }
+
+  @Test
+  void bothSidesOfASplitBrainRaiseAnAlarmUntilOneStops() {
+    extendTheList();
+    cluster.boot(n(2));
+    cluster.boot(n(3));
+    until(() -> hasCommitted(n(2)) && hasCommitted(n(3)), "they bootstrap");
+    SimNode leader = cluster.leader();
+    cluster.boot(n(1));
+    cluster.run(6 * T);
+
+    assertThat(alarm(n(1), RaftAlarm.SPLIT_BRAIN))
+        .contains("this one of n1 (", "another of n2, n3 (", "raftctl members add");
+    assertThat(alarm(leader, RaftAlarm.SPLIT_BRAIN))
+        .contains("this one of n2, n3 (", "another of n1 (");
+    wipe(n(2));
+    wipe(n(3));
+    until(() -> status(n(1)).getAlarms().isEmpty(), "the alarms end");
   }
 
   @Test

@@ -84,7 +84,7 @@ public final class HostOperations {
     this.mover = new Mover(parts, lifecycle, census);
     this.duties = new NodeDuties(parts, registry, drain, mover);
     this.reconciler = new Reconciler(parts, registry, gaps, mover);
-    this.recorded = new RecordedOperations(parts, registry);
+    this.recorded = new RecordedOperations(parts, registry, reconciler);
     this.operations = new OperationCalls(parts, recorded);
     this.upgrade = new HostUpgrade(parts, lifecycle);
     this.readOnly = new HostReadOnly(parts, census);

@@ -39,6 +39,12 @@ public final class Operation {
 
   int done;
 
+  /** When it began, or another node last asked for its progress. */
+  long askedAt;
+
+  /** Whether another node has asked since it has ended. */
+  boolean isEndKnown;
+
   Operation(Kind kind, String nodeId) {
     this.kind = kind;
     this.nodeId = nodeId;

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes the groups match the registry's record, on the registry's leader. It derives the {@link
@@ -34,6 +35,9 @@ import java.util.Optional;
  */
 public final class Reconciler {
   private static final Logger LOG = Logs.of(Reconciler.class);
+
+  /** A node that follows an operation asks for it once per election timeout. */
+  private static final int FOLLOWED_TIMEOUTS = 2;
 
   private final HostParts parts;
   private final Registry registry;
@@ -116,6 +120,7 @@ public final class Reconciler {
   private Operation operation(Duty duty) {
     String id = duty.nodeId();
     Operation operation = new Operation(duty.kind(), id);
+    operation.askedAt = parts.scheduler().nanoTime();
     if (duty.kind() == Kind.DECOMMISSION) {
       operation.onDone = planned -> registry.client().retire(id, planned.nodes().get(id));
     } else if (duty.kind() == Kind.REBALANCE) {
@@ -159,11 +164,27 @@ public final class Reconciler {
   }
 
   /** Returns the steps of an operation; only the record says whether it has finished. */
-  public Future<Optional<DrainReport>> progress(Duty duty) {
+  public Future<Optional<DrainReport>> progress(String from, Duty duty) {
     requireLeader();
-    return Future.succeededFuture(
-        Optional.ofNullable(running.getOrDefault(duty, ended.get(duty)))
-            .map(operation -> mover.report(operation, false, false)));
+    Operation operation = running.getOrDefault(duty, ended.get(duty));
+    if (operation == null) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    if (!from.equals(parts.nodeId())) {
+      operation.askedAt = parts.scheduler().nanoTime();
+      operation.isEndKnown = ended.containsKey(duty);
+    }
+    return Future.succeededFuture(Optional.of(mover.report(operation, false, false)));
+  }
+
+  /** Returns the decommissions and the rebalance of this host that no other node follows. */
+  List<Duty> unfollowed() {
+    long since = parts.scheduler().nanoTime() - FOLLOWED_TIMEOUTS * parts.electionTimeoutNanos();
+    return Stream.concat(running.entrySet().stream(), ended.entrySet().stream())
+        .filter(each -> each.getKey().kind() != Kind.REPAIR)
+        .filter(each -> !each.getValue().isEndKnown && each.getValue().askedAt - since < 0)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private void requireLeader() {

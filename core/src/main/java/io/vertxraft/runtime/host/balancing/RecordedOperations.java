@@ -31,13 +31,15 @@ final class RecordedOperations {
 
   private final HostParts parts;
   private final Registry registry;
+  private final Reconciler reconciler;
 
-  /** The operations in this node's status, with their latest reports. */
+  /** The operations that concern this node or were asked of it, with their latest reports. */
   private final Map<Duty, DrainReport> followed = new LinkedHashMap<>();
 
   private Future<?> polls = Future.succeededFuture();
 
-  RecordedOperations(HostParts parts, Registry registry) {
+  RecordedOperations(HostParts parts, Registry registry, Reconciler reconciler) {
+    this.reconciler = reconciler;
     this.parts = parts;
     this.registry = registry;
   }
@@ -63,9 +65,7 @@ final class RecordedOperations {
             : registry.client().exclude(duty.nodeId(), true);
     return recorded.map(
         done -> {
-          if (isOwn(duty)) {
-            followed.put(duty, plan);
-          }
+          followed.put(duty, plan);
           return plan;
         });
   }
@@ -135,6 +135,7 @@ final class RecordedOperations {
     String id = duty.nodeId();
     return isAvailable()
         && !isCancelled(duty)
+        && (duty.kind() == Kind.REBALANCE || parts.roster().excludes(id))
         && (duty.kind() != Kind.REBALANCE
             || id.equals(parts.roster().intent().rebalance().nodeId()))
         && (id.equals(parts.nodeId()) || !parts.liveness().isUp(id));
@@ -142,28 +143,26 @@ final class RecordedOperations {
 
   /** Runs once per election timeout. */
   void tick() {
-    followed.keySet().removeIf(duty -> !isOwn(duty));
+    followed.keySet().removeIf(duty -> !isOwn(duty) && (isFinished(duty) || isCancelled(duty)));
     if (!isAvailable() || !polls.isComplete()) {
       return;
     }
-    Roster roster = parts.roster();
-    roster.nodes().keySet().stream()
-        .filter(id -> id.equals(parts.nodeId()) || roster.state(id) == Roster.State.LEAVING)
-        .forEach(id -> follow(new Duty(Kind.DECOMMISSION, id)));
+    follow(new Duty(Kind.DECOMMISSION, parts.nodeId()));
     if (hasRebalance(Rebalance.State.RUNNING)) {
-      follow(new Duty(Kind.REBALANCE, roster.intent().rebalance().nodeId()));
+      follow(new Duty(Kind.REBALANCE, parts.nodeId()));
     }
+    reconciler.unfollowed().forEach(this::follow);
     polls =
         Future.join(
             List.copyOf(followed.entrySet()).stream()
+                .filter(each -> isOwn(each.getKey()))
                 .filter(each -> !each.getValue().finished() || !isFinished(each.getKey()))
                 .map(each -> poll(each.getValue()).onSuccess(next -> next.ifPresent(this::update)))
                 .toList());
   }
 
-  /** The registry's leader stands in for a node that is down. */
   private void follow(Duty duty) {
-    if (isOwn(duty) && (duty.nodeId().equals(parts.nodeId()) || registry.leads())) {
+    if (isOwn(duty)) {
       followed.putIfAbsent(duty, report(duty, false, 0, 0, List.of()));
     }
   }
@@ -179,7 +178,6 @@ final class RecordedOperations {
   }
 
   List<DrainReport> reports() {
-    followed.keySet().removeIf(duty -> !isOwn(duty));
-    return List.copyOf(followed.values());
+    return followed.keySet().stream().filter(this::isOwn).map(followed::get).toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.vertxraft.examples.cluster;
 
 import io.vertxraft.Member;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.coordination.CoordinationOptions;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ final class Voters {
   static CoordinationOptions options(String id, String members) {
     return new CoordinationOptions()
         .setMembers(Stream.of(members.split(",")).map(Member::parse).toList())
+        .setRaft(new RaftOptions().setClusterId("shop"))
         .setVoterId(id)
         .setDirectory(id)
         .setNodeName(id)

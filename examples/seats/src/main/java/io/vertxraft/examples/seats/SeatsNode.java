@@ -23,7 +23,8 @@ public final class SeatsNode {
     int port = Integer.parseInt(arguments[2]);
     List<String> servers = List.of(arguments).subList(4, arguments.length);
     JsonObject config =
-        JsonObject.of("nodeId", id, "members", arguments[1], "data", id, "console", arguments[3]);
+        JsonObject.of("nodeId", id, "members", arguments[1], "data", id, "console", arguments[3])
+            .put("clusterId", "seats");
 
     RaftApp<Theatre> app = new RaftApp<>(Theatre.MODEL, new RaftAppOptions(config));
     sendTicketsWhileLeader(app);

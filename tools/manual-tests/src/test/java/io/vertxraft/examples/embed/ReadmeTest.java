@@ -44,7 +44,7 @@ class ReadmeTest {
   /** The parts of this test's class path that an application does not have. */
   private static final Pattern NOT_NEEDED =
       Pattern.compile(
-          "testkit|manual-tests|harness|junit|assertj|apiguardian|byte-buddy|rx|surefire");
+          "testkit|manual-tests|harness|junit|assertj|apiguardian|byte-buddy|rx|surefire|[/-]cli[/-]");
 
   private static final Path BANK = Path.of("../../examples/bank/src/main/java/Bank.java");
 
@@ -118,6 +118,12 @@ class ReadmeTest {
       replies.add(send(curl.contains("POST") ? "POST" : "GET", address));
     }
     assertThat(replies).containsExactly("0", "5", "5");
+    HttpRequest mistyped =
+        HttpRequest.newBuilder(URI.create("http://" + at("9001") + "/ada/five"))
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build();
+    assertThat(http.send(mistyped, HttpResponse.BodyHandlers.discarding()).statusCode())
+        .isEqualTo(400);
     for (int i = 0; i < 5; i++) {
       send("POST", at("9001") + "/ada/1");
     }
@@ -128,6 +134,36 @@ class ReadmeTest {
     assertThat(send("POST", at("9002") + "/ada/1")).isEqualTo("11");
     processes.get(0).awaitExit(WAIT);
     awaitAnswer(start(members.get(0)), "9001", "/ada", "11");
+  }
+
+  @Test
+  @Tag("long")
+  void theTutorialGrowsItFromOneMemberToThree() throws Exception {
+    compile("", "-cp", CLASS_PATH);
+    String shared = "";
+    for (String line :
+        withFreePorts(shown("docs/guide/tutorial.md", "bank.jar")).lines().toList()) {
+      String command = line.replaceAll(" #.*", "");
+      if (command.startsWith("export")) {
+        shared += " " + command;
+      } else if (command.startsWith("raftctl")) {
+        awaitAnswer(processes.get(0), "9001", "/ada", "0");
+        assertThat(send("POST", at("9001") + "/ada/5")).isEqualTo("5");
+        String main = "io.vertxraft.cli.RaftCtl";
+        String[] arguments = command.replace("raftctl", main).split(" ", -1);
+        assertThat(start(java("-cp", CLASS_PATH).arguments(arguments)).awaitExit(WAIT)).isZero();
+      } else {
+        String port = command.replaceAll(".*bank.jar (\\d+).*", "$1");
+        start(
+            java("-cp", CLASS_PATH + File.pathSeparator + "classes", "Bank", port)
+                .environment(variables(shared + " " + command)));
+      }
+    }
+
+    processes.get(0).kill();
+
+    awaitAnswer(processes.get(1), "9002", "/ada", "5");
+    assertThat(send("POST", at("9002") + "/ada/1")).isEqualTo("6");
   }
 
   @ParameterizedTest

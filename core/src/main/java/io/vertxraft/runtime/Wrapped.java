@@ -1,4 +1,4 @@
-package io.vertxraft.impl.state;
+package io.vertxraft.runtime;
 
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.StateMachine;

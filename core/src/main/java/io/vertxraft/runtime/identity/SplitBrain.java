@@ -1,0 +1,106 @@
+package io.vertxraft.runtime.identity;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.context.MemberContext;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports two groups of one name that both have a leader, and that share a list of members: empty
+ * nodes have bootstrapped one of them while the other did not answer. Neither can tell which one is
+ * the mistake, so this only raises an alarm. Confined to the node's context.
+ */
+final class SplitBrain {
+  /** Election timeouts for which the evidence counts; foreign nodes are dialled less often. */
+  private static final int ACTIVE_TIMEOUTS = 10;
+
+  private final MemberContext parts;
+  private MembershipEntry other;
+  private long otherIdentity;
+  private long heardAt;
+
+  SplitBrain(MemberContext parts) {
+    this.parts = parts;
+  }
+
+  private MembershipEntry own() {
+    return parts.core().log().memberships().inForce();
+  }
+
+  /** Examines a message from another group. A host reports duplicate groups itself. */
+  void heard(String from, Origin sender, Message message) {
+    MembershipEntry theirs = null;
+    if (message instanceof IntroductionRequest request && listsLikeOptions(request.claim(), from)) {
+      theirs = request.claim();
+    } else if (message instanceof IntroductionReply reply
+        && reply.leads()
+        && hasNeverJoined(from)) {
+      theirs = reply.members();
+    }
+    if (theirs != null
+        && theirs.isKnown()
+        && !parts.shared().isHosted()
+        && !own().ancestry().leftBehind(sender.groupId())
+        && !theirs.ancestry().leftBehind(own().groupId())) {
+      other = theirs;
+      otherIdentity = sender.groupId();
+      heardAt = parts.scheduler().nanoTime();
+    }
+  }
+
+  /** Another deployment that has only reused this node's address has its leader elsewhere. */
+  private boolean listsLikeOptions(MembershipEntry claim, String leader) {
+    return Stream.of(leader, parts.core().nodeId())
+        .map(claim::member)
+        .allMatch(
+            claimed ->
+                claimed != null
+                    && parts.options().getMembers().stream()
+                        .anyMatch(
+                            listed ->
+                                listed.getNodeId().equals(claimed.id())
+                                    && listed.getHost().equalsIgnoreCase(claimed.host())
+                                    && listed.getPort() == claimed.port()));
+  }
+
+  /** Returns whether a node is an initial member that has never had a directory of this group. */
+  private boolean hasNeverJoined(String nodeId) {
+    MembershipEntry.Member member = own().member(nodeId);
+    return member != null && member.isAbsent();
+  }
+
+  /** Returns the text of the alarm, or null. */
+  String alarm() {
+    long timeout = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    if (other == null
+        || parts.core().leaderId() == null
+        || parts.scheduler().nanoTime() - heardAt > ACTIVE_TIMEOUTS * timeout) {
+      return null;
+    }
+    return format(
+        "split brain: two groups named '%s' acknowledge writes, this one of %s (identity %s) and"
+            + " another of %s (identity %s). Keep the one whose data you need. Stop the members of the"
+            + " other, move their directories away, restart them with bootstrap set to never, and add"
+            + " them with 'raftctl members add'. If the other is a separate deployment, correct the"
+            + " addresses",
+        parts.options().getGroupId(),
+        present(own()),
+        Origin.text(own().groupId()),
+        present(other),
+        Origin.text(otherIdentity));
+  }
+
+  private static String present(MembershipEntry group) {
+    return group.members().stream()
+        .filter(member -> !member.isAbsent())
+        .map(MembershipEntry.Member::id)
+        .collect(Collectors.joining(", "));
+  }
+}
