@@ -34,6 +34,7 @@
     <module>app-testkit</module>
     <module>coordination</module>
     <module>cluster-manager</module>
+    <module>spring-boot-starter</module>
     <module>cli</module>
     <module>coordinator</module>
     <module>packaging/module-path</module>
@@ -815,6 +816,7 @@
                   <include>src/*/java/**/*.java</include>
                   <!-- The projects to copy are not modules of this build. -->
                   <include>examples/bank/src/**/*.java</include>
+                  <include>examples/spring-bank/src/**/*.java</include>
                   <include>examples/counter*/src/**/*.java</include>
                 </includes>
                 <googleJavaFormat>

@@ -79,6 +79,11 @@
       </dependency>
       <dependency>
         <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-coordinator</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -2,8 +2,7 @@ package io.vertxraft.app;
 
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.CommandRefusedException;
-import io.vertxraft.RaftException;
+import io.vertxraft.app.impl.member.HttpOutcome;
 
 /**
  * Turns failed calls into HTTP responses that tell the caller whether a retry is safe.
@@ -25,25 +24,15 @@ public final class HttpFailures {
    * handler.
    */
   public static void respond(RoutingContext context) {
-    Throwable failure = context.failure();
-    if (context.response().headWritten()) {
+    HttpOutcome outcome = HttpOutcome.of(context.failure());
+    if (outcome == null || context.response().headWritten()) {
       passOn(context);
-    } else if (failure instanceof CommandRefusedException refused) {
-      end(context, refused.kind().equals(WriteHandler.FAILED) ? 500 : 422, refused.kind());
-    } else if (failure instanceof RaftException.Rejected rejected) {
-      int status =
-          switch (rejected.reason()) {
-            case TOO_LARGE -> 413;
-            case INVALID_COMMAND, SKIPPED -> 400;
-            case GROUP_NOT_FOUND -> 404;
-            case GROUP_DESTROYED -> 410;
-            default -> 503;
-          };
-      end(context, status, rejected.reasonName());
-    } else if (failure instanceof RaftException unknown) {
-      end(context, 500, unknown.reasonName());
     } else {
-      passOn(context);
+      context.response().setStatusCode(outcome.status());
+      context.json(
+          new JsonObject()
+              .put("error", outcome.code())
+              .put("message", context.failure().getMessage()));
     }
   }
 
@@ -52,11 +41,5 @@ public final class HttpFailures {
     if (context.get(PASSED_ON) == null) {
       context.put(PASSED_ON, true).next();
     }
-  }
-
-  private static void end(RoutingContext context, int status, String code) {
-    context.response().setStatusCode(status);
-    context.json(
-        new JsonObject().put("error", code).put("message", context.failure().getMessage()));
   }
 }

@@ -6,22 +6,16 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.app.impl.member.AppOptionSources;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.metrics.RaftMetricsOptions;
-import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.options.OptionLoader;
-import io.vertxraft.options.OptionLoader.Strictness;
-import io.vertxraft.options.OptionSchema;
-import io.vertxraft.server.impl.config.OptionKeys;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeSet;
 
 /**
  * The configuration of a {@link RaftApp}, or of one node of {@link AppGroups}.
@@ -37,12 +31,6 @@ import java.util.TreeSet;
  * concerns security, and is logged otherwise.
  */
 public class RaftAppOptions {
-  private static final String PREFIX = "RAFT_";
-  private static final String FILE_VARIABLE = PREFIX + "CONFIG";
-
-  /** The prefix of the key-value server's variables. */
-  private static final String FOREIGN_PREFIX = "RAFT_KV_";
-
   private RaftOptions raft = new RaftOptions();
   private String data;
   private AppConsoleOptions console;
@@ -75,7 +63,7 @@ public class RaftAppOptions {
    * @throws IllegalArgumentException with the key, the problem and the remedy
    */
   public RaftAppOptions(JsonObject json) {
-    this(loader().add(json));
+    this(AppOptionSources.loader().add(json));
   }
 
   private RaftAppOptions(OptionLoader given) {
@@ -93,26 +81,14 @@ public class RaftAppOptions {
         json.containsKey("multiRaft") ? new RaftHostOptions(json.getJsonObject("multiRaft")) : null;
   }
 
-  private static OptionLoader loader() {
-    OptionSchema schema =
-        OptionSchema.of(RaftAppOptions.class, "raft")
-            .shorthand("console", OptionKeys::expandConsole)
-            .selector("clusterId", "cluster")
-            .selector("groupId", "group");
-    return new OptionLoader(
-        schema,
-        PREFIX,
-        Strictness.STRICT,
-        warning -> Logs.of(RaftAppOptions.class).log(Level.WARNING, warning));
-  }
-
   /**
    * Reads a JSON or properties file, and then the environment, which overrides it. Blocks.
    *
    * @throws IllegalArgumentException with the source, the problem and the remedy
    */
   public static RaftAppOptions load(Path file) {
-    return new RaftAppOptions(loader().addFile(file).addEnvironment(System.getenv()));
+    return new RaftAppOptions(
+        AppOptionSources.loader().addFile(file).addEnvironment(System.getenv()));
   }
 
   /**
@@ -122,20 +98,13 @@ public class RaftAppOptions {
    * @return null only if there is no trace of a configuration
    */
   static RaftAppOptions ofDeployment(JsonObject config, Map<String, String> environment) {
-    TreeSet<String> variables = new TreeSet<>(environment.keySet());
-    variables.removeIf(
-        name ->
-            !name.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
-                || name.startsWith(FOREIGN_PREFIX));
+    List<String> variables = AppOptionSources.variables(environment);
     if (config.isEmpty() && variables.isEmpty()) {
       return null;
     }
-    OptionLoader given = loader().add(config);
-    String file = environment.getOrDefault(FILE_VARIABLE, "").strip();
-    if (!file.isEmpty()) {
-      given.addFile(ConfiguredPath.resolve(FILE_VARIABLE, file, "", warning -> {}));
-    }
-    if (given.addEnvironment(environment, FILE_VARIABLE).toJson().isEmpty() && config.isEmpty()) {
+    OptionLoader given =
+        AppOptionSources.addEnvironment(AppOptionSources.loader().add(config), environment);
+    if (given.toJson().isEmpty() && config.isEmpty()) {
       throw new IllegalArgumentException(
           format(
               "the environment has %s, but no option is set: set nodeId, members and data, or unset"

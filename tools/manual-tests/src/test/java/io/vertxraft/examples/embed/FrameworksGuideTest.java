@@ -5,7 +5,6 @@ import static io.vertxraft.examples.embed.InstalledLibrary.found;
 import static io.vertxraft.examples.embed.InstalledLibrary.root;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Pastes the manual's Spring Boot and Kotlin snippets into the projects in {@code
- * src/test/projects}, and runs their tests. They are built separately, because Spring Boot selects
- * its own versions of Netty, Jackson and Micrometer.
+ * Builds the Spring Boot example and a project with the manual's Kotlin snippets, and runs their
+ * tests. They are built separately, because Spring Boot selects its own versions of Netty, Jackson
+ * and Micrometer.
  *
  * <p>A comment {@code paste PAGE: TEXT} in a project stands for the page's code block that begins
  * with that text.
@@ -50,12 +49,11 @@ class FrameworksGuideTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.5.7", "4.0.0"})
-  void theSnippetsRunOnSpringBoot(String version) throws Exception {
-    Path pom = copy(Path.of("src/test/projects/spring-boot"), project).resolve("pom.xml");
-    String port = String.valueOf(FreePorts.next());
+  @ValueSource(strings = {"3.5.16", "4.2.0"})
+  void theSpringExampleRunsOnBoot(String version) throws Exception {
+    Path pom = copy(root().resolve("examples/spring-bank"), project).resolve("pom.xml");
     Files.writeString(
-        pom, Files.readString(pom).replace("BOOT_VERSION", version).replace("PEER_PORT", port));
+        pom, Files.readString(pom).replaceFirst("<version>.*<", "<version>" + version + "<"));
     pasteAndTest();
   }
 

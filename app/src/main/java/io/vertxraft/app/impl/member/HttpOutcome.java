@@ -1,0 +1,30 @@
+package io.vertxraft.app.impl.member;
+
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftException;
+import io.vertxraft.app.WriteHandler;
+
+/** The HTTP status and the error code of a failed call, as {@code HttpFailures} describes them. */
+public record HttpOutcome(int status, String code) {
+  /** Returns null for a failure that is not one of a call. */
+  public static HttpOutcome of(Throwable failure) {
+    if (failure instanceof CommandRefusedException refused) {
+      return new HttpOutcome(
+          refused.kind().equals(WriteHandler.FAILED) ? 500 : 422, refused.kind());
+    }
+    if (failure instanceof RaftException.Rejected rejected) {
+      int status =
+          switch (rejected.reason()) {
+            case TOO_LARGE -> 413;
+            case INVALID_COMMAND, SKIPPED -> 400;
+            case GROUP_NOT_FOUND -> 404;
+            case GROUP_DESTROYED -> 410;
+            default -> 503;
+          };
+      return new HttpOutcome(status, rejected.reasonName());
+    }
+    return failure instanceof RaftException unknown
+        ? new HttpOutcome(500, unknown.reasonName())
+        : null;
+  }
+}

@@ -1,0 +1,30 @@
+package bank;
+
+import bank.BankApplication.Accounts;
+import bank.BankApplication.Balance;
+import bank.BankApplication.Deposit;
+import io.vertxraft.app.RaftApp;
+import java.util.concurrent.CompletionStage;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class BankController {
+  private final RaftApp<Accounts> bank;
+
+  BankController(RaftApp<Accounts> bank) {
+    this.bank = bank;
+  }
+
+  @PostMapping("/accounts/{id}/{amount}")
+  CompletionStage<Long> deposit(@PathVariable String id, @PathVariable long amount) {
+    return bank.apply(new Deposit(id, amount)).toCompletionStage();
+  }
+
+  @GetMapping("/accounts/{id}")
+  CompletionStage<Long> balance(@PathVariable String id) {
+    return bank.read(new Balance(id)).toCompletionStage();
+  }
+}

@@ -1,0 +1,65 @@
+package io.vertxraft.spring;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Vertx;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.RaftModel;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** Runs a {@link RaftModel} bean as a {@link RaftApp} bean. */
+@AutoConfiguration
+@ConditionalOnBean(RaftModel.class)
+@Import(VertxConfiguration.class)
+public final class RaftAutoConfiguration {
+  private static final String PRODUCTION = "(?i)(.*[-_.])?(prd|prod|production)([-_.].*)?";
+
+  RaftAutoConfiguration() {}
+
+  /** There is no such bean without a configuration. */
+  @Bean
+  @ConditionalOnMissingBean
+  RaftAppOptions raftAppOptions(ConfigurableEnvironment environment) {
+    return RaftStartException.during(
+        "Reading the Raft options", () -> RaftProperties.app(environment));
+  }
+
+  /** Takes the lifecycle, so that it exists if the start fails. */
+  @Bean(destroyMethod = "")
+  @Lazy(false)
+  @ConditionalOnMissingBean
+  <S> RaftApp<S> raftApp(
+      RaftModel<S> model,
+      ObjectProvider<RaftAppOptions> configured,
+      Vertx vertx,
+      RaftLifecycle lifecycle,
+      ConfigurableEnvironment environment) {
+    VertxConfiguration.requireNetty();
+    RaftAppOptions options = configured.getIfAvailable();
+    for (String profile : environment.getActiveProfiles()) {
+      if (options == null && profile.matches(PRODUCTION)) {
+        throw new RaftStartException(
+            format(
+                "The profile '%s' is active, but no Raft option is set, so the data would be deleted at every stop.",
+                profile),
+            "Set raft.node-id, raft.members and raft.data.",
+            null);
+      }
+    }
+    return RaftStartException.during(
+        "Starting the Raft member",
+        () -> {
+          RaftApp<S> app = options == null ? new RaftApp<>(model) : new RaftApp<>(model, options);
+          vertx.deployVerticle(app).await();
+          return app;
+        });
+  }
+}

@@ -1,0 +1,204 @@
+package io.vertxraft.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.vertx.core.Vertx;
+import io.vertxraft.GracefulStop;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.coordination.Coordination;
+import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.spring.Applications.Accounts;
+import io.vertxraft.spring.Applications.Bank;
+import io.vertxraft.spring.Applications.Deposit;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+
+@Tag("integration")
+class RaftAutoConfigurationTest {
+  private final Applications applications = new Applications();
+  @TempDir private Path directory;
+
+  @AfterEach
+  void close() {
+    applications.close();
+  }
+
+  private FailureAnalysis failureOf(String... arguments) {
+    return new RaftFailureAnalyzer()
+        .analyze(catchThrowable(() -> applications.start(Bank.class, arguments)));
+  }
+
+  private String[] member(int port) {
+    return new String[] {
+      "--raft.node-id=n1", "--raft.members=n1=127.0.0.1:" + port, "--raft.data=" + directory
+    };
+  }
+
+  @Import(Bank.class)
+  record Teller(RaftApp<Accounts> app) {}
+
+  private static long deposit(ApplicationContext context) {
+    return context.getBean(Teller.class).app().apply(new Deposit(5)).await();
+  }
+
+  @Test
+  void aModelBeanRunsAndKeepsItsDataOnlyIfItIsConfigured() {
+    String[] options = member(FreePorts.next());
+    for (long expected : List.of(5, 10)) {
+      try (ConfigurableApplicationContext kept = applications.start(Teller.class, options);
+          ConfigurableApplicationContext temporary = applications.start(Teller.class)) {
+        assertThat(deposit(kept)).isEqualTo(expected);
+        assertThat(deposit(temporary)).isEqualTo(5);
+      }
+    }
+  }
+
+  @Test
+  void withoutAModelOrCoordinationNothingStarts() {
+    assertThat(applications.start(Applications.Empty.class).getBeanNamesForType(Vertx.class))
+        .isEmpty();
+  }
+
+  @Test
+  void configuredCoordinationBecomesABean() {
+    ApplicationContext context =
+        applications.start(Applications.Empty.class, "--raft.coordination.mode=development");
+    context.getBean(Coordination.class).whenReady().await();
+    Map<String, Object> details = new HashMap<>();
+
+    assertThat(ReadinessCheck.run(context.getBeanProvider(ReadinessCheck.class), details)).isTrue();
+    assertThat(details).containsOnlyKeys("coordination");
+  }
+
+  @Import(Bank.class)
+  static class OwnBeans {
+    @Bean
+    Vertx ownVertx() {
+      return Vertx.vertx();
+    }
+
+    @Bean
+    RaftApp<Accounts> ownApp(Vertx vertx, RaftModel<Accounts> model) {
+      RaftApp<Accounts> app = new RaftApp<>(model);
+      vertx.deployVerticle(app).await();
+      return app;
+    }
+  }
+
+  @Test
+  void theApplicationsOwnBeansAreUsed() {
+    ApplicationContext context = applications.start(OwnBeans.class);
+
+    assertThat(context.getBeanNamesForType(Vertx.class)).containsExactly("ownVertx");
+    assertThat(context.getBeanNamesForType(RaftApp.class)).containsExactly("ownApp");
+    assertThat(context.containsBean("raftHealthIndicator")).isTrue();
+  }
+
+  @Test
+  void aFailedStartIsExplained() throws IOException {
+    assertThat(failureOf("--spring.profiles.active=eu-prod").getAction()).contains("raft.node-id");
+    assertThat(failureOf("--raft.node-id=n1").getDescription()).contains("lacks members and data");
+    assertThat(failureOf("--raft.coordination.memberz=v1=a:1").getDescription())
+        .contains("did you mean 'members'");
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(failureOf(member(taken.getLocalPort())).getDescription())
+          .contains("Starting the Raft member failed", ":" + taken.getLocalPort());
+    }
+    // The failed start has released the directory.
+    assertThat(deposit(applications.start(Teller.class, member(FreePorts.next())))).isEqualTo(5);
+  }
+
+  @Test
+  void anOlderNettyIsExplainedWithTheVersionThatVertxUses() {
+    Throwable failure =
+        new IllegalStateException(
+            new NoClassDefFoundError("io/netty/channel/MultiThreadIoEventLoopGroup"));
+
+    assertThat(new RaftFailureAnalyzer().analyze(failure).getAction())
+        .contains(io.netty.util.Version.identify().get("netty-common").artifactVersion());
+    assertThat(new RaftFailureAnalyzer().analyze(new NoClassDefFoundError("a/B"))).isNull();
+  }
+
+  /** Notes what the member does when the lifecycle beans of a phase stop. */
+  private record Observer(
+      int phase, ObjectProvider<RaftApp<?>> app, GracefulStop sequence, List<String> seen)
+      implements SmartLifecycle {
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop(Runnable done) {
+      boolean serves =
+          app.getObject()
+              .apply(new Deposit(1))
+              .map(true)
+              .otherwise(false)
+              .toCompletionStage()
+              .toCompletableFuture()
+              .join();
+      seen.add((sequence.isStopping() ? "withdrawn" : "ready") + (serves ? ", serving" : ", stopped"));
+      done.run();
+    }
+
+    @Override
+    public void stop() {}
+
+    @Override
+    public boolean isRunning() {
+      return true;
+    }
+
+    @Override
+    public int getPhase() {
+      return phase;
+    }
+  }
+
+  @Import(Bank.class)
+  static class Observed {
+    final List<String> seen = new ArrayList<>();
+
+    @Bean
+    SmartLifecycle webServer(ObjectProvider<RaftApp<?>> app, GracefulStop stop) {
+      return new Observer(SmartLifecycle.DEFAULT_PHASE - 2_048, app, stop, seen);
+    }
+
+    @Bean
+    SmartLifecycle connectionPool(ObjectProvider<RaftApp<?>> app, GracefulStop stop) {
+      return new Observer(0, app, stop, seen);
+    }
+  }
+
+  @Test
+  void theMemberWithdrawsFirstAndStopsBetweenTheWebServerAndOtherBeansButSurvivesAPause() {
+    ConfigurableApplicationContext context = applications.start(Observed.class);
+    List<String> seen = context.getBean(Observed.class).seen;
+
+    context.stop();
+    context.start();
+    context.close();
+
+    assertThat(seen)
+        .containsExactly(
+            "ready, serving", "ready, serving", "withdrawn, serving", "withdrawn, stopped");
+  }
+}

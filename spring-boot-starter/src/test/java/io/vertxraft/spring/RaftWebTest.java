@@ -1,0 +1,135 @@
+package io.vertxraft.spring;
+
+import static io.vertxraft.spring.Applications.call;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.spring.Applications.Accounts;
+import io.vertxraft.spring.Applications.Bank;
+import io.vertxraft.spring.Applications.Deposit;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+@Tag("integration")
+class RaftWebTest {
+  private static final String SERVLET = "--spring.main.web-application-type=servlet";
+
+  private final Applications applications = new Applications();
+  @TempDir private Path directory;
+
+  @AfterEach
+  void close() {
+    applications.close();
+  }
+
+  @RestController
+  @Import(Bank.class)
+  record Api(RaftApp<Accounts> app) {
+    @GetMapping("/deposit/{amount}")
+    CompletionStage<Long> deposit(@PathVariable("amount") long amount) {
+      return app.apply(new Deposit(amount)).toCompletionStage();
+    }
+
+    @GetMapping("/never")
+    CompletionStage<Long> never() {
+      return new CompletableFuture<>();
+    }
+  }
+
+  private static void assertProblem(HttpResponse<String> response, int status, String code) {
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+    assertThat(response.headers().firstValue("Content-Type")).contains("application/problem+json");
+    assertThat(new JsonObject(response.body()).getString("error")).isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"servlet", "reactive"})
+  void failuresBecomeProblemDetails(String type) {
+    ApplicationContext context =
+        applications.start(Api.class, "--spring.main.web-application-type=" + type);
+
+    assertThat(call(context, "/deposit/5").body()).isEqualTo("5");
+    assertProblem(call(context, "/deposit/-1"), 422, "NEGATIVE");
+    assertThat(call(context, "/actuator/health/readiness").statusCode()).isEqualTo(200);
+    assertThat(context.getBean(MeterRegistry.class).get("raft.term").gauge().value())
+        .isNotNegative();
+    context.getBean(Api.class).app().node().setReadOnly(true).await();
+    assertProblem(call(context, "/deposit/1"), 503, "READ_ONLY");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void springsTimeoutIsAnUnknownOutcome(boolean hasOwnProblemDetails) {
+    ApplicationContext context =
+        applications.start(
+            Api.class,
+            SERVLET,
+            "--spring.mvc.async.request-timeout=1ms",
+            "--spring.mvc.problemdetails.enabled=" + hasOwnProblemDetails);
+
+    assertProblem(call(context, "/never"), 500, "DEADLINE");
+  }
+
+  @RestControllerAdvice
+  @Import(Api.class)
+  static class OwnAdvice {
+    @ExceptionHandler
+    ResponseEntity<String> refused(CommandRefusedException refusal) {
+      return ResponseEntity.status(409).body(refusal.kind());
+    }
+  }
+
+  @Test
+  void theApplicationsHandlerComesFirst() {
+    assertThat(call(applications.start(OwnAdvice.class, SERVLET), "/deposit/-1").statusCode())
+        .isEqualTo(409);
+  }
+
+  @Test
+  void withoutAQuorumTheApplicationIsAliveButNotReady() {
+    String members = "n1=127.0.0.1:" + FreePorts.next() + ",n2=127.0.0.1:" + FreePorts.next();
+    ApplicationContext context =
+        applications.start(
+            Api.class,
+            SERVLET,
+            "--raft.node-id=n1",
+            "--raft.members=" + members,
+            "--raft.data=" + directory,
+            "--management.endpoint.health.show-details=always");
+
+    HttpResponse<String> readiness = call(context, "/actuator/health/readiness");
+
+    assertThat(readiness.statusCode()).isEqualTo(503);
+    assertThat(readiness.body()).contains("\"raft\"", "\"explanation\":\"n1 ");
+    assertThat(call(context, "/actuator/health/liveness").statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void aDisabledIndicatorLeavesTheReadinessGroup() {
+    ApplicationContext context =
+        applications.start(Api.class, SERVLET, "--management.health.raft.enabled=false");
+
+    assertThat(context.containsBean("raftHealthIndicator")).isFalse();
+    assertThat(call(context, "/actuator/health/readiness").statusCode()).isEqualTo(200);
+  }
+}
