@@ -199,14 +199,7 @@ final class GroupMember {
     this.fencing = new Fencing(parts, opened.metadata(), this::fenced, failureSink);
     this.handshake =
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
-    this.views =
-        new ViewPublisher(
-            parts,
-            identity,
-            versions::hasOlderFormat,
-            () -> applier.sessions().isReadOnly(),
-            logTime::isAwaited,
-            snapshots::replicaBytes);
+    this.views = newViews();
     this.hosted = new HostedMember(parts, health, replicas, views);
     this.turns =
         new TurnSequence(
@@ -270,6 +263,16 @@ final class GroupMember {
         calls.feeds(),
         this::serves,
         this::discovered);
+  }
+
+  private ViewPublisher newViews() {
+    return new ViewPublisher(
+        parts,
+        identity,
+        versions::hasOlderFormat,
+        () -> applier.sessions().isReadOnly(),
+        logTime::isAwaited,
+        snapshots::replicaBytes);
   }
 
   private MemberNotices newNotices() {

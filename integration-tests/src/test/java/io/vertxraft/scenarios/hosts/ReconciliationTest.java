@@ -207,6 +207,45 @@ class ReconciliationTest {
   }
 
   @Test
+  void onlyCopiesOnANodeThatFailsDuringItsDecommissionAreGivenUpOnlyOnRequest() {
+    startFilled("----", 0);
+    hosts.create("alone", "n4");
+    List.of("n1", "n2", "n3").forEach(id -> heap(id, 70));
+    DrainOptions options = new DrainOptions().setNodeId("n4");
+    Future<DrainReport> report = hosts.api("n1").decommission(options);
+    hosts.run(5_000);
+
+    hosts.host("n4").kill();
+    hosts.run(60_000);
+
+    assertThat(report.isComplete()).isFalse();
+    assertThat(steps())
+        .singleElement()
+        .extracting(Step::problem)
+        .asString()
+        .contains("only copies");
+    assertThat(hosts.await(hosts.api("n2").decommission(options)).finished()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"---", "abbc"})
+  void additionsWaitForANodeThatTheGroupNeeds(String zones) {
+    hosts = inZones(zones, unbalanced());
+    hosts.create("g", "n1");
+    String last = "n" + zones.length();
+    hosts.host(last).kill();
+    hosts.run(5_000);
+    Future<DrainReport> report = hosts.api("n1").rebalance(threeReplicas());
+    hosts.run(20_000);
+    assertThat(voters("g")).containsExactly("n1");
+    assertThat(steps()).hasSize(2).allMatch(step -> step.problem() != null);
+
+    hosts.startAll().await(report);
+
+    assertThat(voters("g")).hasSize(3).contains(last);
+  }
+
+  @Test
   void aRebalanceOutlivesTheNodeThatWasAskedForIt() {
     hosts = inZones("-----", unbalanced());
     createGroups(hosts, 8, "n1");

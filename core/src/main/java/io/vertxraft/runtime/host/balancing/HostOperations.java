@@ -25,6 +25,8 @@ import io.vertxraft.runtime.host.listing.Refill;
 import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.reconciliation.Mover;
+import io.vertxraft.runtime.host.reconciliation.Reconciler;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;

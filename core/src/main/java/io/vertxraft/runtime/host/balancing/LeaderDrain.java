@@ -9,6 +9,7 @@ import io.vertxraft.DrainReport.Step;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.host.reconciliation.MovePlan;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.wire.OperationMessages.Offer;

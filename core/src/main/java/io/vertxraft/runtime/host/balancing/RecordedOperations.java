@@ -10,6 +10,8 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.host.model.Intent;
 import io.vertxraft.runtime.host.model.Rebalance;
 import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.reconciliation.Operation;
+import io.vertxraft.runtime.host.reconciliation.Reconciler;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.registry.RegistryClient;
 import io.vertxraft.runtime.host.replica.HostParts;

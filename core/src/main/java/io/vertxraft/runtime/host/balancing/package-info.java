@@ -1,4 +1,2 @@
-/**
- * Operations on nodes: leader balancing, drains, repairs, decommissions, rebalances and upgrades.
- */
+/** Operations on nodes: leader balancing, drains, upgrades and the calls of operators. */
 package io.vertxraft.runtime.host.balancing;

@@ -12,6 +12,7 @@ import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
+import io.vertxraft.runtime.host.model.Rebalance;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.registry.RegistryVoters;
@@ -572,7 +573,8 @@ public final class RegistryFounding {
         List.copyOf(found.answers().keySet()),
         0,
         List.of(),
-        old.intent().recorded(false));
+        // A rebalance ends, because the numbers of replicas that it works towards are lost.
+        old.intent().recorded(false).with((Rebalance) null));
   }
 
   /**

@@ -116,7 +116,8 @@ public final class ReplicaMoves {
         return answer;
       }
       if (answer.stage() == Stage.TARGET_SILENT && calls.hasWaitedForNode(since)) {
-        throw calls.missing(targets);
+        List<String> down = targets.stream().filter(id -> !parts.liveness().isUp(id)).toList();
+        throw calls.missing(down.isEmpty() ? targets : down);
       }
       if (answer.stage() == Stage.MOVING) {
         leader.progressed();

@@ -20,7 +20,7 @@
  * <p>Format version 1 adds the nodes' zones and drains, the store's shards, and numbers of replicas
  * that differ from the charters. No safety property rests on them: they direct repairs and reports.
  * Version 2 adds the rebalance, and lets the registry's leader run it and the decommissions. A
- * rebuild carries over all but the numbers.
+ * rebuild carries over all but the numbers and the rebalance.
  *
  * <h2>Building a registry</h2>
  *

@@ -248,7 +248,9 @@ final class ClusterBanner {
           culprit.condition() == MemberCondition.DOWN
               ? format("Start its replica on %s, or move it.", culprit.nodeId())
               : Conditions.remedy(culprit, culprit.nodeId(), state == State.DEGRADED);
-      return format("Group %s: %s", totals.worstId(), remedy);
+      String step = format("Group %s: %s", totals.worstId(), remedy);
+      // The learner of a move has no replica at first.
+      return culprit.voter() ? step : unlessStarted(step);
     } else if (state != State.HEALTHY) {
       return state == State.ELECTING
           ? BannerText.AWAIT_ELECTION

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.balancing;
+package io.vertxraft.runtime.host.reconciliation;
 
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Step;
@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -102,31 +103,58 @@ public final class MovePlan {
     return steps;
   }
 
-  /**
-   * Returns the additions that bring each group to its number of voters, as far as the nodes that
-   * are not drained allow.
-   */
+  /** Returns the additions that bring each group to its number of voters. */
   List<Step> fill(ToIntFunction<String> wanted) {
     List<Step> steps = new ArrayList<>();
     for (GroupInfo group : groups) {
-      List<String> voters = new ArrayList<>(group.quorum().nextVoters());
+      int voters = group.quorum().nextVoters().size();
       int size =
-          voters.isEmpty() || claimed.contains(group.groupId())
-              ? 0
-              : wanted.applyAsInt(group.groupId());
-      long free =
-          voters.size() >= size
-              ? 0
-              : placement.nodes(Condition.DOWN).stream()
-                  .filter(id -> !ReplicaRow.hasMember(group, id) && !voters.contains(id))
-                  .count();
-      for (long left = Math.min(free, size - voters.size()); left > 0; left--) {
-        String target = choose(group, id -> true, voters, size);
-        Optional.ofNullable(target).ifPresent(voters::add);
-        steps.add(place(group, null, target, target == null ? NO_TARGET : obstacle(group)));
+          voters == 0 || claimed.contains(group.groupId()) ? 0 : wanted.applyAsInt(group.groupId());
+      if (voters < size) {
+        steps.addAll(additions(group, size));
       }
     }
     return steps;
+  }
+
+  private List<Step> additions(GroupInfo group, int size) {
+    List<String> voters = new ArrayList<>(group.quorum().nextVoters());
+    int present = voters.size();
+    List<Step> steps = new ArrayList<>();
+    while (present + steps.size() < size) {
+      String target = choose(group, id -> true, voters, size);
+      String better = target == null ? null : inBetterZone(group, target, voters, size);
+      if (target == null || better != null) {
+        String problem =
+            better == null
+                ? NO_TARGET
+                : better
+                    + " is in a better zone, but takes no replica now: start it or free its disk, or decommission it";
+        steps.add(place(group, null, null, problem));
+      } else {
+        voters.add(target);
+        steps.add(place(group, null, target, obstacle(group)));
+      }
+    }
+    if (present == 1
+        && size > 2
+        && steps.stream().filter(step -> step.problem() == null).count() == 1) {
+      // Two voters fail twice as often as one.
+      String problem =
+          steps.stream().map(Step::problem).filter(Objects::nonNull).findFirst().orElseThrow();
+      steps.replaceAll(step -> new Step(step.groupId(), null, step.to(), problem));
+    }
+    return steps;
+  }
+
+  /** Returns a node that is worth waiting for, or null. */
+  private String inBetterZone(GroupInfo group, String target, List<String> voters, int size) {
+    return placement.nodes(Condition.DOWN).stream()
+        .filter(id -> !ReplicaRow.hasMember(group, id) && !voters.contains(id))
+        .filter(
+            id -> placement.crowding(id, voters, size) < placement.crowding(target, voters, size))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Counts a step. One that would exhaust its target gets that problem, and reserves nothing. */
@@ -300,7 +328,7 @@ public final class MovePlan {
   }
 
   /** Returns the steps for a {@link DrainReport}. */
-  static List<Step> shown(List<Step> steps) {
+  public static List<Step> shown(List<Step> steps) {
     return steps.stream()
         .sorted(Comparator.comparing(step -> step.problem() == null))
         .limit(DrainReport.STEPS_MAX)

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.balancing;
+package io.vertxraft.runtime.host.reconciliation;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -44,19 +44,22 @@ public final class Capacity {
             storedBytes.put(id, node.rows().values().stream().mapToLong(ReplicaRow::bytes).sum()));
   }
 
-  /** A replica needs its share of the live heap, on the node that has the least per stored byte. */
+  /**
+   * A replica needs its share of the live heap, on the node that has the most per stored byte. On
+   * the others, the long log of another group may hide its size.
+   */
   private Use need(String groupId) {
     long bytes = 0;
-    double heapPerByte = HEAP_PER_STORED_BYTE_MAX;
+    double heapPerByte = 0;
     for (Map.Entry<String, ReplicaMirror> node : nodes.entrySet()) {
       ReplicaRow row = node.getValue().rows().get(groupId);
       double live = (double) node.getValue().resources().heapLive();
       if (row != null && row.bytes() > 0) {
         bytes = Math.max(bytes, row.bytes());
-        heapPerByte =
-            live > 0 ? Math.min(heapPerByte, live / storedBytes.get(node.getKey())) : heapPerByte;
+        heapPerByte = Math.max(heapPerByte, live / storedBytes.get(node.getKey()));
       }
     }
+    heapPerByte = Math.min(heapPerByte, HEAP_PER_STORED_BYTE_MAX);
     return new Use((long) (heapPerByte * bytes), DISK_PER_STORED_BYTE * bytes);
   }
 
@@ -93,7 +96,7 @@ public final class Capacity {
     Use added = with(nodeId, groupId);
     return lacksHeap(node, added)
         ? format(
-            "%s is short of heap: %d of %d MiB are in use, its new replicas need about %d MiB, and %d %% must stay free: add a node, or raise the heap limit",
+            "%s is short of heap: %d of %d MiB are in use, its new replicas need about %d MiB, and %d %% must stay free: add a node, or raise the heap limit; if the rest is garbage, run 'jcmd PID GC.run' there",
             nodeId,
             mib(node.heapLive()),
             mib(node.heapMax()),

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.balancing;
+package io.vertxraft.runtime.host.reconciliation;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -18,10 +18,12 @@ import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
 import io.vertxraft.runtime.host.wire.OperationMessages.Proposal;
 import java.lang.System.Logger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +50,13 @@ public final class Reconciler {
   /** The decommissions and the rebalance that have ended, for their last reports. */
   private final Map<Duty, Operation> ended = new LinkedHashMap<>();
 
-  Reconciler(HostParts parts, Registry registry, Gaps gaps, Mover mover) {
+  /**
+   * The nodes that were down when an operator decommissioned them. A later leader does not know
+   * that, so it waits for their groups until the call is repeated.
+   */
+  private final Set<String> declaredLost = new HashSet<>();
+
+  public Reconciler(HostParts parts, Registry registry, Gaps gaps, Mover mover) {
     this.parts = parts;
     this.registry = registry;
     this.mover = mover;
@@ -62,7 +70,8 @@ public final class Reconciler {
   }
 
   /** Runs once per election timeout. */
-  void tick(long now) {
+  public void tick(long now) {
+    declaredLost.removeIf(parts.liveness()::isUp);
     repairs.tick(now);
     reconcile();
   }
@@ -122,6 +131,7 @@ public final class Reconciler {
     Operation operation = new Operation(duty.kind(), id);
     operation.askedAt = parts.scheduler().nanoTime();
     if (duty.kind() == Kind.DECOMMISSION) {
+      operation.isLost = () -> declaredLost.contains(id);
       operation.onDone = planned -> registry.client().retire(id, planned.nodes().get(id));
     } else if (duty.kind() == Kind.REBALANCE) {
       operation.onDone = planned -> registry.client().finish(planned.intent().rebalance());
@@ -159,6 +169,11 @@ public final class Reconciler {
               if (!duty.isDryRun() && !running.containsKey(duty)) {
                 planned.requireTargets();
               }
+              if (!duty.isDryRun()
+                  && duty.kind() == Kind.DECOMMISSION
+                  && !parts.liveness().isUp(duty.nodeId())) {
+                declaredLost.add(duty.nodeId());
+              }
               return mover.report(planned, duty.isDryRun(), false);
             });
   }
@@ -178,7 +193,7 @@ public final class Reconciler {
   }
 
   /** Returns the decommissions and the rebalance of this host that no other node follows. */
-  List<Duty> unfollowed() {
+  public List<Duty> unfollowed() {
     long since = parts.scheduler().nanoTime() - FOLLOWED_TIMEOUTS * parts.electionTimeoutNanos();
     return Stream.concat(running.entrySet().stream(), ended.entrySet().stream())
         .filter(each -> each.getKey().kind() != Kind.REPAIR)
@@ -195,7 +210,7 @@ public final class Reconciler {
   }
 
   /** Returns the repairs that have or have had something to do. */
-  List<DrainReport> repairs() {
+  public List<DrainReport> repairs() {
     return running.values().stream()
         .filter(operation -> operation.kind == Kind.REPAIR)
         .map(operation -> mover.report(operation, false, operation.isDone))

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.compat;
+package io.vertxraft.runtime.host.balancing.compat;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -10,10 +10,10 @@ import io.vertxraft.Member;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.release.Since;
 import io.vertxraft.logging.Logs;
-import io.vertxraft.runtime.host.balancing.Mover;
-import io.vertxraft.runtime.host.balancing.Operation;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.reconciliation.Mover;
+import io.vertxraft.runtime.host.reconciliation.Operation;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.balancing;
+package io.vertxraft.runtime.host.reconciliation;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -28,6 +28,7 @@ final class Survey {
   private final Registry registry;
   private final GroupCensus.Result groups;
   private final Map<String, List<Step>> begun;
+  private final Capacity capacity;
   private final MovePlan plan;
 
   /** Takes the steps, by group, that the census may not show yet. */
@@ -45,7 +46,13 @@ final class Survey {
         parts
             .conditions()
             .placement(id -> nodes.containsKey(id) ? nodes.get(id).groupsMax() : null);
-    this.plan = new MovePlan(groups.groups(), placement, new Capacity(nodes), begun);
+    this.capacity = new Capacity(nodes);
+    this.plan = new MovePlan(groups.groups(), placement, capacity, begun);
+  }
+
+  /** Counts a replica that its node's figures may not include. */
+  void reserve(Step step) {
+    capacity.reserve(step.to(), step.groupId());
   }
 
   /**
@@ -60,7 +67,7 @@ final class Survey {
       steps.addAll(plan.empty(nodeId));
       operation.homeless =
           steps.stream().filter(step -> step.to() == null).map(Step::groupId).toList();
-      steps.addAll(steps.isEmpty() ? leftovers(nodeId) : List.of());
+      steps.addAll(steps.isEmpty() ? leftovers(operation) : List.of());
     } else if (operation.emptiesNode()) {
       steps.addAll(plan.replace(nodeId));
     } else {
@@ -131,7 +138,8 @@ final class Survey {
   }
 
   /** Returns what remains to be waited for when no known group has the node as a member. */
-  private List<Step> leftovers(String nodeId) {
+  private List<Step> leftovers(Operation operation) {
+    String nodeId = operation.nodeId;
     ReplicaMirror source = groups.answered().get(nodeId);
     if (source == null) {
       // A group that has a quorum without the node has two more voters, of which one must answer.
@@ -141,6 +149,12 @@ final class Survey {
       List<Step> unknown = unopened(nodeId);
       if (others.size() >= 2 && !showsAllGroups()) {
         unknown.add(new Step(Operation.ALL, nodeId, null, problem));
+      } else if (!operation.isLost.getAsBoolean() && !showsAllGroups()) {
+        String onlyCopies =
+            format(
+                "%s is down, and may hold the only copies of groups: start it, or repeat the decommission to give them up",
+                nodeId);
+        unknown.add(new Step(Operation.ALL, nodeId, null, onlyCopies));
       }
       return unknown;
     }

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.balancing;
+package io.vertxraft.runtime.host.reconciliation;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -11,13 +11,14 @@ import io.vertxraft.runtime.host.listing.ReplicaRow;
 import io.vertxraft.runtime.host.model.Roster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A repair, a decommission or a rebalance of a {@link Mover}. Confined to the host's context. */
 public final class Operation {
   /** The node of the repair that adds missing replicas, and the group of a step for many. */
-  static final String ALL = "*";
+  public static final String ALL = "*";
 
   final Kind kind;
   final String nodeId;
@@ -27,6 +28,9 @@ public final class Operation {
 
   /** Records the end. It receives the roster from before the census that has found no work. */
   Function<Roster, Future<?>> onDone = planned -> Future.succeededFuture();
+
+  /** Returns whether groups that only the decommissioned node holds may be given up. */
+  BooleanSupplier isLost = () -> true;
 
   Future<?> ending = Future.succeededFuture();
   List<Step> waiting = new ArrayList<>();

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.balancing;
+package io.vertxraft.runtime.host.reconciliation;
 
 import static io.vertxraft.impl.text.Text.format;
 

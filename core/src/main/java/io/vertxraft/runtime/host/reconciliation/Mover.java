@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.balancing;
+package io.vertxraft.runtime.host.reconciliation;
 
 import io.vertx.core.Future;
 import io.vertxraft.DrainReport;
@@ -12,11 +12,13 @@ import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,9 @@ public final class Mover {
 
   /** Election timeouts between two plans that have nothing to do. */
   private static final int IDLE_TIMEOUTS = 30;
+
+  /** A process samples its heap once a second. */
+  private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** Bounds a problem, so that a report fits into one message. */
   private static final int PROBLEM_CHARS_MAX = 400;
@@ -57,6 +62,9 @@ public final class Mover {
   /** The changes that have succeeded since the current census began, which it may not show. */
   private final List<Change> recent = new ArrayList<>();
 
+  /** When recent steps have ended. The target's heap figure may not include them yet. */
+  private final Map<Step, Long> settling = new LinkedHashMap<>();
+
   private final Map<String, Failure> failures = new TreeMap<>();
 
   /** The number of voters of each group, as of the latest plan. */
@@ -70,7 +78,7 @@ public final class Mover {
   private boolean isOutdated;
   private boolean isClosed;
 
-  Mover(HostParts parts, GroupLifecycle lifecycle, GroupCensus census) {
+  public Mover(HostParts parts, GroupLifecycle lifecycle, GroupCensus census) {
     this.parts = parts;
     this.lifecycle = lifecycle;
     this.census = census;
@@ -127,6 +135,10 @@ public final class Mover {
                 .computeIfAbsent(change.groupId(), id -> new ArrayList<>())
                 .addAll(change.steps()));
     Survey survey = new Survey(parts, lifecycle.registry(), groups, begun);
+    settling.values().removeIf(at -> parts.scheduler().nanoTime() - at > SETTLING_NANOS);
+    settling.keySet().stream()
+        .filter(step -> !begun.containsKey(step.groupId()))
+        .forEach(survey::reserve);
     adopted = survey.adopted(operations);
     voters = survey.voters();
     Set<String> planned = new TreeSet<>(inFlight.keySet());
@@ -209,6 +221,7 @@ public final class Mover {
     if (cause == null) {
       operation.done += change.steps().size();
       recent.add(change);
+      change.steps().forEach(step -> settling.put(step, parts.scheduler().nanoTime()));
       failures.remove(id);
       // Another operation may have chosen the same target.
       operations.stream()
@@ -256,7 +269,7 @@ public final class Mover {
         MovePlan.shown(steps));
   }
 
-  void close() {
+  public void close() {
     isClosed = true;
     operations.clear();
     replan();

@@ -1,0 +1,2 @@
+/** The loop that moves and adds replicas until the groups match the registry's record. */
+package io.vertxraft.runtime.host.reconciliation;
