@@ -768,6 +768,7 @@ components:
       type: object
       properties:
         seenFrom: {type: string}
+        witness: {type: boolean, description: Whether the member that answers is a witness.}
         health: {$ref: '#/components/schemas/Health'}
         headline: {type: string}
         banner: {$ref: '#/components/schemas/Banner'}

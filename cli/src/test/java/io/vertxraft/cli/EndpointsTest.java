@@ -69,6 +69,19 @@ class EndpointsTest extends LiveStory {
   }
 
   @Test
+  void a_witness_is_used_only_if_no_data_member_answers() {
+    console.on("api/v1/health", JsonObject.of("seenFrom", "n1", "witness", true));
+    console.on("api/v1/actions/step-down", DONE);
+    second.on("api/v1/health", 429, JsonObject.of("seenFrom", "n2"));
+
+    assertThat(onBoth("transfer")).as(err()).isZero();
+    assertThat(posts(console)).isZero();
+
+    second.close();
+    assertThat(onBoth("transfer")).as(err()).isZero();
+  }
+
+  @Test
   void a_read_and_a_dry_run_are_repeated_elsewhere() {
     console
         .on("api/v1/state", HttpExchange::close)

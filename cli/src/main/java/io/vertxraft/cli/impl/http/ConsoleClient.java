@@ -15,13 +15,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A client of the console's HTTP API. Failures are thrown as {@link ConsoleException}.
  *
- * <p>Of several endpoints it prefers one whose member knows a leader, and fails over when a request
- * gets no answer. An action that may have been received is never sent again. Only the endpoints
- * that the user has named are contacted, so credentials go nowhere else.
+ * <p>Of several endpoints it prefers a data member to a witness, then one that knows a leader, and
+ * fails over when a request gets no answer. An action that may have been received is never sent
+ * again. Only the endpoints that the user has named are contacted, so credentials go nowhere else.
  */
 public final class ConsoleClient {
   private static final int PROBE_SECONDS = 3;
@@ -88,22 +89,24 @@ public final class ConsoleClient {
 
   /** Probes briefly, because a paused or partitioned member still accepts connections. */
   private void select() {
-    int firstAnswering = -1;
+    List<Integer> dataMembers = new ArrayList<>();
+    List<Integer> witnesses = new ArrayList<>();
     for (int i = 0; i < endpoints.size(); i++) {
       int index = (current + i) % endpoints.size();
       Reply health = probe(endpoints.get(index), "health");
       if (health == null || !health.has("seenFrom")) {
         continue;
       }
+      boolean isWitness = Boolean.TRUE.equals(health.body().getValue("witness"));
       if (preferredMember == null
-          ? health.isOk()
+          ? health.isOk() && !isWitness
           : preferredMember.equals(health.body().getValue("seenFrom"))) {
         current = index;
         return;
       }
-      firstAnswering = firstAnswering < 0 ? index : firstAnswering;
+      (isWitness ? witnesses : dataMembers).add(index);
     }
-    current = firstAnswering < 0 ? current : firstAnswering;
+    current = Stream.concat(dataMembers.stream(), witnesses.stream()).findFirst().orElse(current);
   }
 
   private Reply probe(Endpoint endpoint, String route) {

@@ -65,6 +65,7 @@ public final class ClusterFrame {
         .put("health", explanation.health().name())
         .put("headline", explanation.headline())
         .put("seenFrom", view.seenFrom())
+        .put("witness", overview.verdict().isWitness(view.seenFrom()))
         .put("banner", banner.toJson())
         .put("quorum", banner.quorum())
         .put("warnings", overview.warnings().toJson());

@@ -53,8 +53,8 @@ final class ConsoleRoutes {
     get(API + "settings", this::settings);
     get(API + "log", new LogRoutes(console)::handle);
     TableRoutes tables = new TableRoutes(console);
-    get(API + "tables", tables::list);
-    get(API + "tables/:name", tables::rows);
+    get(API + "tables", onDataMember(tables::list));
+    get(API + "tables/:name", onDataMember(tables::rows));
     if (console.setup().hasActions()) {
       get(API + "audit", this::audit);
       ActionRoutes actions =
@@ -110,6 +110,31 @@ final class ConsoleRoutes {
 
   private void get(String path, Handler<RoutingContext> handler) {
     Pages.get(router, path, handler);
+  }
+
+  /** A witness has none of its application's tables, and must not deny that they exist. */
+  private Handler<RoutingContext> onDataMember(Handler<RoutingContext> handler) {
+    return request ->
+        withStatus(
+            request,
+            own -> {
+              if (own == null || own.getWitness() == null) {
+                handler.handle(request);
+              } else {
+                Responses.error(
+                    request,
+                    421,
+                    own.getNodeId() + " is a witness, and has no state: use a data member");
+              }
+            });
+  }
+
+  /** Passes the member's status, or null if there is none, on the request's context. */
+  private void withStatus(RoutingContext request, Handler<RaftStatus> handler) {
+    Context own = request.vertx().getOrCreateContext();
+    Future.succeededFuture()
+        .compose(v -> console.node().status())
+        .onComplete(done -> own.runOnContext(v -> handler.handle(done.result())));
   }
 
   private void state(RoutingContext request) {
@@ -194,13 +219,7 @@ final class ConsoleRoutes {
   }
 
   private void capabilities(RoutingContext request) {
-    Context own = request.vertx().getOrCreateContext();
-    Future.succeededFuture()
-        .compose(v -> console.node().status())
-        .onComplete(
-            done ->
-                own.runOnContext(
-                    v -> Responses.json(request, 200, capabilities(request, done.result()))));
+    withStatus(request, own -> Responses.json(request, 200, capabilities(request, own)));
   }
 
   private JsonObject capabilities(RoutingContext request, RaftStatus own) {
