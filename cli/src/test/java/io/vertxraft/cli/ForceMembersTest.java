@@ -42,6 +42,10 @@ class ForceMembersTest {
 
   /** Twenty entries, of which the first says who the members are if {@code isKnown}. */
   private void write(boolean isKnown) throws Exception {
+    write(isKnown, 0);
+  }
+
+  private void write(boolean isKnown, int witness) throws Exception {
     LevelDbStorage storage = storage();
     GroupStorage group = storage.open(N1, Runnable::run).await();
     group.requireVoters(Set.of("n1", "n2", "n3")).await();
@@ -49,7 +53,9 @@ class ForceMembersTest {
     List<LogEntry> entries = new ArrayList<>();
     List<Member> members = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
-      members.add(Member.voter("n" + i, i == 1 ? group.incarnation() : i, "h" + i, 7100, 0));
+      members.add(
+          Member.voter("n" + i, i == 1 ? group.incarnation() : i, "h" + i, 7100, 0)
+              .asWitness(i == witness));
     }
     byte[] founding = MembershipCodec.encode(new MembershipEntry(99, members));
     for (int index = 1; index <= 20; index++) {
@@ -91,12 +97,35 @@ class ForceMembersTest {
             "n1: the last entry of group orders is 20, of term 3; members n1, n2, n3",
             "highest term",
             "--group orders --confirm \"" + SENTENCE + "\"");
+    assertThat(err.toString()).doesNotContain("witness");
 
     assertThat(run("--confirm", "yes")).isEqualTo(2);
     assertThat(err.toString()).contains("--confirm is 'yes'", SENTENCE);
     LevelDbStorage storage = storage();
     assertThat(storage.open(N1, Runnable::run).await().recovered().lastIndex()).isEqualTo(20);
     storage.close().await();
+  }
+
+  @Test
+  void aWitnessPrintsItsLastEntryButCannotBeForced() throws Exception {
+    write(true, 1);
+
+    assertThat(run()).isEqualTo(2);
+    assertThat(out.toString())
+        .contains("n1: the last entry of group orders is 20, of term 3")
+        .doesNotContain(SENTENCE);
+    assertThat(run("--json", "--confirm", SENTENCE)).isEqualTo(2);
+    assertThat(new JsonObject(out.toString()).getLong("lastIndex")).isEqualTo(20);
+    assertThat(err.toString()).contains("n1 is a witness");
+  }
+
+  @Test
+  void aDataMemberWarnsThatTheWitnessMayHoldLaterWrites() throws Exception {
+    write(true, 3);
+
+    assertThat(run()).isZero();
+    assertThat(err.toString())
+        .contains("the witness n3 may hold later writes", "--restart-check best-effort");
   }
 
   @Test

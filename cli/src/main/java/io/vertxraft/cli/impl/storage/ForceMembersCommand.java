@@ -74,6 +74,8 @@ final class ForceMembersCommand extends DirectoryCommand {
     String node = survivor.owner().nodeId();
     String group = survivor.owner().groupId();
     if (survivor.isWitness()) {
+      out.println(json() ? json(survivor, members).encodePrettily() : position(survivor, members));
+      out.flush();
       throw usageError(
           format(
               "%s is a witness, and has no state: use a data member, or restore a backup if none survives",
@@ -94,6 +96,7 @@ final class ForceMembersCommand extends DirectoryCommand {
     if (clockError != null) {
       warn(clockError);
     }
+    warnOfWitnesses(survivor);
     String sentence =
         format(
             "what was acknowledged after entry %d of term %d is lost",
@@ -113,6 +116,30 @@ final class ForceMembersCommand extends DirectoryCommand {
         ForcedMembers.force(storageDirectory, survivor, listens, engine.value());
     done(survivor, alone, out);
     return ExitCodes.OK;
+  }
+
+  private void warnOfWitnesses(Survivor survivor) {
+    for (MembershipEntry.Member member : survivor.membership().members()) {
+      if (member.witness()) {
+        warn(
+            format(
+                "the witness %s may hold later writes, which a forced recovery discards. If the"
+                    + " survivors, witnesses included, are a majority, force nothing: start them with"
+                    + " --restart-check best-effort. Otherwise run this command on the directory of"
+                    + " %1$s to compare, and save its later entries with 'raftctl storage dump --payload'",
+                member.id()));
+      }
+    }
+  }
+
+  private static String position(Survivor survivor, List<String> members) {
+    return format(
+        "%s: the last entry of group %s is %d, of term %d; members %s",
+        survivor.owner().nodeId(),
+        survivor.owner().groupId(),
+        survivor.lastIndex(),
+        survivor.lastTerm(),
+        String.join(", ", members));
   }
 
   /** Normalizes case, whitespace, quotes and full stops, which copying often changes. */
@@ -158,14 +185,7 @@ final class ForceMembersCommand extends DirectoryCommand {
       out.println(json(survivor, members).put("sentence", sentence).encodePrettily());
       return;
     }
-    out.printf(
-        Locale.ROOT,
-        "%s: the last entry of group %s is %d, of term %d; members %s%n",
-        survivor.owner().nodeId(),
-        survivor.owner().groupId(),
-        survivor.lastIndex(),
-        survivor.lastTerm(),
-        String.join(", ", members));
+    out.println(position(survivor, members));
     out.println(
         """
         Nothing has been changed. Continue only if a majority of these members is permanently lost.
