@@ -19,6 +19,8 @@ import io.vertxraft.server.impl.witness.WitnessProgram;
 import io.vertxraft.testkit.FreePorts;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,6 +127,31 @@ class WitnessedVotersTest {
     assertThat(raftctl(url("w"), "backup", backup).output()).contains("w is a witness");
     assertThat(raftctl(url("w") + "," + url("a"), "backup", backup).output())
         .contains("wrote and verified");
+  }
+
+  @Test
+  void aWitnessIsReadyButRefersEveryRequestForDataToAnotherMember() throws Exception {
+    Await.until(
+        "readiness", () -> get("w", "/health") == 200 && get("a", "/health/serving") == 200);
+    assertThat(get("w", "/health/serving")).isEqualTo(503);
+    assertThat(get("w", "/kv/key")).isEqualTo(503);
+    assertThat(get("a", "/kv/key")).isEqualTo(404);
+    assertThat(get("w", "/raft/api/v1/tables/holders")).isEqualTo(421);
+
+    assertThat(raftctl(url("w"), "table").output()).contains("w is a witness");
+    String both = url("w") + "," + url("a");
+    assertThat(raftctl(both, "coordination", "holders").exitCode()).isZero();
+    assertThat(raftctl(both, "read-only", "on").exitCode()).isZero();
+  }
+
+  private int get(String id, String path) throws Exception {
+    HttpURLConnection connection =
+        (HttpURLConnection) URI.create(url(id)).resolve(path).toURL().openConnection();
+    try {
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.vertxraft.StageStatus;
 import io.vertxraft.WitnessStatus;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.ServingLeader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +32,8 @@ final class Catalogue {
           gauge("raft.term", "Current term", RaftStatus::getTerm),
           gauge(
               "raft.leader.known",
-              "1 if this member knows a leader, else 0",
-              status -> flag(status.getLeaderId() != null)),
+              "1 if this member knows a leader that is no witness, else 0",
+              status -> flag(ServingLeader.of(status) != null)),
           gauge(
               "raft.leader.ready",
               "1 if this member is the leader and has applied the first entry of its"

@@ -19,12 +19,13 @@ import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.ServingLeader;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Liveness and readiness procedures for {@code vertx-health-check}.
+ * Liveness, readiness and serving procedures for {@code vertx-health-check}.
  *
  * <pre>{@code
  * HealthChecks live = HealthChecks.create(vertx).register("raft", RaftHealth.liveness(node));
@@ -48,14 +49,22 @@ public final class RaftHealth {
   }
 
   /**
-   * Returns a procedure that is up while the member can serve reads and writes: it is running, is
-   * not stopping or isolated, has replayed its log and knows a leader. A leader must also have
-   * applied the first entry of its term. A member that has lost data is down until it counts for
-   * the quorum again, so that a rolling restart does not proceed to the next one. A change of the
-   * leader counts only if it outlasts three election timeouts.
+   * Returns a procedure that is up while the member does its part in the group: it is running, is
+   * not stopping or isolated, has replayed its log and knows a leader that is no witness. A leader
+   * must also have applied the first entry of its term. A member that has lost data is down until
+   * it counts for the quorum again, so that a rolling restart does not proceed to the next one. A
+   * change of the leader counts only if it outlasts three election timeouts.
    */
   public static Handler<Promise<Status>> readiness(RaftNode node) {
     return promise -> report(node.status().map(RaftHealth::ready), promise);
+  }
+
+  /**
+   * Returns a procedure for load balancers, which is up while the member serves reads and writes:
+   * it is {@linkplain #readiness(RaftNode) ready}, and is no witness.
+   */
+  public static Handler<Promise<Status>> serving(RaftNode node) {
+    return promise -> report(node.status().map(RaftHealth::serves), promise);
   }
 
   /**
@@ -95,6 +104,12 @@ public final class RaftHealth {
     return answer(status, trouble, "is ready: " + role(status));
   }
 
+  private static Status serves(RaftStatus status) {
+    return status.getWitness() == null
+        ? ready(status)
+        : answer(status, "is a witness, and serves no requests: use a data member", null);
+  }
+
   private static Status answer(RaftStatus status, String trouble, String well) {
     JsonObject data =
         new JsonObject()
@@ -104,7 +119,7 @@ public final class RaftHealth {
             .put("state", String.valueOf(status.getState()))
             .put("role", String.valueOf(status.getRole()))
             .put("term", status.getTerm())
-            .put("leader", status.getLeaderId())
+            .put("leader", ServingLeader.of(status))
             .put("recovering", status.isRecovering())
             .put("explanation", status.getNodeId() + " " + (trouble == null ? well : trouble));
     putIfKnown(data, "failure", status.getFailure());
@@ -152,8 +167,8 @@ public final class RaftHealth {
           : "is isolated while its state is being repaired";
     }
     // Recovery cannot finish without a leader, so report that once nothing is left to apply.
-    boolean waitsForLeader =
-        status.getLeaderId() == null && status.getAppliedIndex() >= status.getCommitIndex();
+    boolean isLeaderless = ServingLeader.of(status) == null;
+    boolean waitsForLeader = isLeaderless && status.getAppliedIndex() >= status.getCommitIndex();
     if (status.isRecovering() && !waitsForLeader) {
       return format(
           "is replaying its log: applied index %d of %d",
@@ -162,13 +177,8 @@ public final class RaftHealth {
     // Clients retry through an election, during which every member would otherwise be down.
     boolean isBriefPause =
         status.isLeaderChanging() && !status.isRecovering() && !lacksQuorum(status);
-    if (status.getLeaderId() == null && !isBriefPause) {
+    if (isLeaderless && !isBriefPause) {
       return whyLeaderless(status);
-    }
-    if (status.getMembers().stream()
-        .anyMatch(each -> each.isWitness() && each.getNodeId().equals(status.getLeaderId()))) {
-      return format(
-          "waits until a data member has caught up with the witness %s", status.getLeaderId());
     }
     if (status.getRole() == RaftRole.LEADER && !status.isLeaderReady() && !isBriefPause) {
       return format(
@@ -202,6 +212,9 @@ public final class RaftHealth {
           || RaftAlarm.SECOND_GROUP.equals(alarm.getCode())) {
         return "is not ready: " + alarm.getText();
       }
+    }
+    if (status.getLeaderId() != null) {
+      return "waits until a data member has caught up with the witness " + status.getLeaderId();
     }
     String errors =
         status.getContacts().stream()

@@ -15,6 +15,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
+import io.vertxraft.WitnessStatus;
 import io.vertxraft.impl.quorum.Observation;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,34 @@ class RaftHealthTest {
             false,
             false,
             "n1 was closed"));
+  }
+
+  @Test
+  void onlyAReadyDataMemberServes() {
+    RaftStatus witness = Scripted.follower().setWitness(new WitnessStatus());
+
+    assertThat(ask(RaftHealth::serving, Scripted.follower()).isOk()).isTrue();
+    assertThat(ask(RaftHealth::serving, Scripted.follower().setRecovering(true)).isOk()).isFalse();
+    assertThat(ask(RaftHealth::readiness, witness).isOk()).isTrue();
+    Status serving = ask(RaftHealth::serving, witness);
+    assertThat(serving.isOk()).isFalse();
+    assertThat(serving.getData().getString("explanation")).startsWith("n2 is a witness");
+  }
+
+  @Test
+  void aLeadingWitnessCountsAsNoLeader() {
+    RaftStatus status =
+        Scripted.follower()
+            .setMembers(Stream.of("n1=a:1/witness", "n2=b:1", "n3=c:1").map(Member::parse).toList())
+            .setLeaderChanging(true);
+    assertThat(ask(RaftHealth::serving, status).isOk()).as("during a failover").isTrue();
+
+    status.setRecovering(true).setAppliedIndex(0).setCommitIndex(0);
+    Status ready = ask(RaftHealth::readiness, status);
+
+    assertThat(ready.isOk()).isFalse();
+    assertThat(ready.getData().getString("leader")).isNull();
+    assertThat(ready.getData().getString("explanation")).endsWith("with the witness n1");
   }
 
   @Test

@@ -284,6 +284,15 @@ class RaftMetricsTest {
   }
 
   @Test
+  void a_leading_witness_is_no_known_leader() throws Exception {
+    member.status = Scripted.leader().setMembers(List.of(Member.parse("n1=a:1/witness")));
+
+    bind();
+
+    assertThat(registry.scrape()).contains("raft_leader_known" + TAGS + " 0.0");
+  }
+
+  @Test
   void a_member_that_has_just_been_created_can_be_bound() throws Exception {
     member.status = new RaftStatus().setNodeId("n1").setGroupId("orders").setClusterId("shop");
 

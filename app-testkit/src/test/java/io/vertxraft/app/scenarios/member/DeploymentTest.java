@@ -227,6 +227,7 @@ class DeploymentTest {
     assertThat(get(url + "api/v1/log?from=1").body()).contains("{\"add\":{\"key\":\"apples\"");
     assertThat(get(url + "../metrics").body()).contains("raft_", "node=\"n1\"");
     assertThat(get(url + "../health").statusCode()).isEqualTo(200);
+    assertThat(get(url + "../health/serving").statusCode()).isEqualTo(200);
     assertThat(get(url + "../health/live").statusCode()).isEqualTo(200);
   }
 

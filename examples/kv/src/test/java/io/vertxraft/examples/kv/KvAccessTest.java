@@ -84,6 +84,7 @@ class KvAccessTest extends HttpStory {
   @CsvSource({
     "/health, 192.0.2.7:8101, 200",
     "/health/live, [2001:db8::7], 200",
+    "/health/serving, 192.0.2.7, 200",
     "/metrics, 192.0.2.7, 401",
     "/health, other.example, 403",
     "/kv, 192.0.2.7, 403",

@@ -456,6 +456,7 @@ class KvHttpErrorsTest extends HttpStory {
     assertThat(health.status()).isEqualTo(503);
     assertThat(health.text()).contains("n1 is shutting down: use another member");
     assertThat(health.header("connection")).isEqualTo("close");
+    assertThat(http.get("/health/serving").status()).isEqualTo(503);
     Answer served = http.put("/kv/a", "x");
     assertThat(served.status()).isEqualTo(200);
     assertThat(served.header("connection")).isEqualTo("close");

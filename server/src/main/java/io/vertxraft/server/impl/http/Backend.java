@@ -37,6 +37,11 @@ public interface Backend {
   /** Returns the check for {@code /health}. */
   Handler<Promise<Status>> readiness();
 
+  /** Returns the check for {@code /health/serving}. Without witnesses, it is the readiness. */
+  default Handler<Promise<Status>> serving() {
+    return readiness();
+  }
+
   /** Returns the check for {@code /health/live}. */
   Handler<Promise<Status>> liveness();
 

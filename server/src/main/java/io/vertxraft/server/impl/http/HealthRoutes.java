@@ -8,11 +8,13 @@ import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.ext.healthchecks.Status;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.AccessRole;
+import java.util.List;
 
 /**
- * Serves {@code /health} (readiness: up while the node serves reads and writes, until shutdown
- * begins) and {@code /health/live} (liveness: up unless a restart is required). Both need no
- * credentials, but give details only to callers with a role.
+ * Serves {@code /health} (readiness: up while the node does its part, until shutdown begins),
+ * {@code /health/serving} (for load balancers: up while it is ready and no witness) and {@code
+ * /health/live} (liveness: up unless a restart is required). They need no credentials, but give
+ * details only to callers with a role.
  */
 final class HealthRoutes implements Handler<RoutingContext> {
   private static final long TIMEOUT_MS = 2_000;
@@ -20,25 +22,34 @@ final class HealthRoutes implements Handler<RoutingContext> {
   private final Responses responses;
   private final RoleCheck roles;
   private final HealthChecks checks;
+  private final HealthChecks service;
   private final HealthChecks life;
 
   HealthRoutes(Vertx vertx, Backend backend, Responses responses, RoleCheck roles) {
     this.roles = roles;
     this.responses = responses;
     this.checks = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, backend.readiness());
+    this.service = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, backend.serving());
     this.life = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, backend.liveness());
   }
 
   /** Reports down from now on, regardless of the node's state. */
   void retire(String explanation) {
-    checks.register(
-        "serving",
-        promise -> promise.complete(Status.KO(new JsonObject().put("explanation", explanation))));
+    for (HealthChecks each : List.of(checks, service)) {
+      each.register(
+          "serving",
+          promise -> promise.complete(Status.KO(new JsonObject().put("explanation", explanation))));
+    }
   }
 
   @Override
   public void handle(RoutingContext context) {
     answer(checks, context);
+  }
+
+  /** Answers {@code /health/serving}. */
+  void serving(RoutingContext context) {
+    answer(service, context);
   }
 
   /** Answers {@code /health/live}. */

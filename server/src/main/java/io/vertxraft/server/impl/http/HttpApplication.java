@@ -31,6 +31,11 @@ public interface HttpApplication {
     return reads ? AccessRole.READ : AccessRole.WRITE;
   }
 
+  /** Returns whether the member is a witness, which knows none of its group's data routes. */
+  default boolean isWitness() {
+    return false;
+  }
+
   /** Returns whether the port runs on the member's context, not in a verticle of its own. */
   default boolean sharesMemberContext() {
     return false;

@@ -194,6 +194,7 @@ public final class HttpVerticle extends VerticleBase {
     Router router = Router.router(vertx);
     health = new HealthRoutes(vertx, backend, responses, roles);
     readOnly(router, "/health", health);
+    readOnly(router, "/health/serving", health::serving);
     readOnly(router, "/health/live", health::live);
     readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));
     console = console(services);
@@ -233,9 +234,16 @@ public final class HttpVerticle extends VerticleBase {
     List<String> paths = new ArrayList<>(application.paths());
     paths.addAll(List.of("/health", "/metrics", "/raft/"));
     String unknown = "unknown path; use " + String.join(", ", paths) + " or " + SnapshotRoute.PATH;
+    // A 404 of a witness would deny data that the other members have.
+    Problem problem =
+        application.isWitness()
+            ? Problem.rejected(503, nodeId + " is a witness, and has no state: use a data member")
+            : Problem.rejected(404, unknown);
     router
         .route()
-        .handler(roles.require(AccessRole.MONITOR, context -> reject(context, 404, unknown)));
+        .handler(
+            roles.require(
+                AccessRole.MONITOR, context -> responses.problem(context.request(), problem)));
     router
         .route()
         .failureHandler(context -> responses.problem(context.request(), problemOf(context)));

@@ -11,6 +11,7 @@ import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
+import io.vertxraft.impl.quorum.ServingLeader;
 import io.vertxraft.metrics.RaftHealth;
 import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
@@ -65,12 +66,17 @@ public final class MemberBackend implements Backend {
 
   @Override
   public String leaderId() {
-    return status.newest().getLeaderId();
+    return ServingLeader.of(status.newest());
   }
 
   @Override
   public Handler<Promise<Status>> readiness() {
     return RaftHealth.readiness(node);
+  }
+
+  @Override
+  public Handler<Promise<Status>> serving() {
+    return RaftHealth.serving(node);
   }
 
   @Override

@@ -15,7 +15,8 @@ import java.util.Set;
  * and 6.1), those with a malformed query, and DNS rebinding attempts.
  */
 final class RequestCheck {
-  private static final Set<String> PROBES = Set.of("/health", "/health/live", "/metrics");
+  private static final Set<String> PROBES =
+      Set.of("/health", "/health/live", "/health/serving", "/metrics");
 
   private final List<String> allowedHosts;
   private final String option;

@@ -72,6 +72,18 @@ public final class WitnessProgram implements Program<ServerApplication> {
         .raft()
         .setGroupId(GroupIdentity.requireId(GROUP_ID, groupId))
         .setWitnessLogBytesMax(LOG_BYTES_MAX.valueIn(given));
-    return StateMachine::witness;
+    return new Witness();
+  }
+
+  private static final class Witness implements ServerApplication {
+    @Override
+    public StateMachine createStateMachine() {
+      return StateMachine.witness();
+    }
+
+    @Override
+    public boolean isWitness() {
+      return true;
+    }
   }
 }
