@@ -106,8 +106,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
           readinessProbe:
-            httpGet: {path: /health, port: http, scheme: HTTPS}
+            httpGet: {path: /health/serving, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 3
           resources:

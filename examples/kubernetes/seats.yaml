@@ -120,8 +120,9 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           # The application listens before its member starts, so the member's readiness covers both.
+          # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
           readinessProbe:
-            httpGet: {path: /health, port: operations, scheme: HTTPS}
+            httpGet: {path: /health/serving, port: operations, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 3
           resources:

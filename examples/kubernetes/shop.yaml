@@ -135,7 +135,7 @@ spec:
             failureThreshold: 6
           # On the application's port, because the voter is ready before the node has joined and deployed its verticles.
           readinessProbe:
-            httpGet: {path: /health, port: http, scheme: HTTP}
+            httpGet: {path: /health/serving, port: http, scheme: HTTP}
             periodSeconds: 2
             timeoutSeconds: 3
           resources:

@@ -42,7 +42,10 @@ final class Shop extends VerticleBase {
             .setCookieSameSite(CookieSameSite.STRICT);
     Router router = Router.router(vertx);
     // Before the session handler, so that a probe creates no session.
-    router.get("/health").handler(HealthCheckHandler.createWithHealthChecks(readiness));
+    // A node of the cluster is never a witness, so it serves whenever it is ready.
+    router
+        .getWithRegex("/health(/serving)?/?")
+        .handler(HealthCheckHandler.createWithHealthChecks(readiness));
     router.route().handler(sessions);
     router.get("/").handler(this::show);
     router.post("/cart").handler(this::add);

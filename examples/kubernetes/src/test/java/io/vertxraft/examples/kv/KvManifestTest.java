@@ -61,7 +61,7 @@ class KvManifestTest extends ManifestContract {
   @Test
   void readiness_is_that_of_the_member() {
     assertThat(manifest.probe("readinessProbe"))
-        .isEqualTo(manifest.url("https", "http", "/health"));
+        .isEqualTo(manifest.url("https", "http", "/health/serving"));
   }
 
   @Test

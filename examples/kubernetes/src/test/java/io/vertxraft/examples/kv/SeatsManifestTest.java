@@ -23,6 +23,6 @@ class SeatsManifestTest extends ApplicationManifestContract {
   @Test
   void readiness_is_that_of_the_member() {
     assertThat(manifest.probe("readinessProbe"))
-        .isEqualTo(manifest.url("https", "operations", "/health"));
+        .isEqualTo(manifest.url("https", "operations", "/health/serving"));
   }
 }

@@ -30,7 +30,8 @@ class ShopManifestTest extends ApplicationManifestContract {
 
   @Test
   void readiness_is_that_of_the_application() {
-    assertThat(manifest.probe("readinessProbe")).isEqualTo(manifest.url("http", "http", "/health"));
+    assertThat(manifest.probe("readinessProbe"))
+        .isEqualTo(manifest.url("http", "http", "/health/serving"));
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.vertxraft.examples.kv;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.harness.Launcher;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -123,10 +121,7 @@ class SecurityIT extends ProcessStory {
 
   @Test
   void behind_nginx_actions_work_and_the_audit_log_names_the_operator() throws Exception {
-    assumeTrue(
-        OS.LINUX.isCurrentOs()
-            && Launcher.of("sh", "-c", "command -v nginx").run(TIMEOUT).exitCode() == 0,
-        "nginx is not installed");
+    Nginx.assumeInstalled();
     Path credentials =
         Files.writeString(directory.resolve("credentials"), "alice admin proxy\nbob monitor proxy");
     describe("n1");
@@ -196,14 +191,6 @@ class SecurityIT extends ProcessStory {
             .replace("127.0.0.1:8101", "127.0.0.1:" + httpPorts.get("n1"))
             .replace("/etc/nginx/raft-kv/https", pem("n2"))
             .replace("/etc/nginx/raft-kv", directory.toString());
-    StringBuilder main = new StringBuilder("daemon off; master_process off; pid nginx.pid;\n");
-    main.append("error_log stderr; events {} http { access_log off;\n");
-    for (String kind : List.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")) {
-      main.append(kind).append("_temp_path nginx-temp;\n");
-    }
-    Path file =
-        Files.writeString(directory.resolve("nginx.conf"), main.append(example).append("}"));
-    return Launcher.of("nginx", "-p", directory.toString(), "-c", file.toString())
-        .start(directory.resolve("nginx.log"));
+    return Nginx.start(directory, example);
   }
 }
