@@ -177,7 +177,7 @@ class EarlierKeyValueTest {
     Cluster.Running host = shards.launch("n1");
     try {
       assertThat(Calls.retried(() -> shards.intent("n1")))
-          .isEqualTo(new Intent(true, zones, List.of("n2"), new ShardSet(3, 2, true)));
+          .isEqualTo(new Intent(true, zones, List.of("n2"), new ShardSet(3, 2, true), null));
     } finally {
       result(host.stop().get());
     }
