@@ -5,6 +5,7 @@ import static io.vertxraft.console.ClusterHealth.HEALTHY;
 import static io.vertxraft.console.ClusterHealth.NO_LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.PauseReason;
 import io.vertxraft.ProcessStatus;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("Explain says how the group is and why")
 class ExplainTest {
+  private static final List<Member> WITNESSED =
+      Reports.MEMBERS.stream().map(m -> m.getNodeId().equals("n2") ? m.asWitness() : m).toList();
 
   static Stream<Arguments> table() {
     return Stream.of(
@@ -156,6 +159,11 @@ class ExplainTest {
             DEGRADED,
             "Degraded: n2 is not ready: it has not applied the first entry of term 7; n2"
                 + " has led term 7 for 4 min, fault tolerance 1"),
+        row(
+            "a witness is no leader that serves",
+            Views.of(n1(), n2().setMembers(WITNESSED), n3()),
+            NO_LEADER,
+            "n2 is a witness, and leads term 7 only until a data member has caught up"),
         row(
             "a leader was just elected",
             Views.of(

@@ -121,6 +121,10 @@ public record QuorumSummary(
       if (!isQuorum(member -> acknowledges(member) || mayAcknowledgeSoon(member))) {
         return State.QUORUM_LOST;
       }
+      if (witnesses.contains(leader.nodeId())) {
+        // A witness leads only until a data member can be elected.
+        return State.ELECTING;
+      }
       boolean inOrder = members.stream().allMatch(this::isInOrder);
       return inOrder && leader.isReady() ? State.HEALTHY : State.DEGRADED;
     }

@@ -90,11 +90,8 @@ public final class Explainer {
       add(
           Severity.WARNING,
           format(
-              status.getWitness() == null
-                  ? "%s is not ready: it has not applied the first entry of term %d"
-                  : "%s is a witness, and leads term %d only until a data member has caught up",
-              leader.nodeId(),
-              status.getTerm()),
+              "%s is not ready: it has not applied the first entry of term %d",
+              leader.nodeId(), status.getTerm()),
           fact(leader, "commit index " + status.getCommitIndex()));
     }
     unexplainedMembers(leader);
@@ -178,7 +175,8 @@ public final class Explainer {
   private Explanation withoutLeader(Optional<MemberReport> claimant, List<Sentence> disagreements) {
     StuckEntries.add(view, sentences);
     claimant
-        .filter(leader -> verdict.state() == QuorumVerdict.State.ELECTING)
+        .filter(
+            leader -> verdict.leader().isEmpty() && verdict.state() == QuorumVerdict.State.ELECTING)
         .ifPresent(
             leader ->
                 add(

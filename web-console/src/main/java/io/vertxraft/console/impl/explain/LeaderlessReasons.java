@@ -30,12 +30,21 @@ final class LeaderlessReasons {
       sentences.add(tooFewMembers(view, verdict));
       return;
     }
+    verdict.leader().ifPresent(witness -> sentences.add(leadingWitness(witness)));
     silentLeader(view, verdict, sentences);
     splitVote(view, sentences);
     campaigns(view, sentences);
     if (sentences.isEmpty()) {
       sentences.add(waiting(view));
     }
+  }
+
+  private static Sentence leadingWitness(RaftStatus witness) {
+    return Sentence.of(
+        Severity.CRITICAL,
+        format(
+            "%s is a witness, and leads term %d only until a data member has caught up",
+            witness.getNodeId(), witness.getTerm()));
   }
 
   private static Sentence tooFewMembers(ClusterView view, QuorumVerdict verdict) {
