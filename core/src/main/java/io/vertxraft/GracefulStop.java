@@ -39,8 +39,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <ol>
  *   <li>Announce. Readiness fails, no job run or term begins, and the Raft leaderships without a
  *       leader task move. Everything else works as before for the {@linkplain #setDelayMs delay}.
- *   <li>Drain. The given HTTP servers stop accepting, and {@linkplain #addStream(HttpServerRequest)
- *       streams} end. Open requests, job runs and lock actions finish.
+ *   <li>Finish. The given HTTP servers stop accepting, and {@linkplain
+ *       #addStream(HttpServerRequest) streams} end. Open requests, job runs and lock actions
+ *       finish.
  *   <li>Stop. Singletons and leaders stop. Event bus consumers are withdrawn, and answer what they
  *       have. New lock actions are refused, and running ones finish. Verticles are undeployed.
  *   <li>Close. Clients, members and Vert.x close. The session ends, with its locks and ephemeral
@@ -130,8 +131,8 @@ public final class GracefulStop {
   }
 
   /**
-   * Sets the time limit of the drain, and again that of each later part of the stop. Job runs and
-   * lock actions that are shorter finish. Requests get 40% of it.
+   * Sets the time limit of step 2, and again that of each later part of the stop. Job runs and lock
+   * actions that are shorter finish. Requests get 40% of it.
    *
    * @throws IllegalArgumentException if it is less than a second or more than a day
    */
