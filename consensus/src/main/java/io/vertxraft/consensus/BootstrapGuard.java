@@ -137,7 +137,7 @@ public final class BootstrapGuard {
     Long own = permit.directories().get(state.nodeId());
     if (state.settings().mayBootstrap()
         || !isUnused()
-        || !Objects.equals(own, state.introductions().incarnation())
+        || !Objects.equals(own, state.handshake().incarnation())
         || permitted.equals(permit.directories())) {
       return;
     }
@@ -145,7 +145,9 @@ public final class BootstrapGuard {
     permitted.putAll(permit.directories());
     // This also ends a campaign under an earlier permit, in whose term a lost directory may have
     // voted.
-    state.becomeFollower(permit.term(), null, "a bootstrap was requested", now).onCompany(now);
+    state
+        .becomeFollower(permit.term(), null, "a bootstrap was requested", now)
+        .onQuorumReachable(now);
     state.stepped(Probe.Step.TICK);
   }
 
@@ -161,7 +163,7 @@ public final class BootstrapGuard {
    */
   long startIndex() {
     LogView log = state.log();
-    if (log.lastIndex() < IndexGap.INDEXES_MIN || state.introductions().incarnation() == 0) {
+    if (log.lastIndex() < IndexGap.INDEXES_MIN || state.handshake().incarnation() == 0) {
       return 0;
     }
     long first = log.memberships().firstIndex();
@@ -247,7 +249,7 @@ public final class BootstrapGuard {
     boolean isUnbound =
         !inForce.isKnown() || (self != null && self.votes() && self.incarnation() == 0);
     return existingGroup > 0
-        && state.introductions().incarnation() != 0
+        && state.handshake().incarnation() != 0
         && !awaitsFirstEntry()
         && isUnbound;
   }
@@ -262,7 +264,7 @@ public final class BootstrapGuard {
     for (Member member : state.settings().members()) {
       long heard =
           member.id().equals(state.nodeId())
-              ? state.introductions().incarnation()
+              ? state.handshake().incarnation()
               : directories.getOrDefault(member.id(), Member.ABSENT);
       boolean lacksImport = isImported() && !hasSameImport(heard);
       members.add(member.with(lacksImport ? Member.absentImport(startIndex()) : heard));

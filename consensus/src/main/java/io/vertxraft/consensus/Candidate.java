@@ -14,10 +14,10 @@ final class Candidate extends Role {
   private long deadline;
   private long ownVoteSeq;
 
-  Candidate(MemberState state, long now) {
+  private Candidate(MemberState state, long deadline) {
     super(state);
     this.ballots = new Ballots(state);
-    this.deadline = now + state.waits().forLeader();
+    this.deadline = deadline;
   }
 
   @Override
@@ -31,11 +31,21 @@ final class Candidate extends Role {
   }
 
   /**
-   * Requests the votes of all other voters once the candidate's own vote is durable.
+   * Starts an election. Figure 2, candidates: increment the term, vote for itself, reset the
+   * election timer, and request the other votes.
    *
    * @param transfer whether the previous leader requested this campaign
    */
-  void start(boolean transfer) {
+  static void campaign(MemberState state, boolean transfer, String cause, long now) {
+    state.incrementTerm();
+    state.vote(state.nodeId());
+    Candidate candidate = new Candidate(state, now + state.waits().forLeader());
+    state.changeRole(candidate, cause);
+    candidate.requestVotes(transfer);
+  }
+
+  /** The requests leave once the candidate's own vote is durable. */
+  private void requestVotes(boolean transfer) {
     LogView log = state.log();
     VoteRequest request =
         new VoteRequest(state.term(), log.lastIndex(), log.lastTerm(), transfer, log.lineage());
@@ -43,6 +53,7 @@ final class Candidate extends Role {
     ownVoteSeq = state.nextWriteSeq();
   }
 
+  /** Figure 2, candidates: after an election timeout, a new election begins, with a pre-vote. */
   @Override
   void tick(long now) {
     if (now - deadline >= 0) {
@@ -54,7 +65,7 @@ final class Candidate extends Role {
   @Override
   void persisted(long seq, long now) {
     if (seq >= ownVoteSeq) {
-      count(state.nodeId(), state.introductions().incarnation(), true, now);
+      count(state.nodeId(), state.handshake().incarnation(), true, now);
     }
   }
 
@@ -71,11 +82,12 @@ final class Candidate extends Role {
    * because disks and network may be slow.
    */
   private void refused(long now) {
-    if (state.waits().isPrompt()) {
+    if (state.waits().campaignsEarly()) {
       deadline = now + Math.min(deadline - now, state.waits().forNextCampaign());
     }
   }
 
+  /** Figure 2, candidates: the votes of a majority make the leader. */
   private void count(String voter, long incarnation, boolean granted, long now) {
     switch (ballots.add(voter, incarnation, granted)) {
       case WON -> state.becomeLeader(now);

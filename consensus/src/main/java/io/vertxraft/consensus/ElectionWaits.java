@@ -6,13 +6,13 @@ package io.vertxraft.consensus;
  */
 final class ElectionWaits {
   /** Limits fast campaigns, which would flood the group if elections fail for another reason. */
-  private static final int PROMPT_CAMPAIGNS_MAX = 6;
+  private static final int EARLY_CAMPAIGNS_MAX = 6;
 
   private final CoreSettings settings;
   private final RandomSource random;
 
   /** Remaining fast campaigns: these use short waits, because the group appears leaderless. */
-  private int promptCampaigns;
+  private int earlyCampaigns;
 
   ElectionWaits(CoreSettings settings, RandomSource random) {
     this.settings = settings;
@@ -29,17 +29,17 @@ final class ElectionWaits {
   }
 
   /** Returns whether members campaign in sequence, without waiting for an election timeout. */
-  boolean isPrompt() {
-    return promptCampaigns > 0;
+  boolean campaignsEarly() {
+    return earlyCampaigns > 0;
   }
 
   /** Returns the wait before the next pre-vote, and consumes a fast campaign if one remains. */
   long forNextCampaign() {
-    if (!isPrompt()) {
+    if (!campaignsEarly()) {
       return forLeader();
     }
-    promptCampaigns--;
-    return prompt() + random.next(prompt());
+    earlyCampaigns--;
+    return earlyWait() + random.next(earlyWait());
   }
 
   /**
@@ -51,7 +51,7 @@ final class ElectionWaits {
   }
 
   /** Returns the base wait of a fast campaign. An election in progress may take longer. */
-  long prompt() {
+  long earlyWait() {
     return Math.max(1, settings.electionTimeoutNanos() / 10);
   }
 
@@ -63,15 +63,15 @@ final class ElectionWaits {
    * @param before number of voters ahead in the {@link CampaignOrder}
    */
   long withoutLeader(long timeoutsToWait, int before) {
-    promptCampaigns = PROMPT_CAMPAIGNS_MAX;
+    earlyCampaigns = EARLY_CAMPAIGNS_MAX;
     // Peers detect the failure slightly later and refuse until then. The delay is randomized
     // because members may compute the same position during a membership change.
-    long moment = prompt() / 5 + random.next(prompt() / 10 + 1);
-    return timeoutsToWait * prompt() + before * (prompt() / 2) + moment;
+    long moment = earlyWait() / 5 + random.next(earlyWait() / 10 + 1);
+    return timeoutsToWait * earlyWait() + before * (earlyWait() / 2) + moment;
   }
 
   /** Ends fast campaigns. */
   void leaderFound() {
-    promptCampaigns = 0;
+    earlyCampaigns = 0;
   }
 }

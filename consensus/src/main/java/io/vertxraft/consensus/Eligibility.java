@@ -17,7 +17,7 @@ public final class Eligibility {
   private final Priorities priorities;
   private final FollowerLease promise = new FollowerLease();
   private final StallDetector writes = new StallDetector();
-  private boolean shortOfRoom;
+  private boolean diskLow;
   private DiskReserve reserve = DiskReserve.NONE;
   private long damagedTerm;
   private boolean leaving;
@@ -38,7 +38,7 @@ public final class Eligibility {
   }
 
   /** Returns the nanoseconds for which this member refuses votes because it has heard a leader. */
-  public long silenceRemaining(long now) {
+  public long promiseRemaining(long now) {
     return promise.remaining(now);
   }
 
@@ -56,8 +56,8 @@ public final class Eligibility {
   }
 
   /** Returns whether disk space is too low to accept entries. */
-  public boolean isShortOfRoom() {
-    return shortOfRoom && !(reserve.takesCommands() && reserve.isUsable());
+  public boolean isDiskLow() {
+    return diskLow && !(reserve.takesCommands() && reserve.isUsable());
   }
 
   /** Sets the space that remains while the disk is low. */
@@ -71,11 +71,11 @@ public final class Eligibility {
 
   /** Returns whether this member stores only the entries that the reserve is for. */
   boolean usesReserve() {
-    return isShortOfRoom() && reserve.isUsable();
+    return isDiskLow() && reserve.isUsable();
   }
 
-  void shortOfRoom(boolean isShortOfRoom) {
-    shortOfRoom = isShortOfRoom;
+  void diskLow(boolean isDiskLow) {
+    diskLow = isDiskLow;
   }
 
   /** Records that the state machine has failed: this member can lead, but cannot serve requests. */
@@ -100,7 +100,7 @@ public final class Eligibility {
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
   int features() {
     return PeerCapability.flags(formatVersion)
-        | (isShortOfRoom() ? HeartbeatReply.DISK_FULL : 0)
+        | (isDiskLow() ? HeartbeatReply.DISK_FULL : 0)
         | (usesReserve() ? HeartbeatReply.USES_RESERVE : 0)
         | (withoutState || isolated ? HeartbeatReply.NOT_SERVING : 0)
         | (formatVersion << HeartbeatReply.FORMAT_VERSION_SHIFT)
@@ -135,22 +135,29 @@ public final class Eligibility {
   }
 
   /** Records that the log is repaired. */
-  void heal() {
+  void repaired() {
     damagedTerm = 0;
   }
 
-  /** Refuses votes for an election timeout, unless {@link #endSilence} ends that early. */
-  void keepSilent(long now) {
+  /** Refuses votes for an election timeout, unless {@link #releaseLeader} ends that early. */
+  void stickToLeader(long now) {
     promise.give(now + settings.electionTimeoutNanos());
   }
 
   /** Promises irrevocably to refuse votes for an election timeout. */
-  void promiseSilence(long now) {
-    promiseSilenceUntil(now + promiseNanos());
+  void promiseLease(long now) {
+    promiseLeaseUntil(now + promiseNanos());
+  }
+
+  /** Makes that promise if the leader relies on a lease. */
+  void promiseIf(boolean isLeaseInUse, long now) {
+    if (isLeaseInUse) {
+      promiseLease(now);
+    }
   }
 
   /** Promises irrevocably to refuse votes until {@code instant}. */
-  void promiseSilenceUntil(long instant) {
+  void promiseLeaseUntil(long instant) {
     promise.owe(instant);
   }
 
@@ -160,23 +167,23 @@ public final class Eligibility {
   }
 
   /** Stops refusing votes because the leader has crashed. Promises remain in force. */
-  void endSilence() {
+  void releaseLeader() {
     promise.takeBack();
   }
 
   /** Returns whether this member currently refuses votes in favour of a leader. */
-  boolean hasPromisedSilence(long now) {
+  boolean hasLeasePromise(long now) {
     return promise.holds(now);
   }
 
   /** Records a pre-vote request from a candidate with an outdated log. */
-  void askedByOneBehind(long now) {
+  void askedByOutdatedCandidate(long now) {
     asked = true;
     askedUntil = now + ASKED_TIMEOUTS * settings.electionTimeoutNanos();
   }
 
   /** Returns whether a candidate with an outdated log has recently asked for this member's vote. */
-  boolean isAskedInVain(long now) {
+  boolean isAskedByOutdatedCandidate(long now) {
     return asked && now - askedUntil < 0;
   }
 
@@ -202,13 +209,13 @@ public final class Eligibility {
 
   /** Returns whether this member has no reason to give up a leadership. */
   boolean isFitToLead() {
-    return !isShortOfRoom() && !withoutState && !isolated && !leaving;
+    return !isDiskLow() && !withoutState && !isolated && !leaving;
   }
 
   /** Returns how many election timeouts this member yields to others before it campaigns. */
   int timeoutsToWait(Configuration configuration) {
     return priorities.timeoutsToWait(
-        configuration, isShortOfRoom() || withoutState || isolated || draining.getAsBoolean());
+        configuration, isDiskLow() || withoutState || isolated || draining.getAsBoolean());
   }
 
   /** Returns the nanoseconds for which storage has had pending writes and completed none. */

@@ -43,17 +43,15 @@ final class Follower extends Role {
   /** Whether it has done so in the offer of a snapshot, which is outdated after the transfer. */
   private boolean knowsOfferedCommit;
 
-  /** The first index that this term's leader has required of a corrupt log; 0 for none. */
-  private long healIndex;
-
-  /** The last entry for the {@link DiskReserve} that this term's leader has sent; 0 for none. */
-  private long reserveIndex;
-
   private final FollowerQuiescence quiescence;
+  private final FollowerReserve reserve;
+  private final LogRepair repair;
 
   Follower(MemberState state, String leaderId, long now) {
     super(state);
     this.quiescence = new FollowerQuiescence(state);
+    this.reserve = new FollowerReserve(state);
+    this.repair = new LogRepair(state);
     this.leaderId = leaderId;
     this.lastLeaderContact = now;
     // A sole voter campaigns immediately.
@@ -70,6 +68,7 @@ final class Follower extends Role {
     return electionDeadline;
   }
 
+  /** Figure 2, followers: without a leader or a granted vote, a timeout starts a campaign. */
   @Override
   void tick(long now) {
     if (now - electionDeadline < 0) {
@@ -77,7 +76,7 @@ final class Follower extends Role {
     }
     if (campaignsAtOnce) {
       // Overriding the voters' promises is safe: this member was the leader that they protect.
-      state.becomeCandidate(true, PlannedElections.NEW_TERM, now);
+      Candidate.campaign(state, true, PlannedElections.NEW_TERM, now);
     } else if (mayCampaign(now)) {
       state.becomePreCandidate(
           leaderId == null
@@ -103,11 +102,11 @@ final class Follower extends Role {
     }
     quiescence.end(WakeCause.LEADER_LOST);
     Eligibility eligibility = state.eligibility();
-    eligibility.endSilence();
-    long owed = eligibility.silenceRemaining(now);
+    eligibility.releaseLeader();
+    long owed = eligibility.promiseRemaining(now);
     state.reached(owed > 0 ? Mark.GONE_BUT_OWED_SILENCE : Mark.LEADER_GONE);
     leaderIsGone = true;
-    electionDeadline = now + owed + turn(peer);
+    electionDeadline = now + owed + campaignDelay(peer);
     forgetLeader();
   }
 
@@ -124,11 +123,11 @@ final class Follower extends Role {
       long heard = now - leaderSilence(now);
       quiescence.end(cause);
       electionDeadline = heard + state.waits().forLeader();
-      state.eligibility().keepSilent(heard);
+      state.eligibility().stickToLeader(heard);
       if (cause != WakeCause.COMMAND && cause != WakeCause.READ) {
         // The leader may not have seen the cause. If it slept until this member's timeout, one
-        // member without a link to it could depose it. A refusal wakes it, and changes nothing.
-        state.effects().send(leaderId, new PreVoteReply(state.term(), state.term(), false));
+        // member without a link to it could depose it.
+        state.effects().send(leaderId, PreVoteReply.wakeUp(state.term()));
       }
     }
   }
@@ -141,22 +140,22 @@ final class Follower extends Role {
   }
 
   @Override
-  void onCompany(long now) {
+  void onQuorumReachable(long now) {
     if (leaderId == null && !campaignsAtOnce) {
       state.reached(Mark.COMPANY_WITHOUT_LEADER);
       isLeaderless = true;
-      electionDeadline = turnInCompany(now);
+      electionDeadline = firstCampaignAt(now);
     }
   }
 
   @Override
   void preVoteGranted(String rival, long now) {
-    if (isPrompt() || state.waits().isPrompt()) {
+    if (campaignsEarly() || state.waits().campaignsEarly()) {
       electionDeadline = now + Math.max(electionDeadline - now, state.waits().forRival());
     }
   }
 
-  private boolean isPrompt() {
+  private boolean campaignsEarly() {
     return leaderIsGone || isLeaderless;
   }
 
@@ -170,8 +169,8 @@ final class Follower extends Role {
   /** Schedules a pre-vote for the moment at which this member's promises allow it. */
   void campaignNow(long now) {
     isLeaderless = true;
-    state.eligibility().endSilence();
-    electionDeadline = now + state.eligibility().silenceRemaining(now);
+    state.eligibility().releaseLeader();
+    electionDeadline = now + state.eligibility().promiseRemaining(now);
   }
 
   void campaignAtOnce(long now) {
@@ -181,14 +180,14 @@ final class Follower extends Role {
 
   private boolean mayCampaign(long now) {
     // A promise from before a restart may outlast the timeout, and covers the node's own vote too.
-    if (state.owesSilence(now) || !state.eligibility().isElectable() || !state.mayLead(now)) {
+    if (state.hasLeasePromise(now) || !state.eligibility().isElectable() || !state.mayLead(now)) {
       return false;
     }
     if (state.eligibility().isStorageStalled(now)) {
       state.reached(Mark.STALLED_DOES_NOT_CAMPAIGN);
       return false;
     }
-    if (!isPrompt()
+    if (!campaignsEarly()
         && timeoutsPassed++ < state.eligibility().timeoutsToWait(state.configuration())) {
       state.reached(Mark.PRIORITY_WAITED);
       return false;
@@ -215,94 +214,102 @@ final class Follower extends Role {
     electionDeadline = now + state.waits().forLeader();
   }
 
+  /** Figure 2, AppendEntries, steps 2 to 5. {@link RaftCore#receive} has compared the terms. */
   @Override
   void onAppendEntries(String from, AppendEntries message, long now) {
     heardLeader(from, now);
-    if (!knowsLeaderCommit) {
-      knowsLeaderCommit = true;
-      state.peerHasCommitted(message.leaderCommit(), message.term());
+    noteLeaderCommit(message);
+    reserve.note(message);
+    if (!holdsPrevious(message)) {
+      reply(from, refusal(message));
+      return;
     }
+    store(message);
+    // Step 5: commit as far as the leader has, but no entry that may differ from the leader's.
+    commitTo(Math.min(message.leaderCommit(), verifiedIndex));
+    reply(from, AppendEntriesReply.accepted(state.term(), acknowledgedIndex(message)));
+  }
+
+  /** Step 2: the log must have the entry before the new ones, with the same term (§5.3). */
+  private boolean holdsPrevious(AppendEntries message) {
     LogView log = state.log();
     long prev = message.prevLogIndex();
-    noteReserveEntries(message);
-    if (prev > log.lastIndex()) {
-      state.reached(Mark.GAP_REFUSED);
-      reply(from, AppendEntriesReply.refused(state.term(), prev, 0, log.lastIndex() + 1));
-      return;
-    }
-    if (prev >= log.firstIndex() - 1
-        && !log.matches(prev, message.prevLogTerm(), message.prevLogTermId())) {
-      refuseConflict(from, prev, message.prevLogTerm());
-      return;
-    }
     if (prev < log.firstIndex() - 1) {
       // Compacted entries are committed, and have been compared through their lineage.
       state.reached(Mark.APPEND_BELOW_LOG);
+      return true;
     }
-    if (state.eligibility().isShortOfRoom() && message.lastIndex() > log.lastIndex()) {
-      // The logs match, so do not refuse. The leader retries the unacknowledged entries.
-      state.reached(Mark.NO_ROOM_FOR_ENTRIES);
-      verifiedIndex = Math.max(verifiedIndex, prev);
-      takeIntoReserve(message);
+    return prev <= log.lastIndex()
+        && log.matches(prev, message.prevLogTerm(), message.prevLogTermId());
+  }
+
+  /** Returns a refusal that lets the leader skip a gap or a whole term. */
+  private AppendEntriesReply refusal(AppendEntries message) {
+    LogView log = state.log();
+    long prev = message.prevLogIndex();
+    if (prev > log.lastIndex()) {
+      state.reached(Mark.GAP_REFUSED);
+      return AppendEntriesReply.refused(state.term(), prev, 0, log.lastIndex() + 1);
+    }
+    state.requireInvariant(
+        prev > state.histories().markIndex(), "leader contradicts the committed entry", prev);
+    // If only the ids differ, the leader's entries of that term do not match either.
+    long conflictTerm = log.termAt(prev) == message.prevLogTerm() ? 0 : log.termAt(prev);
+    return AppendEntriesReply.refused(
+        state.term(), prev, conflictTerm, log.firstIndexOfTermAt(prev));
+  }
+
+  /** A low disk stores fewer entries. The leader then retries those that are not acknowledged. */
+  private void store(AppendEntries message) {
+    verifyTo(message.prevLogIndex());
+    if (reserve.limits(message)) {
+      reserve.select(message, this::append);
     } else {
-      takeAll(message);
-    }
-    commitTo(Math.min(message.leaderCommit(), verifiedIndex));
-    // Until the strict check has passed, no acknowledgement may help to commit an entry.
-    long limit =
-        state.introductions().strict().isPending() ? message.leaderCommit() : verifiedIndex;
-    reply(from, AppendEntriesReply.accepted(state.term(), Math.min(verifiedIndex, limit)));
-  }
-
-  /**
-   * Records that the log is committed up to the given index, and so matches every later leader's.
-   */
-  void verifyTo(long committed) {
-    verifiedIndex = Math.max(verifiedIndex, committed);
-  }
-
-  private void noteReserveEntries(AppendEntries message) {
-    if (state.eligibility().usesReserve()) {
+      markOverlap(message);
       for (LogEntry entry : message.entries()) {
-        if (DiskReserve.isFor(entry)) {
-          reserveIndex = Math.max(reserveIndex, entry.index());
-        }
+        append(entry);
       }
     }
   }
 
-  /**
-   * Stores the entries that the reserve is for, and the uncommitted commands before them. A quorum
-   * holds the committed ones, so no data member has to catch up within its reserve. A witness does,
-   * because it may be all that is left for a quorum.
-   */
-  private void takeIntoReserve(AppendEntries message) {
-    long bytesLeft = state.eligibility().reserve().appendBytesMax();
-    for (LogEntry entry : message.entries()) {
-      boolean isHeld = entry.index() <= state.log().lastIndex();
-      boolean isNeeded =
-          isHeld
-              || state.witnesses().isLocal()
-              || entry.index() > message.leaderCommit()
-              || DiskReserve.isFor(entry);
-      bytesLeft -= isHeld ? 0 : entry.encodedBytes();
-      if (entry.index() > reserveIndex || !isNeeded || bytesLeft < 0) {
-        return;
-      }
-      if (state.witnesses().isLocal() && !isHeld) {
-        state.reached(Mark.WITNESS_RESERVE_USED);
-      }
-      take(entry);
-      verifiedIndex = Math.max(verifiedIndex, entry.index());
+  /** Steps 3 and 4: a conflicting entry goes with all that follow it, and a new one is appended. */
+  private void append(LogEntry entry) {
+    LogView log = state.log();
+    long index = entry.index();
+    boolean isHeld =
+        index <= log.lastIndex()
+            && (index < log.firstIndex() || log.matches(index, entry.term(), entry.termId()));
+    if (!isHeld && index <= log.lastIndex()) {
+      state.requireInvariant(
+          index > Math.max(state.histories().markIndex(), verifiedIndex),
+          "leader replaces a committed or acknowledged entry",
+          index);
+      state.reached(Mark.CONFLICT_TRUNCATED);
+      log.truncateFrom(index);
+    }
+    if (!isHeld) {
+      log.append(entry);
+    }
+    verifyTo(index);
+  }
+
+  /** Until the strict restart check has passed, no acknowledgement may help to commit an entry. */
+  private long acknowledgedIndex(AppendEntries message) {
+    return state.handshake().strict().isPending()
+        ? Math.min(verifiedIndex, message.leaderCommit())
+        : verifiedIndex;
+  }
+
+  private void noteLeaderCommit(AppendEntries message) {
+    if (!knowsLeaderCommit) {
+      knowsLeaderCommit = true;
+      state.catchUp().peerHasCommitted(message.leaderCommit(), message.term());
     }
   }
 
-  private void takeAll(AppendEntries message) {
-    markOverlap(message);
-    for (LogEntry entry : message.entries()) {
-      take(entry);
-    }
-    verifiedIndex = Math.max(verifiedIndex, message.lastIndex());
+  /** Records that the log matches that of this term's leader up to the given index. */
+  void verifyTo(long index) {
+    verifiedIndex = Math.max(verifiedIndex, index);
   }
 
   private void markOverlap(AppendEntries message) {
@@ -310,34 +317,6 @@ final class Follower extends Role {
     if (!message.entries().isEmpty() && message.prevLogIndex() < last) {
       state.reached(last < message.lastIndex() ? Mark.OVERLAPPING_APPEND : Mark.DUPLICATE_APPEND);
     }
-  }
-
-  private void refuseConflict(String from, long prev, long leaderTerm) {
-    LogView log = state.log();
-    state.requireInvariant(
-        prev > state.histories().markIndex(), "leader contradicts the committed entry", prev);
-    // If only the ids differ, the leader's entries of that term do not match either.
-    long conflictTerm = log.termAt(prev) == leaderTerm ? 0 : log.termAt(prev);
-    long first = log.firstIndexOfTermAt(prev);
-    reply(from, AppendEntriesReply.refused(state.term(), prev, conflictTerm, first));
-  }
-
-  /** Appends one entry, after truncating a conflicting suffix (§5.3). */
-  private void take(LogEntry entry) {
-    LogView log = state.log();
-    if (entry.index() <= log.lastIndex()) {
-      if (entry.index() < log.firstIndex()
-          || log.matches(entry.index(), entry.term(), entry.termId())) {
-        return;
-      }
-      state.requireInvariant(
-          entry.index() > Math.max(state.histories().markIndex(), verifiedIndex),
-          "leader replaces a committed or acknowledged entry",
-          entry.index());
-      state.reached(Mark.CONFLICT_TRUNCATED);
-      log.truncateFrom(entry.index());
-    }
-    log.append(entry);
   }
 
   private void commitTo(long index) {
@@ -351,64 +330,51 @@ final class Follower extends Role {
     state.effects().sendWhenDurable(to, reply);
   }
 
+  /** The paper's empty AppendEntries: resets the election timer, and advances the commit index. */
   @Override
   void onHeartbeat(String from, Heartbeat message, long now) {
     heardLeader(from, now);
-    if (message.leaseInUse()) {
-      state.eligibility().promiseSilence(now);
-    }
-    // The leader never sends a commit index beyond this member's acknowledgements in this term.
-    long told = message.commitIndex();
-    boolean hasLostEntries =
-        told > state.log().lastIndex()
-            || (message.commitTermId() != 0
-                && state
-                    .log()
-                    .lineage()
-                    .contradicts(told, message.commitTerm(), message.commitTermId()));
-    if (hasLostEntries) {
-      state.reached(Mark.LOSS_FOUND_BY_HEARTBEAT);
-    }
-    verifyBy(message);
+    commitBy(message);
+    state.eligibility().promiseIf(message.leaseInUse(), now);
     state.witnesses().learn(message.safeIndex());
-    if (Math.min(message.commitIndex(), verifiedIndex) > state.commitIndex()) {
+    repair.advance(message, verifiedIndex);
+    reply(from, message, now);
+  }
+
+  /** Log matching verifies the entries up to the leader's commit index, also after a restart. */
+  private void commitBy(Heartbeat message) {
+    long index = message.commitIndex();
+    LogView log = state.log();
+    boolean isNews = index > verifiedIndex && log.contains(index);
+    if (isNews && log.matches(index, message.commitTerm(), message.commitTermId())) {
+      verifiedIndex = index;
+    }
+    if (Math.min(index, verifiedIndex) > state.commitIndex()) {
       state.reached(Mark.HEARTBEAT_COMMITTED);
     }
     // Never commit entries that are not verified against this leader's log: they may differ.
     commitTo(Math.min(message.commitIndex(), verifiedIndex));
-    healIndex = healIndex == 0 ? message.healIndex() : healIndex;
-    if (healIndex > 0) {
-      state.healBy(healIndex, Math.min(verifiedIndex, state.log().durableIndex()));
-    }
-    if (state.introductions().strict().isPending() && !hasLostEntries) {
+  }
+
+  private void reply(String to, Heartbeat message, long now) {
+    boolean hasLostEntries = repair.isLossShownBy(message);
+    if (state.handshake().strict().isPending() && !hasLostEntries) {
       // The reply would confirm reads, although this member may have voted in a later term.
       return;
     }
-    int acknowledgement = quiescence.heard(from, message) ? HeartbeatReply.QUIESCENT : 0;
-    state
-        .effects()
-        .send(
-            from,
-            new HeartbeatReply(
-                state.term(),
-                message.sentAtNanos(),
-                now,
-                // Only this reply reports it: the heartbeat may be meant for an earlier directory.
-                hasLostEntries ? state.term() : state.lossTerm(),
-                state.features() | acknowledgement,
-                state.receiveWindow().advertisedBytes(),
-                state.eligibility().promiseNanos(),
-                PeerCapability.ANNOUNCED));
-  }
-
-  /** Advances the verified index by log matching, which also works after a restart (§5.3). */
-  private void verifyBy(Heartbeat message) {
-    long commitIndex = message.commitIndex();
-    LogView log = state.log();
-    boolean news = commitIndex > verifiedIndex && log.contains(commitIndex);
-    if (news && log.matches(commitIndex, message.commitTerm(), message.commitTermId())) {
-      verifiedIndex = commitIndex;
-    }
+    int acknowledgement = quiescence.heard(to, message) ? HeartbeatReply.QUIESCENT : 0;
+    HeartbeatReply reply =
+        new HeartbeatReply(
+            state.term(),
+            message.sentAtNanos(),
+            now,
+            // Only this reply reports it: the heartbeat may be meant for an earlier directory.
+            hasLostEntries ? state.term() : state.lossTerm(),
+            state.features() | acknowledgement,
+            state.receiveWindow().advertisedBytes(),
+            state.eligibility().promiseNanos(),
+            PeerCapability.ANNOUNCED);
+    state.effects().send(to, reply);
   }
 
   /**
@@ -420,7 +386,7 @@ final class Follower extends Role {
     heardLeader(from, now);
     if (!knowsLeaderCommit && !knowsOfferedCommit && message.history().isKnown()) {
       knowsOfferedCommit = true;
-      state.peerHasCommitted(message.history().markIndex(), message.term());
+      state.catchUp().peerHasCommitted(message.history().markIndex(), message.term());
     }
     if (message.isForWitness() && holdsLastOf(message)) {
       // These entries may have been committed with this witness, so it must keep them.
@@ -453,10 +419,10 @@ final class Follower extends Role {
         eligibility.isElectable()
             && state.mayLead(now)
             && !eligibility.isStorageStalled(now)
-            && !eligibility.isShortOfRoom();
+            && !eligibility.isDiskLow();
     if (from.equals(leaderId) && able) {
       state.reached(Mark.LEADERSHIP_TAKEN_OVER);
-      state.becomeCandidate(true, PlannedElections.transferFrom(from), now);
+      Candidate.campaign(state, true, PlannedElections.transferFrom(from), now);
     }
   }
 
@@ -480,6 +446,6 @@ final class Follower extends Role {
     electionDeadline = now + state.waits().forLeader();
     state.waits().leaderFound();
     state.eligibility().leaderFound();
-    state.eligibility().keepSilent(now);
+    state.eligibility().stickToLeader(now);
   }
 }

@@ -212,7 +212,7 @@ final class HeartbeatRounds {
     if (lease.isInUse() && !state.leadership().usesLease(now) && !state.isLoneVoter()) {
       if (lease.isValid(now)) {
         // The application may have read this lease, and the leader's own vote is part of it.
-        state.eligibility().promiseSilenceUntil(lease.until());
+        state.eligibility().promiseLeaseUntil(lease.until());
       }
       lease.lapse();
     }

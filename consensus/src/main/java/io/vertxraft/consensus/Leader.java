@@ -63,7 +63,8 @@ final class Leader extends Role {
   }
 
   /**
-   * Starts replication to a member.
+   * Starts replication to a member. Figure 2, leader state: its next index follows the leader's
+   * log, and its match index is 0.
    *
    * @param known the member's record in the configuration, or null
    */
@@ -78,12 +79,15 @@ final class Leader extends Role {
     followers.put(id, follower);
   }
 
-  /** Appends the term's first entry, which lets earlier entries commit, and sends heartbeats. */
+  /**
+   * Appends the term's first entry, which lets earlier entries commit. Figure 2, leaders: sends the
+   * first heartbeats.
+   */
   void start(long now) {
     byte[] opening = state.takeOpening();
     if (opening == null
         && state.bootstrap().awaitsFirstEntry()
-        && state.introductions().incarnation() != 0) {
+        && state.handshake().incarnation() != 0) {
       append(MembershipDriver.founding(state), now);
     } else if (opening == null) {
       append(EntryCodec.allocate(0), EntryType.NO_OP);
@@ -208,32 +212,52 @@ final class Leader extends Role {
     return membership;
   }
 
+  /** Figure 2, leaders: repeats the heartbeats, so that no follower times out. */
   @Override
   void tick(long now) {
     if (now - nextHeartbeat < 0) {
       return;
     }
     nextHeartbeat = now + state.settings().heartbeatNanos();
-    if (state.chooses(Choice.STEP_DOWN)) {
-      state.becomeFollower(state.term(), null, "asked to", now);
+    if (stepsDown(now)) {
       return;
     }
-    if (!rounds.quorumIsAlive(now)) {
+    // The round announces what these steps change, so it comes last.
+    transfer.tick(now);
+    endStandIn(now);
+    commitBeforeLeaving();
+    updateMembership(now);
+    retryStuckFollowers(now);
+    rounds.lapseLease(now);
+    quiescence.tick(now);
+    if (!isQuiescent()) {
+      rounds.sendRound(now);
+    }
+  }
+
+  /** Ends the leadership without a quorum (thesis 6.2), or if the storage has stalled. */
+  private boolean stepsDown(long now) {
+    if (state.chooses(Choice.STEP_DOWN)) {
+      state.becomeFollower(state.term(), null, "asked to", now);
+    } else if (!rounds.quorumIsAlive(now)) {
       state.reached(Mark.CHECK_QUORUM_STEP_DOWN);
       state.becomeFollower(
           state.term(), null, "no quorum has answered for an election timeout", now);
-      return;
-    }
-    if (state.eligibility().isStorageStalled(now)) {
+    } else if (state.eligibility().isStorageStalled(now)) {
       transfer.fence(now);
-      return;
+    } else {
+      return false;
     }
-    transfer.tick(now);
+    return true;
+  }
+
+  private void endStandIn(long now) {
     if (isStandIn && state.isReady()) {
-      transfer.makeWay(now);
+      transfer.transferAway(now);
     }
-    commitBeforeLeaving();
-    updateMembership(now);
+  }
+
+  private void retryStuckFollowers(long now) {
     long stuckSince = now - state.settings().electionTimeoutNanos();
     for (Progress follower : followers.values()) {
       follower.allowProbe();
@@ -242,11 +266,6 @@ final class Leader extends Role {
         state.reached(Mark.STUCK_FOLLOWER_PROBED);
         probe(follower, follower.matchIndex() + 1, "no answer to entries in flight");
       }
-    }
-    rounds.lapseLease(now);
-    quiescence.tick(now);
-    if (!isQuiescent()) {
-      rounds.sendRound(now);
     }
   }
 
@@ -304,26 +323,36 @@ final class Leader extends Role {
   @Override
   void onHeartbeatReply(String from, HeartbeatReply reply, long now) {
     Progress follower = answering(from, now);
-    if (follower == null) {
+    if (follower == null || endsTermForLoss(from, reply, now)) {
       return;
     }
-    if (reply.damagedTerm() == state.term()) {
-      // Its acknowledgements in this term may be invalid, and only a new term distinguishes them
-      // from later ones.
+    noteRepair(follower, reply);
+    rounds.answered(follower, reply, now);
+    quiescence.answered(follower, reply, now);
+  }
+
+  /**
+   * The acknowledgements of a follower that has lost entries in this term may be invalid, and only
+   * a new term distinguishes them from later ones.
+   */
+  private boolean endsTermForLoss(String from, HeartbeatReply reply, long now) {
+    boolean hasLost = reply.damagedTerm() == state.term();
+    if (hasLost) {
       state.reached(Mark.DAMAGE_ENDS_TERM);
       state.becomeFollower(
           state.term(), null, from + " has lost entries that it acknowledged in this term", now);
-      return;
     }
+    return hasLost;
+  }
+
+  private void noteRepair(Progress follower, HeartbeatReply reply) {
     boolean wasDamaged = follower.isDamaged();
     if (follower.damaged(reply.damagedTerm() > 0)) {
-      state.effects().notice(new Effects.DamageFound(from));
+      state.effects().notice(new Effects.DamageFound(follower.nodeId()));
     } else if (wasDamaged && !follower.isDamaged()) {
       // Its acknowledgements during the repair count from now on.
       advanceCommit();
     }
-    rounds.answered(follower, reply, now);
-    quiescence.answered(follower, reply, now);
   }
 
   /**
@@ -402,6 +431,7 @@ final class Leader extends Role {
     }
   }
 
+  /** Figure 2, leaders: a success advances the follower's match index and next index. */
   private void onAccepted(Progress follower, AppendEntriesReply reply, long now) {
     state.requireInvariant(
         reply.matchIndex() <= state.log().lastIndex(),
@@ -423,6 +453,7 @@ final class Leader extends Role {
     }
   }
 
+  /** Figure 2, leaders: after a refusal, the leader retries with a lower next index. */
   private void onRefused(Progress follower, AppendEntriesReply reply) {
     long refused = reply.matchIndex();
     // A follower refuses an entry that it acknowledged in this term only if it has lost it. Its
@@ -476,9 +507,9 @@ final class Leader extends Role {
   }
 
   /**
-   * Commits the highest entry that is durable on a quorum, provided that it is of this term;
-   * earlier entries commit with it (§5.4.2, figure 8). The leader counts only its own durable
-   * entries.
+   * Figure 2, leaders: commits the highest entry that is durable on a quorum, provided that it is
+   * of this term; earlier entries commit with it (§5.4.2, figure 8). The leader counts only its own
+   * durable entries.
    */
   private void advanceCommit() {
     LogView log = state.log();
@@ -682,6 +713,7 @@ final class Leader extends Role {
     }
   }
 
+  /** Figure 2, leaders: sends the entries from the follower's next index on. */
   private void sendEntries(Progress follower, long now) {
     LogView log = state.log();
     CoreSettings settings = state.settings();

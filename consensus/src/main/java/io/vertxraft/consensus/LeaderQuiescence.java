@@ -156,7 +156,7 @@ final class LeaderQuiescence {
   private void promiseOwnVote(long now) {
     LeaseState lease = leader.rounds().lease(now);
     if (lease.kind() == LeaseState.Kind.VALID) {
-      state.eligibility().promiseSilenceUntil(lease.untilNanos());
+      state.eligibility().promiseLeaseUntil(lease.untilNanos());
     }
   }
 

@@ -225,7 +225,7 @@ public final class Leadership {
     LeaseState lease = lease(now);
     if (lease.kind() == LeaseState.Kind.VALID) {
       // With a shorter timeout, this leader may step down before a lease that it has reported ends.
-      state.eligibility().promiseSilenceUntil(lease.untilNanos());
+      state.eligibility().promiseLeaseUntil(lease.untilNanos());
     }
     state.settings().electionTimeout().change(nanos);
   }
@@ -242,7 +242,7 @@ public final class Leadership {
 
   /** Returns whether this member is a ready leader that can append entries of its own now. */
   public boolean mayAppend() {
-    return state.isReady() && !holdsForTransfer() && !state.eligibility().isShortOfRoom();
+    return state.isReady() && !holdsForTransfer() && !state.eligibility().isDiskLow();
   }
 
   /**

@@ -150,8 +150,8 @@ final class LeadershipTransfer {
       failedTarget = transfer.target();
       failedAt = now;
       end();
-    } else if (transfer == null && state.eligibility().isShortOfRoom()) {
-      makeWay(now);
+    } else if (transfer == null && state.eligibility().isDiskLow()) {
+      transferAway(now);
     } else if (transfer == null && state.eligibility().isIsolated()) {
       begin(null, now);
     }
@@ -226,8 +226,8 @@ final class LeadershipTransfer {
     state.effects().send(target, new TimeoutNow(state.term()));
   }
 
-  /** Starts a transfer because the local disk is full. */
-  void makeWay(long now) {
+  /** Starts a transfer to the best follower, because this member should not lead. */
+  void transferAway(long now) {
     if (transfer == null && !state.witnesses().isLocal() && begin(null, now) == null) {
       state.reached(Mark.MADE_WAY_FOR_ROOM);
     }

@@ -123,7 +123,7 @@ public final class LogView {
 
   /** Returns whether a log that ends with the given entry is at least as up to date (§5.4.1). */
   boolean isCoveredBy(long otherLastTerm, long otherLastIndex) {
-    return Introductions.covers(otherLastTerm, otherLastIndex, lastTerm(), lastIndex);
+    return Handshake.covers(otherLastTerm, otherLastIndex, lastTerm(), lastIndex);
   }
 
   /** Returns the configurations in the log. */

@@ -1,10 +1,8 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.consensus.compat.EarlierHistories;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.HeartbeatReply;
-import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import java.util.Objects;
@@ -25,12 +23,13 @@ final class MemberState {
   private final Leadership leadership = new Leadership(this);
   private final Quiescence quiescence = new Quiescence(this);
   private final Snapshots snapshots = new Snapshots(this);
-  private final Introductions introductions;
+  private final Handshake handshake;
   private final BootstrapGuard bootstrap;
   private final Histories histories;
   private final Voters voters = new Voters(this);
   private final Witnesses witnesses = new Witnesses(this);
   private final HeldEntries heldEntries = new HeldEntries();
+  private final CatchUp catchUp = new CatchUp(this);
   private final ApplyGate applyGate;
   private long term;
   private String votedFor;
@@ -40,18 +39,6 @@ final class MemberState {
   private Effects effects = new Effects();
   private boolean hardStateChanged;
   private boolean commitTold;
-
-  /** The first commit index that a leader has confirmed in its own term; 0 until then. */
-  private long recoveryIndex;
-
-  /** The highest index that a peer has named as committed at its first contact; or 0. */
-  private long catchUpIndex;
-
-  /** The term in which the peer has named that index. */
-  private long catchUpTerm;
-
-  /** The last index in the state machine's own durable state at the start; or 0. */
-  private long keptIndex;
 
   private long writeSeq;
   private boolean readyAnnounced;
@@ -85,7 +72,7 @@ final class MemberState {
     this.random = random;
     this.log = recovery.log();
     this.waits = new ElectionWaits(settings, random);
-    this.introductions = new Introductions(this, recovery.incarnation(), now);
+    this.handshake = new Handshake(this, recovery.incarnation(), now);
     DurableFacts facts = recovery.facts();
     this.histories = new Histories(this, log, facts.mark());
     this.bootstrap =
@@ -111,7 +98,7 @@ final class MemberState {
     if ((term > 0 || facts.promiseNanos() > 0) && !isLoneVoter()) {
       // The node may have answered a leader just before it stopped, with another timeout.
       long promised = facts.promiseNanos() > 0 ? facts.promiseNanos() : eligibility.promiseNanos();
-      eligibility.promiseSilenceUntil(now - recovery.idleNanos() + promised);
+      eligibility.promiseLeaseUntil(now - recovery.idleNanos() + promised);
     }
     if (log.lastIndex() > commitIndex) {
       reached(Mark.RECOVERED_UNCOMMITTED);
@@ -191,33 +178,9 @@ final class MemberState {
 
   /** See {@link RaftCore#isRecovered()}. */
   boolean isRecovered() {
-    return isReplayedAt(appliedIndex)
-        && !introductions.strict().isPending()
+    return catchUp.isReplayedAt(appliedIndex)
+        && !handshake.strict().isPending()
         && snapshots.gapEnd() == 0;
-  }
-
-  /** See {@link RaftCore#isReplayedAt}. */
-  boolean isReplayedAt(long index) {
-    // An entry of a later term follows all earlier commits that have survived a rollback.
-    return recoveryIndex > 0
-        && index >= Math.max(recoveryIndex, keptIndex)
-        && (index >= catchUpIndex || (log.contains(index) && log.termAt(index) > catchUpTerm));
-  }
-
-  /**
-   * Records a peer's commit index, which unlike a heartbeat's may be beyond this log. Call only at
-   * the first contact, because a member under steady load never reaches a target that moves.
-   */
-  void peerHasCommitted(long index, long peerTerm) {
-    if (!isRecovered() && index > catchUpIndex) {
-      catchUpIndex = index;
-      catchUpTerm = peerTerm;
-    }
-  }
-
-  /** See {@link RaftCore#stateIncludes}. */
-  void stateIncludes(long index) {
-    keptIndex = index;
   }
 
   /** See {@link RaftCore#hasCommitted()}. */
@@ -261,8 +224,8 @@ final class MemberState {
     return snapshots;
   }
 
-  Introductions introductions() {
-    return introductions;
+  Handshake handshake() {
+    return handshake;
   }
 
   Histories histories() {
@@ -275,6 +238,10 @@ final class MemberState {
 
   Voters voters() {
     return voters;
+  }
+
+  CatchUp catchUp() {
+    return catchUp;
   }
 
   Witnesses witnesses() {
@@ -335,7 +302,11 @@ final class MemberState {
     appliedIndex = index;
   }
 
-  /** Combines the turn's changes into one write, and returns the turn's effects. */
+  /**
+   * Combines the turn's changes into one write, and returns the turn's effects. Figure 2: term,
+   * vote and log are durable before the replies leave, and committed entries are released for
+   * applying.
+   */
   Effects endTurn(long now) {
     boolean write = hardStateChanged || log.hasUnwritten();
     if (write) {
@@ -382,8 +353,8 @@ final class MemberState {
   }
 
   /** Returns whether this member refuses votes, because it leads or has recently heard a leader. */
-  boolean owesSilence(long now) {
-    return isLeader() || eligibility.hasPromisedSilence(now);
+  boolean hasLeasePromise(long now) {
+    return isLeader() || eligibility.hasLeasePromise(now);
   }
 
   /**
@@ -397,13 +368,13 @@ final class MemberState {
     if (bootstrap.awaitsFirstEntry()) {
       return voters.countsSelf()
           && !witnesses.isLocal()
-          && !introductions.strict().isPending()
+          && !handshake.strict().isPending()
           && bootstrap.mayBootstrap(now);
     }
-    if (!introductions.hasAll()
+    if (!handshake.hasAll()
         // A sole voter needs no vote, but its learners may know that it is an older copy.
-        || (isLoneVoter() && !introductions.areOver(now))
-        || !introductions.isPreferred(log.lastTerm(), log.lastIndex(), now)
+        || (isLoneVoter() && !handshake.areOver(now))
+        || !handshake.isPreferred(log.lastTerm(), log.lastIndex(), now)
         || bootstrap.replaysUnboundSeat()) {
       return false;
     }
@@ -411,7 +382,7 @@ final class MemberState {
       return true;
     }
     // Only the newest configuration can be uncommitted, and after a restart that is unknown.
-    long incarnation = introductions.incarnation();
+    long incarnation = handshake.incarnation();
     long index = log.memberships().index();
     MembershipEntry before = log.memberships().at(index > commitIndex ? index - 1 : index);
     if (before.isKnown() && before.counts(nodeId(), incarnation)) {
@@ -420,7 +391,7 @@ final class MemberState {
     }
     MembershipEntry.Member self = log.memberships().inForce().member(nodeId());
     boolean isLearner = self != null && !self.isLeaving() && self.matches(incarnation);
-    boolean isNeeded = isLearner && eligibility.isAskedInVain(now);
+    boolean isNeeded = isLearner && eligibility.isAskedByOutdatedCandidate(now);
     if (isNeeded) {
       reached(Mark.LEARNER_CAMPAIGNED);
     }
@@ -434,29 +405,12 @@ final class MemberState {
    */
   boolean mayVote(long campaignTerm, long lastLogIndex, long now) {
     if (lastLogIndex != log.lastIndex() || !bootstrap.awaitsFirstEntry()) {
-      return !bootstrap.replaysUnboundSeat() && introductions.mayVote(campaignTerm, now);
+      return !bootstrap.replaysUnboundSeat() && handshake.mayVote(campaignTerm, now);
     }
     if (bootstrap.knowsOfGroup()) {
       reached(Mark.SECOND_FOUNDING_REFUSED);
     }
     return bootstrap.mayBootstrap(now) && !bootstrap.excludes(sender.incarnation());
-  }
-
-  /**
-   * Ends the repair of a corrupt log once {@code heldIndex} reaches the index that a leader of a
-   * later term requires. That index covers all that this member can have applied in this group.
-   */
-  void healBy(long index, long heldIndex) {
-    if (!eligibility.isDamaged() || term <= eligibility.damagedTerm()) {
-      return;
-    }
-    if (index < keptIndex) {
-      effects.notice(new Effects.StateAhead(keptIndex, index));
-    } else if (heldIndex >= index) {
-      reached(Mark.HEALED);
-      eligibility.heal();
-      effects.notice(new Effects.Healed(index));
-    }
   }
 
   /** Returns whether this member is the sole voter. */
@@ -475,26 +429,11 @@ final class MemberState {
   }
 
   /**
-   * Returns whether a log that ends with the given entry is at least as up to date as the local log
-   * (§5.4.1), and has the entries that are known to be committed or acknowledged.
-   */
-  boolean isUpToDate(long lastLogTerm, long lastLogIndex, Lineage lineage, long now) {
-    boolean covers =
-        lastLogTerm > log.lastTerm()
-            || (lastLogTerm == log.lastTerm() && lastLogIndex >= log.lastIndex());
-    return covers
-        && introductions.isCoveredBy(lastLogTerm, lastLogIndex)
-        && introductions.isPreferred(lastLogTerm, lastLogIndex, now)
-        && histories.areAllIn(
-            EarlierHistories.ofCandidate(lineage, lastLogTerm, lastLogIndex), now);
-  }
-
-  /**
    * Returns the term in which lost entries invalidated this member's acknowledgements; 0 if there
    * is none.
    */
   long lossTerm() {
-    return Math.max(eligibility.damagedTerm(), introductions.lossTermFor(term));
+    return Math.max(eligibility.damagedTerm(), handshake.lossTermFor(term));
   }
 
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
@@ -520,9 +459,7 @@ final class MemberState {
     }
     if (index > 0 && index == commitIndex) {
       commitTold = true;
-      if (recoveryIndex == 0 && hasCommitted()) {
-        recoveryIndex = commitIndex;
-      }
+      catchUp.committed();
     }
   }
 
@@ -559,19 +496,12 @@ final class MemberState {
     next.start(now);
   }
 
-  /**
-   * Starts an election in the next term.
-   *
-   * @param transfer whether the previous leader requested it
-   */
-  void becomeCandidate(boolean transfer, String cause, long now) {
+  /** Enters the next term, in which this member has not voted yet. */
+  void incrementTerm() {
     term++;
-    votedFor = settings.nodeId();
+    votedFor = null;
     hardStateChanged = true;
     electionsStarted++;
-    Candidate next = new Candidate(this, now);
-    changeRole(next, cause);
-    next.start(transfer);
   }
 
   /** Steps down in order to lead a new term that begins with {@code newOpening}. */
@@ -616,12 +546,12 @@ final class MemberState {
   }
 
   private void remember(Leader leader) {
-    if (introductions.incarnation() != 0) {
+    if (handshake.incarnation() != 0) {
       heldEntries.note(leader, log);
     }
   }
 
-  private void changeRole(Role next, String cause) {
+  void changeRole(Role next, String cause) {
     Role previous = role;
     role = next;
     if (previous instanceof Leader leader) {

@@ -94,7 +94,7 @@ final class MembershipDriver implements MemberView {
         return withSuccessor;
       }
     }
-    if (state.introductions().incarnation() == 0 || !mayGoOn()) {
+    if (state.handshake().incarnation() == 0 || !mayGoOn()) {
       if (inForce().isChanging() && phaseNanos() > state.settings().electionTimeoutNanos()) {
         waitsFor = "a quorum to store the newest configuration entry";
       }
@@ -201,7 +201,7 @@ final class MembershipDriver implements MemberView {
     now = newNow;
     MembershipEntry current = inForce();
     long version = current.change().version();
-    if (state.introductions().incarnation() == 0) {
+    if (state.handshake().incarnation() == 0) {
       return refused(
           version, "the storage or the transport does not support incarnations: use one that does");
     }
@@ -419,7 +419,7 @@ final class MembershipDriver implements MemberView {
 
   private boolean storesCommands(String id) {
     return isSelf(id)
-        ? !state.eligibility().isShortOfRoom()
+        ? !state.eligibility().isDiskLow()
         : answers(id) && !followers.get(id).isDiskFull();
   }
 
@@ -524,7 +524,7 @@ final class MembershipDriver implements MemberView {
 
   @Override
   public long incarnation(String id) {
-    return isSelf(id) ? state.introductions().incarnation() : followers.get(id).incarnation();
+    return isSelf(id) ? state.handshake().incarnation() : followers.get(id).incarnation();
   }
 
   @Override

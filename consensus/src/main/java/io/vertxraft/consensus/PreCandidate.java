@@ -13,15 +13,15 @@ final class PreCandidate extends Role {
   private long deadline;
 
   /** Whether members campaign in sequence, see {@link CampaignOrder}. */
-  private boolean takesTurns;
+  private boolean campaignsInOrder;
 
   /** Whether this member yields to a concurrent pre-candidate. */
-  private boolean givesWay;
+  private boolean yields;
 
   PreCandidate(MemberState state, long now) {
     super(state);
     this.ballots = new Ballots(state);
-    this.takesTurns = state.waits().isPrompt();
+    this.campaignsInOrder = state.waits().campaignsEarly();
     this.deadline = now + state.waits().forNextCampaign();
   }
 
@@ -41,7 +41,7 @@ final class PreCandidate extends Role {
     PreVoteRequest request =
         new PreVoteRequest(state.term() + 1, log.lastIndex(), log.lastTerm(), log.lineage());
     state.forEachOtherVoter(voter -> state.effects().send(voter, request));
-    count(state.nodeId(), state.introductions().incarnation(), true, now);
+    count(state.nodeId(), state.handshake().incarnation(), true, now);
   }
 
   @Override
@@ -54,9 +54,9 @@ final class PreCandidate extends Role {
 
   /** Retries early, because peers that have just started missed the request. */
   @Override
-  void onCompany(long now) {
-    takesTurns = true;
-    deadline = Math.min(deadline - now, turnInCompany(now) - now) + now;
+  void onQuorumReachable(long now) {
+    campaignsInOrder = true;
+    deadline = Math.min(deadline - now, firstCampaignAt(now) - now) + now;
   }
 
   /**
@@ -66,9 +66,9 @@ final class PreCandidate extends Role {
    */
   @Override
   void preVoteGranted(String rival, long now) {
-    if (takesTurns) {
-      givesWay |= goesFirst(rival);
-      long wait = givesWay ? state.waits().forRival() : state.waits().prompt();
+    if (campaignsInOrder) {
+      yields |= goesFirst(rival);
+      long wait = yields ? state.waits().forRival() : state.waits().earlyWait();
       deadline = now + Math.max(deadline - now, wait);
     }
   }
@@ -81,14 +81,14 @@ final class PreCandidate extends Role {
 
   @Override
   void onPreVoteReply(String from, PreVoteReply reply, long now) {
-    if (!givesWay && reply.campaignTerm() == state.term() + 1) {
+    if (!yields && reply.campaignTerm() == state.term() + 1) {
       count(from, state.senderIncarnation(), reply.granted(), now);
     }
   }
 
   private void count(String voter, long incarnation, boolean granted, long now) {
     if (ballots.add(voter, incarnation, granted) == Quorum.Tally.WON) {
-      state.becomeCandidate(false, "pre-vote won", now);
+      Candidate.campaign(state, false, "pre-vote won", now);
     }
   }
 }

@@ -47,14 +47,14 @@ final class Priorities {
   }
 
   /** Returns how many election timeouts this member waits before it campaigns. */
-  int timeoutsToWait(Configuration configuration, boolean shortOfRoom) {
+  int timeoutsToWait(Configuration configuration, boolean diskLow) {
     int own = of(settings.nodeId());
     return (int)
         configuration.members().stream()
             .filter(id -> configuration.isVoter(id) && !id.equals(settings.nodeId()))
             .filter(id -> !witnesses.contains(id))
             .mapToInt(this::of)
-            .filter(other -> (shortOfRoom || witnesses.isLocal()) ? other > 0 : other > own)
+            .filter(other -> (diskLow || witnesses.isLocal()) ? other > 0 : other > own)
             .distinct()
             .count();
   }

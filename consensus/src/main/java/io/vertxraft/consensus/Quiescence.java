@@ -93,7 +93,7 @@ public final class Quiescence {
 
   /** A restarting node takes long to open its replicas, and each one then introduces itself. */
   private boolean mayRun(String peer) {
-    Introductions handshake = state.introductions();
+    Handshake handshake = state.handshake();
     return liveness.state(peer) != NodeLiveness.State.DOWN
         && (!liveness.isRestarting(peer) || handshake.isSkipped() || handshake.hasAnswered(peer));
   }

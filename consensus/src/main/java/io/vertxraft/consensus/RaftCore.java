@@ -6,7 +6,6 @@ import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
-import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.LogSample;
@@ -32,6 +31,7 @@ public final class RaftCore {
   private final CoreSettings settings;
   private final LogView log;
   private final MemberState state;
+  private final Admission admission;
 
   /** The group identity recorded in this member's directory; 0 if it is not known. */
   private final long groupId;
@@ -49,6 +49,7 @@ public final class RaftCore {
     this.log = recovery.log();
     this.groupId = recovery.groupId();
     this.state = new MemberState(this, settings, recovery, random, now);
+    this.admission = new Admission(state, groupId);
     settings.probe().stepped(Probe.Step.START, null, null, this);
   }
 
@@ -72,34 +73,27 @@ public final class RaftCore {
    * configuration may be outdated; replies count only if they come from members.
    */
   public void receive(String from, Origin origin, RaftMessage message, long now) {
-    if (from.equals(settings.nodeId())
-        || state.eligibility().isFenced()
-        || isForeign(from, origin)
-        || state.bootstrap().isBeforeImport(message)) {
-      return;
-    }
-    state.bootstrap().heard(from, origin, message, now);
-    if (!isHeard(from, message) || (!isAnswer(message) && isOfUnknownBootstrap(from, origin))) {
-      return;
-    }
-    if (state.histories().ignores(from, origin, message, now)) {
+    if (admission.screen(from, origin, message, now) != null) {
       return;
     }
     state.hears(origin);
     state.quiescence().received(message, now);
     if (message instanceof PreVoteRequest request) {
+      // A pre-vote changes no term (thesis 9.6).
       state.role().onPreVoteRequest(from, request, now);
     } else if (message instanceof PreVoteReply reply && reply.term() <= state.term()) {
       // Voters with a lower term count too: a member that rejoins with a higher term needs them.
       state.role().onPreVoteReply(from, reply, now);
     } else if (message.term() < state.term()) {
+      // Figure 2, step 1 of both receivers: a request of an earlier term is refused.
       answerStale(from, message);
-    } else if (message instanceof VoteRequest request && mustBeSilent(from, request, now)) {
+    } else if (message instanceof VoteRequest request && breaksLeasePromise(from, request, now)) {
       state.reached(Mark.VOTE_REFUSED_LEADER_ALIVE);
       state.effects().sendWhenDurable(from, new VoteReply(state.term(), false));
     } else {
+      // Figure 2, all servers: a later term makes this member a follower in that term.
       if (message.term() > state.term()) {
-        takeOverTerm(from, message.term(), now);
+        adoptTerm(from, message.term(), now);
       }
       state.role().receive(from, message, now);
     }
@@ -115,9 +109,7 @@ public final class RaftCore {
    * members are fixed to those in the options.
    */
   public boolean answers(String from) {
-    boolean membersMayChange =
-        state.bootstrap().awaitsFirstEntry() || log.memberships().inForce().isKnown();
-    return membersMayChange || configuration().isMember(from);
+    return admission.answers(from);
   }
 
   /**
@@ -125,25 +117,7 @@ public final class RaftCore {
    * for certain. Once it does, its owner compares the identities and drops foreign messages.
    */
   public boolean isForeign(String from, Origin origin) {
-    return origin.groupId() != 0
-        && !isIdentified()
-        && state.bootstrap().isOfOtherBootstrap(from, origin);
-  }
-
-  private boolean isIdentified() {
-    return groupId != 0 || log.memberships().hasCommitted(state.commitIndex());
-  }
-
-  /**
-   * Returns whether the sender has no group identity and is not a member of this group. If it
-   * campaigns or leads, it is bootstrapping another group, whose terms are irrelevant here.
-   */
-  private boolean isOfUnknownBootstrap(String from, Origin origin) {
-    if (origin.groupId() != 0 || state.introductions().incarnation() == 0 || !isIdentified()) {
-      return false;
-    }
-    MembershipEntry.Member member = log.memberships().inForce().member(from);
-    return member == null || !member.matches(origin.incarnation());
+    return admission.isForeign(from, origin);
   }
 
   /**
@@ -152,40 +126,16 @@ public final class RaftCore {
    */
   public boolean takesCommandsOf(String from, Origin origin) {
     return configuration().isMember(from)
-        && (!isOfUnknownBootstrap(from, origin)
+        && (!admission.isOfUnknownBootstrap(from, origin)
             || followers().stream()
                 .anyMatch(f -> f.nodeId().equals(from) && f.hasAnswered(origin.incarnation())));
-  }
-
-  private static boolean isAnswer(RaftMessage message) {
-    return message instanceof AppendEntriesReply
-        || message instanceof HeartbeatReply
-        || message instanceof VoteReply
-        || message instanceof PreVoteReply
-        || message instanceof InstallSnapshotReply;
-  }
-
-  private boolean isHeard(String from, RaftMessage message) {
-    // An empty node takes no part in a bootstrap by nodes outside its own member list.
-    boolean isCautious = state.bootstrap().awaitsFirstEntry() && isOfFounder(message);
-    return configuration().isMember(from) || (!isAnswer(message) && !isCautious && answers(from));
-  }
-
-  /**
-   * Returns whether the message comes from a candidate whose log holds no command: it is empty or
-   * has only the first entry.
-   */
-  private boolean isOfFounder(RaftMessage message) {
-    long first = state.bootstrap().startIndex() + 1;
-    return (message instanceof VoteRequest vote && vote.lastLogIndex() <= first)
-        || (message instanceof PreVoteRequest preVote && preVote.lastLogIndex() <= first);
   }
 
   /**
    * Adopts a higher term. A leader that learns it from a non-voter has no rival, and campaigns
    * again immediately.
    */
-  private void takeOverTerm(String from, long newTerm, long now) {
+  private void adoptTerm(String from, long newTerm, long now) {
     boolean leadsOn = isLeader() && !configuration().isVoter(from);
     if (isLeader()) {
       state.reached(leadsOn ? Mark.TERM_OF_LEARNER_TAKEN_OVER : Mark.LEADER_DEPOSED);
@@ -201,9 +151,9 @@ public final class RaftCore {
    * 6.4.1). The request's term is not adopted in that case. A vote that was already granted is
    * repeated.
    */
-  private boolean mustBeSilent(String from, VoteRequest request, long now) {
+  private boolean breaksLeasePromise(String from, VoteRequest request, long now) {
     boolean repeated = request.term() == state.term() && from.equals(state.votedFor());
-    return state.owesSilence(now) && !request.transfer() && !repeated;
+    return state.hasLeasePromise(now) && !request.transfer() && !repeated;
   }
 
   /**
@@ -246,7 +196,7 @@ public final class RaftCore {
   }
 
   /**
-   * Appends commands to the log if this member leads.
+   * Appends commands to the log if this member leads (figure 2, leaders).
    *
    * @param commands arrays from {@link EntryCodec#allocate} with type and payload in place; owned
    *     by the core from now on
@@ -266,10 +216,10 @@ public final class RaftCore {
   }
 
   /** Reports whether disk space is low. No entries are accepted while it is. */
-  public void roomChanged(boolean isShortOfRoom, long now) {
-    state.eligibility().shortOfRoom(isShortOfRoom);
-    if (state.eligibility().isShortOfRoom() && state.role() instanceof Leader leader) {
-      leader.transfer().makeWay(now);
+  public void roomChanged(boolean isDiskLow, long now) {
+    state.eligibility().diskLow(isDiskLow);
+    if (state.eligibility().isDiskLow() && state.role() instanceof Leader leader) {
+      leader.transfer().transferAway(now);
     }
   }
 
@@ -318,6 +268,10 @@ public final class RaftCore {
   /** Returns the time at which {@link #tick} is due, unless this member is quiescent. */
   public long deadline() {
     return state.role().deadline();
+  }
+
+  Admission admission() {
+    return admission;
   }
 
   /** Returns this member's id. */
@@ -393,7 +347,7 @@ public final class RaftCore {
    * The member is neither recovered nor repaired until the group has committed that index.
    */
   public void stateIncludes(long index) {
-    state.stateIncludes(index);
+    state.catchUp().stateIncludes(index);
   }
 
   /** Sets the newest versions that this member's state machine supports; leaders learn them. */
@@ -456,7 +410,7 @@ public final class RaftCore {
 
   /** Returns whether the entries up to {@code index} are all that a recovery has to apply. */
   public boolean isReplayedAt(long index) {
-    return state.isReplayedAt(index);
+    return state.catchUp().isReplayedAt(index);
   }
 
   /**
@@ -498,8 +452,8 @@ public final class RaftCore {
   }
 
   /** Returns the state of the startup handshake. */
-  public Introductions introductions() {
-    return state.introductions();
+  public Handshake handshake() {
+    return state.handshake();
   }
 
   /**

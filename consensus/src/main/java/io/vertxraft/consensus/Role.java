@@ -1,5 +1,6 @@
 package io.vertxraft.consensus;
 
+import io.vertxraft.consensus.compat.EarlierHistories;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.Configuration;
@@ -7,6 +8,7 @@ import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.InstallSnapshotReply;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.protocol.RaftMessage;
@@ -85,14 +87,14 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
   void onGone(String peer, long now) {}
 
   /** Called once after startup, when a quorum has answered the handshake. */
-  void onCompany(long now) {}
+  void onQuorumReachable(long now) {}
 
   /**
    * Enables fast campaigns in a leaderless group, and returns the wait before this member's.
    *
    * @param gone the previous leader, or null
    */
-  final long turn(String gone) {
+  final long campaignDelay(String gone) {
     Configuration voters = state.configuration();
     int before = campaignOrder().before(voters, state.nodeId(), gone);
     return state.waits().withoutLeader(state.eligibility().timeoutsToWait(voters), before);
@@ -102,9 +104,11 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
    * Returns when to campaign after a quorum has answered the handshake. The delay allows an
    * existing leader to be heard first.
    */
-  final long turnInCompany(long now) {
-    long heartbeats = state.introductions().isNew() ? 0 : 2 * state.settings().heartbeatNanos();
-    return now + Math.max(heartbeats, state.eligibility().silenceRemaining(now)) + turn(null);
+  final long firstCampaignAt(long now) {
+    long heartbeats = state.handshake().isNew() ? 0 : 2 * state.settings().heartbeatNanos();
+    return now
+        + Math.max(heartbeats, state.eligibility().promiseRemaining(now))
+        + campaignDelay(null);
   }
 
   final CampaignOrder campaignOrder() {
@@ -117,6 +121,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
   /** Called when all writes up to {@code seq} are durable. */
   void persisted(long seq, long now) {}
 
+  /** Figure 2, candidates: a message from the leader of the term ends the campaign. */
   void onAppendEntries(String from, AppendEntries message, long now) {
     state.reached(Mark.CANDIDATE_STEPPED_DOWN_TO_LEADER);
     state.becomeFollower(state.term(), from, "AppendEntries from " + from, now);
@@ -157,8 +162,8 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
    */
   final void onPreVoteRequest(String from, PreVoteRequest request, long now) {
     boolean upToDate =
-        state.isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage(), now);
-    boolean leaderIsAlive = state.owesSilence(now);
+        isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage(), now);
+    boolean leaderIsAlive = state.hasLeasePromise(now);
     boolean granted =
         request.term() > state.term()
             && upToDate
@@ -170,7 +175,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
       state.reached(Mark.PRE_VOTE_REFUSED_LEADER_ALIVE);
     } else if (!upToDate) {
       state.reached(Mark.PRE_VOTE_REFUSED_LOG_BEHIND);
-      state.eligibility().askedByOneBehind(now);
+      state.eligibility().askedByOutdatedCandidate(now);
     }
     if (granted) {
       preVoteGranted(from, now);
@@ -179,13 +184,14 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
   }
 
   /**
-   * Grants at most one vote per term, and only to a candidate whose log is at least as up to date
-   * (§5.2, §5.4.1). A repeated request of the same candidate gets the same answer.
+   * Figure 2, RequestVote, step 2: grants at most one vote per term, and only to a candidate whose
+   * log is at least as up to date (§5.2, §5.4.1). A repeated request of the same candidate gets the
+   * same answer.
    */
   void onVoteRequest(String from, VoteRequest request, long now) {
     boolean free = state.votedFor() == null || state.votedFor().equals(from);
     boolean upToDate =
-        state.isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage(), now);
+        isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage(), now);
     boolean ready =
         from.equals(state.votedFor()) || state.mayVote(request.term(), request.lastLogIndex(), now);
     boolean granted = free && upToDate && ready && !state.eligibility().isDamaged();
@@ -201,6 +207,23 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
       voteGranted(from, now);
     }
     state.effects().sendWhenDurable(from, new VoteReply(state.term(), granted));
+  }
+
+  /**
+   * Returns whether a log that ends with the given entry is at least as up to date as the local log
+   * (§5.4.1), and has the entries that are known to be committed or acknowledged.
+   */
+  private boolean isUpToDate(long lastLogTerm, long lastLogIndex, Lineage lineage, long now) {
+    LogView log = state.log();
+    boolean covers =
+        lastLogTerm > log.lastTerm()
+            || (lastLogTerm == log.lastTerm() && lastLogIndex >= log.lastIndex());
+    return covers
+        && state.handshake().isCoveredBy(lastLogTerm, lastLogIndex)
+        && state.handshake().isPreferred(lastLogTerm, lastLogIndex, now)
+        && state
+            .histories()
+            .areAllIn(EarlierHistories.ofCandidate(lineage, lastLogTerm, lastLogIndex), now);
   }
 
   /** Called when this member grants its vote to {@code candidate}. */

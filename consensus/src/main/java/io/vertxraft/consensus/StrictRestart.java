@@ -150,7 +150,7 @@ public final class StrictRestart {
 
   /** An empty directory that no reported configuration knows is new, and not rolled back. */
   private boolean mayHaveVoted() {
-    long incarnation = state.introductions().incarnation();
+    long incarnation = state.handshake().incarnation();
     return !wasEmpty
         || reports.values().stream()
             .map(IntroductionReply::members)
@@ -163,7 +163,7 @@ public final class StrictRestart {
 
   private static boolean covers(long lastTerm, long lastIndex, IntroductionReply report) {
     LogHistory theirs = EarlierHistories.of(report);
-    return Introductions.covers(lastTerm, lastIndex, theirs.lastTerm(), theirs.lastIndex());
+    return Handshake.covers(lastTerm, lastIndex, theirs.lastTerm(), theirs.lastIndex());
   }
 
   /**

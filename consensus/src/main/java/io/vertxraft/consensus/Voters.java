@@ -33,7 +33,7 @@ final class Voters {
 
   /** Returns whether the local member is a voter. */
   boolean countsSelf() {
-    return counts(state.nodeId(), state.introductions().incarnation());
+    return counts(state.nodeId(), state.handshake().incarnation());
   }
 
   /**

@@ -81,8 +81,7 @@ public final class Witnesses {
    */
   boolean accepts(InstallSnapshot offer) {
     return isLocal
-        ? offer.isForWitness()
-            && (offer.lastIndex() <= safeIndex || !state.introductions().isBehind())
+        ? offer.isForWitness() && (offer.lastIndex() <= safeIndex || !state.handshake().isBehind())
         : !offer.isForWitness();
   }
 

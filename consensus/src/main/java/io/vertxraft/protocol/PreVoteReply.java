@@ -8,4 +8,12 @@ package io.vertxraft.protocol;
  * @param granted whether the receiver would get the vote
  */
 public record PreVoteReply(long term, long campaignTerm, boolean granted)
-    implements Message.Immediate {}
+    implements Message.Immediate {
+  /**
+   * Returns the message with which a follower wakes its quiescent leader. Any message does that,
+   * and a refusal that nobody has asked for changes nothing else.
+   */
+  public static PreVoteReply wakeUp(long term) {
+    return new PreVoteReply(term, term, false);
+  }
+}

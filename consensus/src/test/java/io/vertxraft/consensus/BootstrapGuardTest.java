@@ -43,7 +43,7 @@ class BootstrapGuardTest {
 
   private void introduction(String from, Origin origin, boolean founded) {
     IntroductionReply reply = new IntroductionReply(1, founded, 0, 0, 0, false, LogSample.NONE);
-    n1.core.introductions().answered(from, origin, reply, n1.now);
+    n1.core.handshake().answered(from, origin, reply, n1.now);
     n1.endTurn();
   }
 

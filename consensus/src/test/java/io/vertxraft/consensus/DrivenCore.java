@@ -162,7 +162,7 @@ final class DrivenCore {
 
   /** Passes on a peer's reply to the latest request of the handshake. */
   void answerFrom(String peer, IntroductionReply reply) {
-    Introductions handshake = core.introductions();
+    Handshake handshake = core.handshake();
     handshake.answered(peer, originOf(peer), reply, handshake.strict().round(), now);
     endTurn();
   }

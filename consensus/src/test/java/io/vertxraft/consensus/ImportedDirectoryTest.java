@@ -42,7 +42,7 @@ class ImportedDirectoryTest {
             commitIndex,
             Math.min(1, commitIndex),
             List.of());
-    n1.core.introductions().answered(peer, origin, reply, n1.now);
+    n1.core.handshake().answered(peer, origin, reply, n1.now);
     n1.endTurn();
   }
 

@@ -61,7 +61,7 @@ class InvariantsTest {
         node -> node.core.loaded(new Effects.Load("n2", 1, 1, 1, 1), List.of(), node.now),
         node ->
             node.core
-                .introductions()
+                .handshake()
                 .answered(
                     "n2",
                     originOf("n2"),

@@ -225,7 +225,7 @@ class LeaderLeaseTest {
 
     n1.core.gone("n2", n1.now);
 
-    assertThat(n1.core.eligibility().silenceRemaining(n1.now))
+    assertThat(n1.core.eligibility().promiseRemaining(n1.now))
         .isEqualTo(leaseInUse ? TIMEOUT - 1 : 0);
     assertThat(n1.votesFor("n3", originOf("n3"), 5)).isEqualTo(!leaseInUse);
   }

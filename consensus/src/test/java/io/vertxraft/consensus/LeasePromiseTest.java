@@ -81,7 +81,7 @@ class LeasePromiseTest {
     n1.receive("n2", new Heartbeat(1, 0, 0, 0, 0, true));
     n1.core.gone("n2", n1.now);
 
-    assertThat(n1.core.eligibility().silenceRemaining(n1.now)).isEqualTo(5 * TIMEOUT);
+    assertThat(n1.core.eligibility().promiseRemaining(n1.now)).isEqualTo(5 * TIMEOUT);
     n1.pass(5 * TIMEOUT - 1);
     assertThat(n1.votesFor("n3", originOf("n3"), 5)).isFalse();
     n1.pass(1);
@@ -92,12 +92,12 @@ class LeasePromiseTest {
   void aPromiseOutlivesARestartEvenIfNoTermWasWritten() {
     n1.facts = new DurableFacts(0, TIMEOUT, false);
 
-    assertThat(n1.startEmpty().core.eligibility().silenceRemaining(n1.now)).isEqualTo(TIMEOUT);
+    assertThat(n1.startEmpty().core.eligibility().promiseRemaining(n1.now)).isEqualTo(TIMEOUT);
   }
 
   @Test
   void aNewDirectoryOwesNoPromise() {
-    assertThat(n1.startEmpty().core.eligibility().silenceRemaining(n1.now)).isZero();
+    assertThat(n1.startEmpty().core.eligibility().promiseRemaining(n1.now)).isZero();
   }
 
   @Test

@@ -38,7 +38,7 @@ class StrictRestartTest {
   }
 
   private StrictRestart strict() {
-    return n1.core.introductions().strict();
+    return n1.core.handshake().strict();
   }
 
   private void answer(long lastIndex, String... peers) {
@@ -77,7 +77,7 @@ class StrictRestartTest {
     start(THREE);
     answer(5, "n2", "n3");
     n1.core
-        .introductions()
+        .handshake()
         .answered("n3", originOf("n3"), report(1, false, log(5), members), 0, n1.now);
     answer(5, "n2");
     assertThat(strict().awaited()).containsExactly("n3");
@@ -107,7 +107,7 @@ class StrictRestartTest {
     answer(5, "n2", "n3");
     n1.pass(TIMEOUT);
     answer(5, "n4");
-    long fence = n1.core.introductions().request(1, "n2", true).minTerm();
+    long fence = n1.core.handshake().request(1, "n2", true).minTerm();
     assertThat(fence).isEqualTo(n1.core.term()).isGreaterThan(1_000);
 
     answer(5, "n2", "n3");
@@ -138,7 +138,7 @@ class StrictRestartTest {
   void aPeerAnswersOnlyOnceTheRequestedTermIsDurable() {
     n1.slowDisk = true;
     n1.start(log(5).lineage(), 5, FIVE);
-    Introductions handshake = n1.core.introductions();
+    Handshake handshake = n1.core.handshake();
     IntroductionRequest request =
         new IntroductionRequest(
             1, true, 0, false, MembershipEntry.UNKNOWN, List.of(), log(5), 1_001, false);

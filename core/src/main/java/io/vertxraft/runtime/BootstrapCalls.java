@@ -247,7 +247,7 @@ final class BootstrapCalls {
                   "the initial members are %s on %s, but %s on the caller: give all nodes the same list",
                   members, core.nodeId(), request.getString(MEMBERS))));
     }
-    long incarnation = core.introductions().incarnation();
+    long incarnation = core.handshake().incarnation();
     if (incarnation == 0) {
       return Future.failedFuture(
           refused(
@@ -267,7 +267,7 @@ final class BootstrapCalls {
     return format(
         "%s %s: start the members that have data. To create a new group instead, stop all initial members and move their directories away",
         parts.core().nodeId(),
-        parts.core().introductions().isNew()
+        parts.core().handshake().isNew()
             ? "is empty, but has learned that its group exists"
             : "holds entries of a group");
   }

@@ -74,7 +74,7 @@ final class MemberRole {
         || self.arrival() == MembershipEntry.Arrival.NEW) {
       return null;
     }
-    return isCurrent || self.incarnation() == core.introductions().incarnation()
+    return isCurrent || self.incarnation() == core.handshake().incarnation()
         ? mismatch(
             core.nodeId(),
             isWitness,

@@ -267,7 +267,7 @@ final class NodeLifecycle {
     }
     stage = Stage.RUNNING;
     if (isNew) {
-      member.core().introductions().skip();
+      member.core().handshake().skip();
     }
     member.start(endpoint);
     if (stage == Stage.RUNNING) {

@@ -79,7 +79,7 @@ final class ViewPublisher {
 
   /** A corrupt log concerns only its own replica. */
   private boolean isBehind() {
-    return core.introductions().isBehind() && !core.eligibility().isDamaged();
+    return core.handshake().isBehind() && !core.eligibility().isDamaged();
   }
 
   /** Publishes any change, including the progress of replication. */

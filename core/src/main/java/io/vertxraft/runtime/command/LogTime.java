@@ -70,7 +70,7 @@ public final class LogTime {
   public long nowMs() {
     boolean serves =
         core.isReady()
-            && !core.eligibility().isShortOfRoom()
+            && !core.eligibility().isDiskLow()
             && !core.eligibility().isIsolated()
             && !lacksWitness();
     // A quiescent leader reads the clock rarely; its host subtracts the pauses instead.

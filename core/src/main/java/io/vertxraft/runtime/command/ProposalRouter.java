@@ -226,7 +226,7 @@ public final class ProposalRouter {
     Rejected tooLarge = EntrySizeCheck.refusal(proposal.bytes + flagsBytes, endpoint);
     if (tooLarge != null) {
       proposals.fail(proposal, tooLarge);
-    } else if (core.eligibility().isShortOfRoom()) {
+    } else if (core.eligibility().isDiskLow()) {
       proposals.fail(
           proposal, new Rejected(Rejected.Reason.STORAGE_FULL, storage.room().reason(), null));
     } else if (core.eligibility().isIsolated()

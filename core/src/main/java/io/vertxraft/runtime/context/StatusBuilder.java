@@ -64,7 +64,7 @@ public final class StatusBuilder {
         .setRecovering(!core.isRecovered())
         .setLeaderLease(lease(core.leadership().lease(now), now))
         .setTransferTarget(core.leadership().transferTarget())
-        .setSilenceMs(millis(core.eligibility().silenceRemaining(now)))
+        .setSilenceMs(millis(core.eligibility().promiseRemaining(now)))
         .setQuiescent(core.quiescence().isQuiescent())
         .setElectionDueMs(
             core.isLeader() || core.quiescence().isQuiescent()

@@ -163,7 +163,7 @@ public final class ReplicaChecks {
       if (isDue
           && isAffordable()
           && !core.leadership().holdsProposals()
-          && !core.eligibility().isShortOfRoom()
+          && !core.eligibility().isDiskLow()
           && core.leadership().fullWitness(parts.scheduler().nanoTime()) == null) {
         // Past the limits on proposals, so that an overloaded group is checked too.
         parts.host().step(raft -> raft.propose(List.of(ReplicaCheckEntry.PLAIN.toEntry())));

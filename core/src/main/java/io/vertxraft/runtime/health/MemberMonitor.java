@@ -133,7 +133,7 @@ final class MemberMonitor {
   boolean isOlder(String member) {
     return contacts.heardAgeMs(member, scheduler.nanoTime()) >= 0
         && EarlierMembers.lacksIncarnation(
-            core.introductions().incarnation(), contacts.incarnation(member));
+            core.handshake().incarnation(), contacts.incarnation(member));
   }
 
   /**
@@ -320,21 +320,21 @@ final class MemberMonitor {
   }
 
   private String whyNobodyLeads(long now) {
-    if (core.introductions().isNew() && core.bootstrap().knowsOfGroup()) {
+    if (core.handshake().isNew() && core.bootstrap().knowsOfGroup()) {
       return format(
           "the storage of %s is empty, and it has learned that its group exists, so it waits for that"
               + " group's leader: start the members that have data, and add %1$s if it was removed. To create a"
               + " new group instead, stop all initial members and move their directories away",
           core.nodeId());
     }
-    if (core.introductions().isNew() && options.getBootstrap() == Bootstrap.NEVER) {
+    if (core.handshake().isNew() && options.getBootstrap() == Bootstrap.NEVER) {
       return format(
           "the storage of %s is empty and the option bootstrap is never, so it waits for the leader of"
               + " an existing group: start the members that have data, or create a new group with"
               + " `raftctl bootstrap`",
           core.nodeId());
     }
-    StrictRestart strict = core.introductions().strict();
+    StrictRestart strict = core.handshake().strict();
     if (strict.isWaiting()) {
       return format(
           "restartCheck is STRICT, so %s waits for %s of %s: start or connect them. If they are lost,"
@@ -410,7 +410,7 @@ final class MemberMonitor {
       String id = member.getNodeId();
       boolean forgot =
           id.equals(core.nodeId())
-              ? core.introductions().hasForgotten()
+              ? core.handshake().hasForgotten()
               : !membership.counts(id, contacts.incarnation(id));
       MembershipEntry.Member listed = membership.member(id);
       if (forgot && (listed == null || listed.votesOrIsToVote())) {
@@ -573,12 +573,11 @@ final class MemberMonitor {
 
   private void lookAtDirectory(long now) {
     boolean hasForgotten =
-        core.introductions().hasForgotten()
-            && CurrentMembers.state(options, core) != NodeState.WAITING;
+        core.handshake().hasForgotten() && CurrentMembers.state(options, core) != NodeState.WAITING;
     // On its first start, a member may learn of its group just before it receives an entry.
     looksWhileForgotten = hasForgotten ? Math.min(looksWhileForgotten + 1, LOOKS_WHILE_EMPTY) : 0;
     boolean isSure =
-        hasForgotten && (looksWhileForgotten == LOOKS_WHILE_EMPTY || !core.introductions().isNew());
+        hasForgotten && (looksWhileForgotten == LOOKS_WHILE_EMPTY || !core.handshake().isNew());
     if (isSure) {
       alarms.raise(
           RaftAlarm.DISK_FORGOT,
@@ -597,7 +596,7 @@ final class MemberMonitor {
 
   private void lookAtBindings(long now) {
     boolean isUnbound =
-        core.introductions().incarnation() != 0
+        core.handshake().incarnation() != 0
             && !core.bootstrap().awaitsFirstEntry()
             // A node that has joined later is only replaying the entries of such a time.
             && !core.bootstrap().knowsOfGroup()

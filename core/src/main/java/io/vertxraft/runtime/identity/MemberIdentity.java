@@ -59,7 +59,7 @@ public final class MemberIdentity {
   public void start(Transport.Endpoint newEndpoint) {
     endpoint = newEndpoint;
     if (!endpoint.announce(origin)) {
-      core.introductions().doWithoutIncarnations();
+      core.handshake().doWithoutIncarnations();
     }
     if (origin.groupId() != 0 && origin.groupId() != storage.groupIdentity()) {
       remember(origin.groupId());

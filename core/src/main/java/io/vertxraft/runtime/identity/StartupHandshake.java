@@ -126,9 +126,9 @@ public final class StartupHandshake {
   public void start(Transport.Endpoint newEndpoint, PeerCalls newPeerCalls) {
     endpoint = newEndpoint;
     peerCalls = newPeerCalls;
-    compares = core.introductions().incarnation() != 0 && core.log().lastIndex() > 0;
-    compares &= !core.introductions().isSkipped();
-    if (core.introductions().incarnation() != 0) {
+    compares = core.handshake().incarnation() != 0 && core.log().lastIndex() > 0;
+    compares &= !core.handshake().isSkipped();
+    if (core.handshake().incarnation() != 0) {
       // Allow for a connection attempt that fails just before this node listens, and for the
       // heartbeat that follows the next attempt.
       long heartbeat = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
@@ -142,13 +142,13 @@ public final class StartupHandshake {
   }
 
   private void requireStrictCheck() {
-    if (core.introductions().incarnation() == 0) {
+    if (core.handshake().incarnation() == 0) {
       throw new IllegalStateException(
           "restartCheck is STRICT, but the storage or the transport does not support incarnations:"
               + " use one that does, or set restartCheck to BEST_EFFORT");
     }
-    if (!core.introductions().isSkipped()) {
-      core.introductions().strict().require();
+    if (!core.handshake().isSkipped()) {
+      core.handshake().strict().require();
     }
   }
 
@@ -184,20 +184,20 @@ public final class StartupHandshake {
       done.tryComplete();
     }
     completeIfOver(now);
-    boolean areOver = core.introductions().areOver(now);
+    boolean areOver = core.handshake().areOver(now);
     // Keep querying late peers for as long as that may help to elect a leader.
     boolean needsLatePeers = compares && core.leaderId() == null;
     List<String> late =
         core.configuration().members().stream()
             .filter(id -> !id.equals(core.nodeId()))
-            .filter(id -> !areOver || (needsLatePeers && !core.introductions().hasAnswered(id)))
+            .filter(id -> !areOver || (needsLatePeers && !core.handshake().hasAnswered(id)))
             .toList();
     boolean awaitsEntries = !core.histories().awaited().isEmpty();
-    boolean waits = core.introductions().strict().isWaiting() || awaitsEntries;
+    boolean waits = core.handshake().strict().isWaiting() || awaitsEntries;
     if (stopped || (areOver && late.isEmpty() && !waits)) {
       return;
     }
-    parts.host().step(raft -> raft.introductions().lookAround(now));
+    parts.host().step(raft -> raft.handshake().lookAround(now));
     Set<String> asked = new TreeSet<>(areOver && waitsForLatePeers() ? List.of() : late);
     if (areOver && asked.isEmpty() && !waits) {
       return;
@@ -210,7 +210,7 @@ public final class StartupHandshake {
     }
     asked.forEach(member -> ask(member, now));
     boolean polls =
-        core.introductions().isOver(now)
+        core.handshake().isOver(now)
             && (core.bootstrap().awaitsFirstEntry()
                 ? !core.bootstrap().isListening(now)
                 : waitsForLatePeers());
@@ -241,22 +241,22 @@ public final class StartupHandshake {
 
   /** Returns the voters that the strict check waits for, and whose addresses the log has. */
   private List<String> awaitedMembers() {
-    return core.introductions().strict().awaited().stream()
+    return core.handshake().strict().awaited().stream()
         .filter(core.configuration()::isMember)
         .toList();
   }
 
   private void ask(String member, long now) {
     askedAt.put(member, now);
-    int round = core.introductions().strict().round();
+    int round = core.handshake().strict().round();
     peerCalls
-        .introduce(member, id -> core.introductions().request(id, member, core.isFounded()))
+        .introduce(member, id -> core.handshake().request(id, member, core.isFounded()))
         .onSuccess(answer -> answered(member, round, answer));
   }
 
   private void answered(String member, int round, IntroductionReply answer) {
     if (identity.origin().groupId() == 0
-        && !core.introductions().isNew()
+        && !core.handshake().isNew()
         && answer.ancestry().leftBehind(0)) {
       // Both belong to a group that an earlier version bootstrapped without an identity.
       leftBehind(member, answer.ancestry());
@@ -264,9 +264,9 @@ public final class StartupHandshake {
     }
     long now = parts.scheduler().nanoTime();
     Origin origin = origins.getOrDefault(member, Origin.NONE);
-    StrictRestart strict = core.introductions().strict();
+    StrictRestart strict = core.handshake().strict();
     int before = strict.round();
-    parts.host().step(raft -> raft.introductions().answered(member, origin, answer, round, now));
+    parts.host().step(raft -> raft.handshake().answered(member, origin, answer, round, now));
     otherElectorates.remove(member);
     laterElectorates.remove(member);
     if (core.histories().conflictsWith(member)) {
@@ -317,7 +317,7 @@ public final class StartupHandshake {
 
   /** Completes the handshake if it is over, unless the member is about to fail its start. */
   private void completeIfOver(long now) {
-    if (!isEnding && core.introductions().isOver(now) && !isAboutToLeadAlone(now)) {
+    if (!isEnding && core.handshake().isOver(now) && !isAboutToLeadAlone(now)) {
       done.tryComplete();
     }
   }
@@ -327,7 +327,7 @@ public final class StartupHandshake {
   /** Compares the log of a starting peer, and answers with what this member knows of it. */
   public void answer(String from, Origin sender, IntroductionRequest request) {
     long now = parts.scheduler().nanoTime();
-    parts.host().step(raft -> raft.introductions().requested(from, sender, request, now));
+    parts.host().step(raft -> raft.handshake().requested(from, sender, request, now));
     successors.remove(from);
     // Without a history in the request, only a reply shows whether a conflict has begun or ended.
     boolean isUnclear =
@@ -335,12 +335,12 @@ public final class StartupHandshake {
             && request.contradicts() != core.histories().conflictsWith(from);
     boolean isLate =
         waitsForLatePeers()
-            && !core.introductions().hasAnswered(from)
+            && !core.handshake().hasAnswered(from)
             && !core.histories().conflictsWith(from);
     if ((isUnclear || isLate) && core.configuration().isMember(from) && isDue(from)) {
       ask(from, now);
     }
-    if (core.introductions().mayAnswer(request)) {
+    if (core.handshake().mayAnswer(request)) {
       endpoint.send(from, core.introduce(request.requestId(), from, sender.incarnation()));
     }
   }
@@ -361,7 +361,7 @@ public final class StartupHandshake {
       conflictHeardAt.put(from, parts.scheduler().nanoTime());
     }
     if (!(message instanceof RaftMessage)) {
-      if (identity.origin().groupId() == 0 || core.introductions().isNew()) {
+      if (identity.origin().groupId() == 0 || core.handshake().isNew()) {
         boolean founded = message instanceof IntroductionRequest request && request.founded();
         long now = parts.scheduler().nanoTime();
         parts.host().step(raft -> raft.bootstrap().heard(from, sender, founded, now));

@@ -123,7 +123,7 @@ class ReadinessTest {
     group.until(() -> group.node("n2").core().isRecovered());
     group.await(group.node("n1").transferLeadership("n2"));
     long now = group.directory("n2").scheduler.nanoTime();
-    assertThat(group.node("n2").core().introductions().isOver(now)).isFalse();
+    assertThat(group.node("n2").core().handshake().isOver(now)).isFalse();
 
     assertThat(group.increment("n3")).isEqualTo(1);
   }

@@ -119,7 +119,7 @@ class DirectoryStoriesTest {
     n1.machine().disk().restore(old);
     cluster.boot(n1);
     until(
-        () -> n1.isRunning() && n1.runtime().core().introductions().hasAnswered("n2"),
+        () -> n1.isRunning() && n1.runtime().core().handshake().hasAnswered("n2"),
         "n2 has told n1");
     cluster.network().isolate("n2");
     cluster.boot(n3);

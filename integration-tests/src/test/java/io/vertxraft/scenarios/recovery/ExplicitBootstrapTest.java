@@ -116,7 +116,7 @@ class ExplicitBootstrapTest {
 
     MembershipEntry first = n(size).runtime().core().log().memberships().at(1);
     for (SimNode node : cluster.nodes()) {
-      long incarnation = node.runtime().core().introductions().incarnation();
+      long incarnation = node.runtime().core().handshake().incarnation();
       assertThat(first.member(node.nodeId()).incarnation()).isEqualTo(incarnation);
     }
     assertWorks();

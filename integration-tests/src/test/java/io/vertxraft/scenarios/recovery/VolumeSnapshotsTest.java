@@ -157,7 +157,7 @@ class VolumeSnapshotsTest {
                 .allMatch(
                     id ->
                         node(id).isRunning()
-                            && node(id).runtime().core().introductions().hasAnswered("n1")),
+                            && node(id).runtime().core().handshake().hasAnswered("n1")),
         "n1 has answered");
     cluster.network().isolate("n1");
     cluster.run(20 * T);

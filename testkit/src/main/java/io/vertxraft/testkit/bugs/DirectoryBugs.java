@@ -18,7 +18,7 @@ final class DirectoryBugs {
 
   private static final SourceEdit NO_FLOOR =
       consensus(
-          "Introductions",
+          "Handshake",
           "return lastTerm > term || (lastTerm == term && lastIndex >= index);",
           "return true;");
 
@@ -196,7 +196,7 @@ final class DirectoryBugs {
     n1.machine().disk().restore(copy);
     cluster.boot(n1);
     cluster.runUntil(
-        () -> n1.isRunning() && n1.runtime().core().introductions().hasAnswered("n2"), PATIENCE_MS);
+        () -> n1.isRunning() && n1.runtime().core().handshake().hasAnswered("n2"), PATIENCE_MS);
     cluster.network().isolate("n2");
     cluster.boot(cluster.node("n3"));
     cluster.run(PATIENCE_MS);

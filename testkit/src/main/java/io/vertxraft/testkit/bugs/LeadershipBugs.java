@@ -22,7 +22,7 @@ final class LeadershipBugs {
           List.of(
               consensus(
                   "RaftCore",
-                  "takeOverTerm(from, message.term(), now);",
+                  "adoptTerm(from, message.term(), now);",
                   """
                     if (isLeader()) {
                               state.raiseTerm(message.term());
@@ -72,7 +72,7 @@ final class LeadershipBugs {
               consensus("Role", "            && !leaderIsAlive\n", ""),
               consensus(
                   "RaftCore",
-                  "return state.owesSilence(now) && !request.transfer() && !repeated;",
+                  "return state.hasLeasePromise(now) && !request.transfer() && !repeated;",
                   "return false;")),
           LeadershipBugs::oneMemberIsCutOffTheLeaderOnly,
           "I10");

@@ -36,8 +36,8 @@ final class LeaseBugs {
           List.of(
               consensus(
                   "MemberState",
-                  "eligibility.promiseSilenceUntil(now - recovery.idleNanos() + promised);",
-                  "eligibility.endSilence();")),
+                  "eligibility.promiseLeaseUntil(now - recovery.idleNanos() + promised);",
+                  "eligibility.releaseLeader();")),
           LeaseBugs::allButALeaderWithLeaseStartAgain,
           "I10");
 

@@ -136,7 +136,9 @@ final class MembershipBugs {
           "learner-never-campaigns",
           "classic",
           "A learner that alone has the latest log blocks the members that need its vote.",
-          List.of(consensus("MemberState", "&& eligibility.isAskedInVain(now)", "&& false")),
+          List.of(
+              consensus(
+                  "MemberState", "&& eligibility.isAskedByOutdatedCandidate(now)", "&& false")),
           MembershipBugs::onlyTheLearnerHasTheNewestLog,
           Stories.LIVENESS);
 
@@ -160,11 +162,13 @@ final class MembershipBugs {
           "A member follows only leaders that are in its own, outdated configuration.",
           List.of(
               consensus(
-                  "RaftCore", "(!isAnswer(message) && !isCautious && answers(from))", "false"),
+                  "Admission",
+                  "!isReply(message) && !isOutsideBootstrap && answers(from)",
+                  "false"),
               consensus(
-                  "RaftCore",
-                  "return membersMayChange || configuration().isMember(from);",
-                  "return configuration().isMember(from);")),
+                  "Admission",
+                  "return membersMayChange || state.configuration().isMember(from);",
+                  "return state.configuration().isMember(from);")),
           MembershipBugs::aMemberSleepsWhileAllOthersAreReplaced,
           Stories.LIVENESS);
 

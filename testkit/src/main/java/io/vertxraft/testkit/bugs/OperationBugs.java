@@ -51,9 +51,9 @@ final class OperationBugs {
           "A restarted member is ready only when it has applied the newest commit index.",
           List.of(
               consensus(
-                  "MemberState",
-                  "if (recoveryIndex == 0 && hasCommitted()) {",
-                  "if ((recoveryIndex == 0 || appliedIndex < recoveryIndex) && hasCommitted()) {")),
+                  "CatchUp",
+                  "recoveryIndex == 0 &&",
+                  "(recoveryIndex == 0 || state.appliedIndex() < recoveryIndex) &&")),
           () -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, 200, "n1")),
           "L6");
 
@@ -64,12 +64,12 @@ final class OperationBugs {
           "A member that meets its leader late takes a capped commit index for the leader's.",
           List.of(
               consensus(
-                  "Introductions",
-                  "state.peerHasCommitted(reply.commitIndex(), reply.term());",
-                  "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex(), reply.term());"),
+                  "Handshake",
+                  "state.catchUp().peerHasCommitted(reply.commitIndex(), reply.term());",
+                  "state.catchUp().peerHasCommitted(wasOver ? 0 : reply.commitIndex(), reply.term());"),
               consensus(
                   "Follower",
-                  "state.peerHasCommitted(message.leaderCommit(), message.term());",
+                  "state.catchUp().peerHasCommitted(message.leaderCommit(), message.term());",
                   "")),
           () ->
               play(

@@ -11,15 +11,6 @@ import java.util.List;
 /** Bugs of followers: what they append, remove, confirm, and take for committed. */
 @SuppressWarnings("deprecation")
 final class ReplicationBugs {
-  private static final String PREV_CHECK =
-      """
-          if (prev >= log.firstIndex() - 1
-              && !log.matches(prev, message.prevLogTerm(), message.prevLogTermId())) {
-            refuseConflict(from, prev, message.prevLogTerm());
-            return;
-          }
-      """;
-
   private static final PlantedBug HEARTBEAT_COMMITS_UNPROVEN_ENTRIES =
       new PlantedBug(
           "heartbeat-commits-unproven-entries",
@@ -46,7 +37,7 @@ final class ReplicationBugs {
               consensus(
                   "Follower",
                   "commitTo(Math.min(message.leaderCommit(), verifiedIndex));",
-                  "commitTo(Math.min(message.leaderCommit(), log.lastIndex()));")),
+                  "commitTo(Math.min(message.leaderCommit(), state.log().lastIndex()));")),
           ReplicationBugs::anOldLeaderIsProbed,
           "I7");
 
@@ -59,8 +50,8 @@ final class ReplicationBugs {
           List.of(
               consensus(
                   "Follower",
-                  "AppendEntriesReply.accepted(state.term(), Math.min(verifiedIndex, limit))",
-                  "AppendEntriesReply.accepted(state.term(), log.lastIndex())")),
+                  "AppendEntriesReply.accepted(state.term(), acknowledgedIndex(message))",
+                  "AppendEntriesReply.accepted(state.term(), state.log().lastIndex())")),
           ReplicationBugs::anOldLeaderAnswersAProbeBeforeACommit,
           "I7");
 
@@ -69,7 +60,11 @@ final class ReplicationBugs {
           "append-without-previous-check",
           "classic",
           "A follower appends entries without checking the previous entry.",
-          List.of(consensus("Follower", PREV_CHECK, "")),
+          List.of(
+              consensus(
+                  "Follower",
+                  "&& log.matches(prev, message.prevLogTerm(), message.prevLogTermId())",
+                  "")),
           ReplicationBugs::aLeaderBelievesAFollowerToBeEqual,
           "I4");
 
@@ -80,11 +75,10 @@ final class ReplicationBugs {
           "A follower truncates its log at every received entry, even one that it"
               + " already holds.",
           List.of(
-              consensus(
-                  "Follower", "|| log.matches(entry.index(), entry.term(), entry.termId())", ""),
+              consensus("Follower", "|| log.matches(index, entry.term(), entry.termId())", ""),
               consensus(
                   "Follower",
-                  "entry.index() > Math.max(state.histories().markIndex(), verifiedIndex),",
+                  "index > Math.max(state.histories().markIndex(), verifiedIndex),",
                   "true,")),
           ReplicationBugs::anAppendIsRepeatedAfterALaterOne,
           "R-16");

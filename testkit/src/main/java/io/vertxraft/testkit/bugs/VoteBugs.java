@@ -18,7 +18,7 @@ final class VoteBugs {
           "vote-without-log-check",
           "classic",
           "Votes and pre-votes go to candidates whose log is behind.",
-          List.of(consensus("MemberState", "return covers\n", "return true || covers\n")),
+          List.of(consensus("Role", "return covers\n", "return true || covers\n")),
           VoteBugs::aMemberThatMissedACommitCampaigns,
           "I5");
 
@@ -29,7 +29,7 @@ final class VoteBugs {
           "Voters compare the length of logs and not the term of their last entries.",
           List.of(
               consensus(
-                  "MemberState",
+                  "Role",
                   "        lastLogTerm > log.lastTerm()\n            ||",
                   "        lastLogIndex >= log.lastIndex()\n            ||")),
           VoteBugs::aLongLogOfAnOldTermCampaigns,
@@ -124,9 +124,9 @@ long given = 1 + votes.values().stream().filter(vote -> vote).count();
           "A candidate counts its own vote before it is on disk, and so leads a term twice.",
           List.of(
               consensus(
-                  "MemberState",
-                  "    next.start(transfer);\n",
-                  "    next.start(transfer);\n    next.persisted(Long.MAX_VALUE, now);\n")),
+                  "Candidate",
+                  "candidate.requestVotes(transfer);",
+                  "candidate.requestVotes(transfer);\n    candidate.persisted(Long.MAX_VALUE, now);")),
           VoteBugs::aLoneVoterLosesPowerRightAfterItsElection,
           "I1");
 

@@ -54,8 +54,8 @@ final class WitnessBugs {
           List.of(
               consensus(
                   "MemberState",
-                  "if (!introductions.hasAll()",
-                  "if (witnesses.isLocal() || !introductions.hasAll()")),
+                  "if (!handshake.hasAll()",
+                  "if (witnesses.isLocal() || !handshake.hasAll()")),
           WitnessBugs::onlyTheWitnessIsUpToDate,
           "L2");
 

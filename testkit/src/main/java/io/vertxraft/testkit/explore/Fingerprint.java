@@ -43,15 +43,13 @@ final class Fingerprint {
   static final Set<String> REPORTED =
       Set.of(
           "MemberState.electionsStarted",
-          "MemberState.recoveryIndex",
-          "MemberState.catchUpIndex",
-          "MemberState.catchUpTerm",
-          "MemberState.keptIndex",
+          "MemberState.catchUp",
+          "RaftCore.admission",
           "MemberState.commitTold",
           "MemberState.firstWonTerm",
           "Follower.knowsLeaderCommit",
           "Follower.knowsOfferedCommit",
-          "MemberState.introductions",
+          "MemberState.handshake",
           "MemberState.heldEntries",
           "MemberState.histories",
           "MemberState.receiveWindow",

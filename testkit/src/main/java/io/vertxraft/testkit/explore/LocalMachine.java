@@ -198,7 +198,7 @@ final class LocalMachine {
 
   /** Returns whether the member refuses votes because it may have heard a leader lately. */
   boolean contactIsFresh() {
-    return !core.isLeader() && core.eligibility().silenceRemaining(now) > 0;
+    return !core.isLeader() && core.eligibility().promiseRemaining(now) > 0;
   }
 
   private boolean completeWrite() {

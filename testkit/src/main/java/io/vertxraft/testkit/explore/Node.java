@@ -360,8 +360,8 @@ final class Node implements Probe {
   private boolean askPeers() {
     boolean isEmpty = disk.entries().isEmpty();
     for (String peer : core.configuration().members()) {
-      if (!peer.equals(id) && (isEmpty || !core.introductions().hasAnswered(peer))) {
-        send(peer, core.introductions().request(1, peer, core.isFounded()));
+      if (!peer.equals(id) && (isEmpty || !core.handshake().hasAnswered(peer))) {
+        send(peer, core.handshake().request(1, peer, core.isFounded()));
       }
     }
     return !sent.isEmpty();
@@ -410,9 +410,9 @@ final class Node implements Probe {
       return;
     }
     if (message instanceof IntroductionReply reply) {
-      core.introductions().answered(from, sender, reply, now);
+      core.handshake().answered(from, sender, reply, now);
     } else {
-      core.introductions().requested(from, sender, (IntroductionRequest) message, now);
+      core.handshake().requested(from, sender, (IntroductionRequest) message, now);
       send(from, core.introduce(1, from, sender.incarnation()));
     }
   }
@@ -498,7 +498,7 @@ final class Node implements Probe {
 
   /** Returns whether the node refuses votes because it may have heard a leader recently. */
   private boolean hasRecentContact() {
-    return !core.isLeader() && core.eligibility().silenceRemaining(now) > 0;
+    return !core.isLeader() && core.eligibility().promiseRemaining(now) > 0;
   }
 
   /** Returns the fingerprint of everything that the future of the node depends on. */

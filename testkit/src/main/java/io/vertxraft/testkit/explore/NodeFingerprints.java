@@ -34,11 +34,11 @@ final class NodeFingerprints {
           // These only decide when a timer is due, and here it is always due.
           "Follower.timeoutsPassed",
           "Follower.isLeaderless",
-          "Introductions.hasCompany",
+          "Handshake.isQuorumReachable",
           // Only reports of two histories are ever dropped for their age.
           "Report.heardAt",
-          "ElectionWaits.promptCampaigns",
-          "PreCandidate.takesTurns",
+          "ElectionWaits.earlyCampaigns",
+          "PreCandidate.campaignsInOrder",
           // The fingerprint holds whether the promise is still in force.
           "Eligibility.promise",
           // One message is in flight per follower.
@@ -57,7 +57,7 @@ final class NodeFingerprints {
   /** Fields of {@link Fingerprint#REPORTED} that affect behaviour when members can change. */
   static final Set<String> INCLUDED =
       Set.of(
-          "MemberState.introductions",
+          "MemberState.handshake",
           "MemberState.histories",
           "MemberState.bootstrap",
           "Leader.membership",
@@ -127,7 +127,7 @@ final class NodeFingerprints {
     boolean isEmpty = core.bootstrap().awaitsFirstEntry();
     boolean joins = inForce.members().stream().anyMatch(MembershipEntry.Member::mustCatchUp);
     boolean isStable = inForce.members().stream().allMatch(NodeFingerprints::isSettled);
-    boolean counts = inForce.counts(core.nodeId(), core.introductions().incarnation());
+    boolean counts = inForce.counts(core.nodeId(), core.handshake().incarnation());
     int kind = (isEmpty ? 1 : 0) | (isStable ? 2 : 0) | (counts ? 4 : 0) | (isInRound ? 8 : 0);
     kind |= joins ? 16 : 0;
     if (fingerprints[kind] == null) {

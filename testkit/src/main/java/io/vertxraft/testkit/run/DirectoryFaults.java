@@ -258,8 +258,7 @@ final class DirectoryFaults {
     boolean isTold =
         cluster.runUntil(
             () ->
-                node.isRunning()
-                    && node.runtime().core().introductions().hasAnswered(leader.nodeId()),
+                node.isRunning() && node.runtime().core().handshake().hasAnswered(leader.nodeId()),
             options.getElectionTimeoutMs() / 2);
     if (isTold) {
       cluster.world().loop().reached(WorldMark.OLDER_COPY_TOLD);

@@ -557,7 +557,7 @@ public final class SimNode implements NodeProbe {
   }
 
   @Override
-  public boolean isShortOfRoom() {
+  public boolean isDiskLow() {
     return machine.disk().room().low();
   }
 

@@ -53,7 +53,7 @@ final class VoteAnswers implements Probe {
     // After a restart, it may have learned that its log was longer, or lacks committed entries.
     return covers
         && core.histories().awaited().isEmpty()
-        && core.introductions().isCoveredBy(request.lastLogTerm(), request.lastLogIndex());
+        && core.handshake().isCoveredBy(request.lastLogTerm(), request.lastLogIndex());
   }
 
   @Override

@@ -59,7 +59,7 @@ enum Mutation {
       consensus(
           "BootstrapGuard.java",
           "return isWilling() && !isListening(now);",
-          "return isWilling() || state.introductions().isOver(now);")),
+          "return isWilling() || state.handshake().isOver(now);")),
   RESTORED_WITHOUT_IDENTITY(
       consensus("BootstrapGuard.java", "log.lastIndex() < IndexGap.INDEXES_MIN ||", "true ||")),
   FIGURE_8_TAKEN_FOR_ANOTHER_HISTORY(

@@ -31,7 +31,7 @@ final class FakeNode implements NodeProbe {
   boolean stranger;
   long commitIndex;
   long durableIndex;
-  boolean shortOfRoom;
+  boolean diskLow;
   boolean muted;
   Configuration electorate;
   final Map<String, Long> matchIndexes = new HashMap<>();
@@ -171,8 +171,8 @@ final class FakeNode implements NodeProbe {
   }
 
   @Override
-  public boolean isShortOfRoom() {
-    return shortOfRoom;
+  public boolean isDiskLow() {
+    return diskLow;
   }
 
   @Override

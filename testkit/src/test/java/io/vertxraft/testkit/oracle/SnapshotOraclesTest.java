@@ -248,9 +248,9 @@ class SnapshotOraclesTest {
 
   @Test
   void r28ExemptsAMemberThatIsLowOnDiskSpace() {
-    n3.shortOfRoom = true;
+    n3.diskLow = true;
     lawful(() -> loads(n3, 2 * MANY));
-    n3.shortOfRoom = false;
+    n3.diskLow = false;
     lawful(() -> loads(n3, MANY - 1));
     breaks("R-28", "n3 has loaded 21 snapshots", () -> loads(n3, 1));
   }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * with newer knowledge answers within an election timeout. {@link StrictRestart} does without that
  * condition. A lost disk needs no handshake, see {@link Voters}.
  */
-public final class Introductions {
+public final class Handshake {
   private final MemberState state;
   private final StrictRestart strict;
   private final long startedAt;
@@ -27,7 +27,7 @@ public final class Introductions {
   private boolean isSkipped;
 
   /** Whether a quorum has answered and the early campaign has been scheduled. */
-  private boolean hasCompany;
+  private boolean isQuorumReachable;
 
   /**
    * The last entry that this member is known to have acknowledged. It refuses candidates that lack
@@ -48,7 +48,7 @@ public final class Introductions {
   /** The term in which lost entries were detected; 0 for none. */
   private long lossTerm;
 
-  Introductions(MemberState state, long incarnation, long now) {
+  Handshake(MemberState state, long incarnation, long now) {
     this.state = state;
     this.strict = new StrictRestart(state);
     this.incarnation = incarnation;
@@ -167,7 +167,7 @@ public final class Introductions {
     // A learner may have outlived a rollback of the voters, or have been promoted and elected.
     boolean speaksForGroup = reply.leads() || state.configuration().isVoter(from);
     if (answers.add(from) && origin.groupId() != 0 && speaksForGroup) {
-      state.peerHasCommitted(reply.commitIndex(), reply.term());
+      state.catchUp().peerHasCommitted(reply.commitIndex(), reply.term());
     }
     state.bootstrap().heard(from, origin, reply.founded(), now);
     if (!wasOver) {
@@ -187,16 +187,16 @@ public final class Introductions {
         !strict.isPending()
             && Quorum.reached(
                 state.configuration(), id -> id.equals(state.nodeId()) || answers.contains(id));
-    if (!hasCompany && isEnough && isOver(now) && !state.bootstrap().isListening(now)) {
-      hasCompany = true;
-      state.role().onCompany(now);
+    if (!isQuorumReachable && isEnough && isOver(now) && !state.bootstrap().isListening(now)) {
+      isQuorumReachable = true;
+      state.role().onQuorumReachable(now);
     }
   }
 
   private void learn(String from, IntroductionReply reply, long now) {
     if (isNew() && reply.founded()) {
       // A copy from before the first entry may hide a lease promise.
-      state.eligibility().promiseSilence(now);
+      state.eligibility().promiseLease(now);
     }
     spentTerm = Math.max(spentTerm, reply.term());
     prefer(from, reply, now);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The startup handshake keeps a directory that was restored from a backup from doing harm. */
 @SuppressWarnings("deprecation") // handshake replies have a sample
-class IntroductionsTest {
+class HandshakeTest {
   private final DrivenCore n1 = new DrivenCore();
 
   /** Starts with five entries of term 1, long after any promise has ended. */
@@ -39,8 +39,8 @@ class IntroductionsTest {
     n1.start(5, 1, Map.of(1L, voters(1, 2, 3)));
   }
 
-  private Introductions introductions() {
-    return n1.core.introductions();
+  private Handshake handshake() {
+    return n1.core.handshake();
   }
 
   private void answer(
@@ -58,7 +58,7 @@ class IntroductionsTest {
             commitIndex,
             commitTerm,
             List.of());
-    introductions().answered(peer, originOf(peer), reply, n1.now);
+    handshake().answered(peer, originOf(peer), reply, n1.now);
     n1.endTurn();
   }
 
@@ -80,13 +80,13 @@ class IntroductionsTest {
   void aNodeVotesOnlyWhenAllPeersHaveAnswered() {
     start();
     answer("n2", 1);
-    assertThat(introductions().hasAnswered("n2")).isTrue();
-    assertThat(introductions().hasAnswered("n3")).isFalse();
-    assertThat(introductions().areOver(n1.now)).isFalse();
+    assertThat(handshake().hasAnswered("n2")).isTrue();
+    assertThat(handshake().hasAnswered("n3")).isFalse();
+    assertThat(handshake().areOver(n1.now)).isFalse();
     assertThat(grants(2, 1, 5)).isFalse();
 
     answer("n3", 1);
-    assertThat(introductions().areOver(n1.now)).isTrue();
+    assertThat(handshake().areOver(n1.now)).isTrue();
     assertThat(grants(2, 1, 5)).isTrue();
   }
 
@@ -115,10 +115,10 @@ class IntroductionsTest {
   @Test
   void anEmptyNodeKeepsAskingUnlessItHasNoIncarnation() {
     n1.startEmpty().pass(TIMEOUT);
-    assertThat(introductions().areOver(n1.now)).isFalse();
+    assertThat(handshake().areOver(n1.now)).isFalse();
 
-    introductions().doWithoutIncarnations();
-    assertThat(introductions().areOver(n1.now)).isTrue();
+    handshake().doWithoutIncarnations();
+    assertThat(handshake().areOver(n1.now)).isTrue();
   }
 
   @Test
@@ -183,7 +183,7 @@ class IntroductionsTest {
     start();
     answer("n2", 2, 1, 6, 0, 0);
 
-    assertThat(introductions().hasForgotten()).isTrue();
+    assertThat(handshake().hasForgotten()).isTrue();
     assertThat(lossReportedIn(2)).isEqualTo(2);
     assertThat(lossReportedIn(3)).isZero();
   }
@@ -193,7 +193,7 @@ class IntroductionsTest {
     start();
     answer("n2", 2, 1, 5, 0, 0);
 
-    assertThat(introductions().hasForgotten()).isFalse();
+    assertThat(handshake().hasForgotten()).isFalse();
     assertThat(lossReportedIn(2)).isZero();
   }
 
@@ -222,7 +222,7 @@ class IntroductionsTest {
 
     answer("n2", 1);
 
-    assertThat(n1.core.eligibility().silenceRemaining(n1.now)).isEqualTo(TIMEOUT);
+    assertThat(n1.core.eligibility().promiseRemaining(n1.now)).isEqualTo(TIMEOUT);
   }
 
   static Stream<Member> seatsOfAnEarlierDirectory() {
@@ -235,7 +235,7 @@ class IntroductionsTest {
   void aNodeKnowsThatItStandsInForALostDirectory(Member self) {
     n1.startWith(voters(1, 2, 3).with(self));
 
-    assertThat(introductions().hasForgotten()).isTrue();
+    assertThat(handshake().hasForgotten()).isTrue();
   }
 
   static Stream<Member> seatsThatNeverCounted() {
@@ -250,16 +250,16 @@ class IntroductionsTest {
   void aNodeThatIsNotCountedOnHasForgottenNothing(Member self) {
     n1.startWith(voters(1, 2, 3).with(self));
 
-    assertThat(introductions().hasForgotten()).isFalse();
+    assertThat(handshake().hasForgotten()).isFalse();
   }
 
   @Test
   void anEmptyInitialMemberHasForgottenOnceItKnowsThatTheGroupExists() {
     n1.startEmpty();
-    assertThat(introductions().hasForgotten()).isFalse();
+    assertThat(handshake().hasForgotten()).isFalse();
 
     answer("n2", 1);
-    assertThat(introductions().hasForgotten()).isTrue();
+    assertThat(handshake().hasForgotten()).isTrue();
   }
 
   @ParameterizedTest
