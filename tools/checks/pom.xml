@@ -43,6 +43,19 @@
       <artifactId>vertx-raft-coordinator</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Its classes are read from their directory, so Spring stays off the class path. -->
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

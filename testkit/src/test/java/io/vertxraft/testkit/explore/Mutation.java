@@ -38,7 +38,7 @@ enum Mutation {
   OWN_INVARIANT_BROKEN(
       consensus(
           "Follower.java",
-          "log.truncateFrom(entry.index());",
+          "log.truncateFrom(index);",
           "state.requireInvariant(false, \"conflict met\", entry.index());")),
   WIPED_VOTER_COUNTS_ITSELF(
       consensus(

@@ -25,6 +25,7 @@ final class ProductClasses {
           "core",
           "metrics",
           "server",
+          "spring-boot-starter",
           "storage",
           "testkit",
           "transport",

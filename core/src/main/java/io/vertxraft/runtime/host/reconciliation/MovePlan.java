@@ -200,7 +200,8 @@ public final class MovePlan {
     Comparator<String> preference =
         Comparator.comparing((String id) -> !capacity.fits(id, group.groupId()))
             .thenComparing(placement.byLoad());
-    return placement.choose(candidates, voters, size, (one, other) -> 0, preference);
+    return placement.choose(
+        candidates, voters, size, Comparator.comparing(placement::condition), preference);
   }
 
   /** Returns whether a move leaves a voter that may lead, in any order with the planned ones. */
