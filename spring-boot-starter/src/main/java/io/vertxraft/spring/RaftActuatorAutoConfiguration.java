@@ -1,10 +1,10 @@
 package io.vertxraft.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
-import io.vertxraft.metrics.RaftHealth;
 import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -33,7 +33,7 @@ import org.springframework.core.env.MapPropertySource;
 public final class RaftActuatorAutoConfiguration {
   private static final String ENABLED = "management.health.raft.enabled";
   private static final String INDICATOR = "raftHealthIndicator";
-  private static final String READINESS = "management.endpoint.health.group.readiness.include";
+  private static final String GROUPS = "management.endpoint.health.group.";
 
   RaftActuatorAutoConfiguration() {}
 
@@ -57,25 +57,31 @@ public final class RaftActuatorAutoConfiguration {
   static BeanFactoryPostProcessor raftReadinessGroup(ConfigurableEnvironment environment) {
     return beans -> {
       if (beans.containsBean(INDICATOR) && beans.containsBean("readinessStateHealthIndicator")) {
-        addDefault(environment, READINESS, "readinessState,raft");
+        addDefault(environment, GROUPS + "readiness.include", "readinessState,raft");
+      }
+      // A group that has other properties but no members would include every indicator.
+      if (beans.containsBean(INDICATOR) && beans.containsBean("livenessStateHealthIndicator")) {
+        addDefault(environment, GROUPS + "liveness.include", "livenessState");
       }
     };
   }
 
+  /**
+   * A member has registered its meters already if Vert.x uses the same registry. A mock, or an
+   * application that is not deployed, has none.
+   */
   @Bean
-  @ConditionalOnSingleCandidate(RaftApp.class)
-  ReadinessCheck raftReadiness(RaftApp<?> app) {
-    return new ReadinessCheck("member", result -> RaftHealth.readiness(app.node()).handle(result));
-  }
-
-  /** The member has registered its meters already if Vert.x uses the same registry. */
-  @Bean
-  @ConditionalOnSingleCandidate(RaftApp.class)
   @ConditionalOnMissingBean(name = "raftMetrics")
-  MeterBinder raftMetrics(Vertx vertx, RaftApp<?> app, ObjectProvider<RaftAppOptions> options) {
-    RaftMetricsOptions metrics = options.getIfAvailable(RaftAppOptions::new).getMetrics();
+  MeterBinder raftMetrics(
+      Vertx vertx, ObjectProvider<RaftApp<?>> apps, ObjectProvider<RaftAppOptions> options) {
+    RaftMetricsOptions metrics = options.getIfUnique(RaftAppOptions::new).getMetrics();
     return registry ->
-        RaftMetrics.bind(vertx, app.node(), registry, metrics).otherwiseEmpty().await();
+        apps.forEach(
+            app ->
+                Future.succeededFuture(app)
+                    .compose(any -> RaftMetrics.bind(vertx, app.node(), registry, metrics))
+                    .otherwiseEmpty()
+                    .await());
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -85,10 +91,10 @@ public final class RaftActuatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = INDICATOR)
     org.springframework.boot.actuate.health.HealthIndicator raftHealthIndicator(
-        ObjectProvider<ReadinessCheck> checks) {
+        ApplicationContext context) {
       return () -> {
         Map<String, Object> details = new LinkedHashMap<>();
-        String status = ReadinessCheck.run(checks, details) ? "UP" : "DOWN";
+        String status = ReadinessCheck.runAll(context, details) ? "UP" : "DOWN";
         return org.springframework.boot.actuate.health.Health.status(status)
             .withDetails(details)
             .build();
@@ -103,10 +109,10 @@ public final class RaftActuatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = INDICATOR)
     org.springframework.boot.health.contributor.HealthIndicator raftHealthIndicator(
-        ObjectProvider<ReadinessCheck> checks) {
+        ApplicationContext context) {
       return () -> {
         Map<String, Object> details = new LinkedHashMap<>();
-        String status = ReadinessCheck.run(checks, details) ? "UP" : "DOWN";
+        String status = ReadinessCheck.runAll(context, details) ? "UP" : "DOWN";
         return org.springframework.boot.health.contributor.Health.status(status)
             .withDetails(details)
             .build();

@@ -8,21 +8,36 @@ import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Runs a {@link RaftModel} bean as a {@link RaftApp} bean. */
 @AutoConfiguration
-@ConditionalOnBean(RaftModel.class)
+@Conditional(RaftAutoConfiguration.InUse.class)
 @Import(VertxConfiguration.class)
 public final class RaftAutoConfiguration {
   private static final String PRODUCTION = "(?i)(.*[-_.])?(prd|prod|production)([-_.].*)?";
 
   RaftAutoConfiguration() {}
+
+  /** An application that deploys its own {@link RaftApp} beans gets everything else. */
+  static final class InUse extends AnyNestedCondition {
+    InUse() {
+      super(ConfigurationPhase.REGISTER_BEAN);
+    }
+
+    @ConditionalOnBean(RaftModel.class)
+    interface Model {}
+
+    @ConditionalOnBean(RaftApp.class)
+    interface App {}
+  }
 
   /** There is no such bean without a configuration. */
   @Bean
@@ -44,7 +59,12 @@ public final class RaftAutoConfiguration {
       ConfigurableEnvironment environment) {
     VertxConfiguration.requireNetty();
     RaftAppOptions options = configured.getIfAvailable();
-    for (String profile : environment.getActiveProfiles()) {
+    String[] active = environment.getActiveProfiles();
+    // Boot forgets the default profiles when it converts the environment to another web type.
+    String[] defaults =
+        environment.getProperty(
+            "spring.profiles.default", String[].class, environment.getDefaultProfiles());
+    for (String profile : active.length > 0 ? active : defaults) {
       if (options == null && profile.matches(PRODUCTION)) {
         throw new RaftStartException(
             format(

@@ -10,7 +10,8 @@ import org.springframework.context.event.ContextClosedEvent;
 /**
  * Runs the {@link GracefulStop} when the application context closes. The node withdraws before the
  * web server drains. It stops after the web server and Spring's executors, and before the lifecycle
- * beans of phase 0 and the destruction of any bean. Vert.x is closed with it.
+ * beans of phase 0 and the destruction of any bean. Vert.x is closed with it. An executor with
+ * {@code await-termination} waits only when it is destroyed, which is too late for its calls.
  */
 public class RaftLifecycle
     implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, DisposableBean {

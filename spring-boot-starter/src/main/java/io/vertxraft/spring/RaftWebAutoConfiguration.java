@@ -14,10 +14,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
+import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.context.request.async.AsyncRequestTimeoutException;
@@ -55,13 +58,13 @@ public final class RaftWebAutoConfiguration {
   @RestControllerAdvice
   static final class Problems {
     @ExceptionHandler(RaftException.class)
-    ProblemDetail failed(RaftException failure) {
-      return of(failure);
+    ProblemDetail failed(Exception thrown, RaftException failure) throws Exception {
+      return of(thrown, failure);
     }
 
     @ExceptionHandler(CommandRefusedException.class)
-    ProblemDetail refused(CommandRefusedException refusal) {
-      return of(refusal);
+    ProblemDetail refused(Exception thrown, CommandRefusedException refusal) throws Exception {
+      return of(thrown, refusal);
     }
 
     @ExceptionHandler(UnknownOutcome.class)
@@ -69,7 +72,14 @@ public final class RaftWebAutoConfiguration {
       return timeout.getBody();
     }
 
-    private static ProblemDetail of(Throwable failure) {
+    /**
+     * A handler also matches a cause, which the application may have wrapped to choose a status.
+     */
+    private static ProblemDetail of(Exception thrown, Throwable failure) throws Exception {
+      if (thrown instanceof ErrorResponse
+          || AnnotatedElementUtils.hasAnnotation(thrown.getClass(), ResponseStatus.class)) {
+        throw thrown;
+      }
       HttpOutcome outcome = HttpOutcome.of(failure);
       return problem(outcome.status(), outcome.code(), failure.getMessage());
     }

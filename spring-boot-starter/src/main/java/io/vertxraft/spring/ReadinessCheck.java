@@ -6,16 +6,31 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.metrics.RaftHealth;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.springframework.context.ApplicationContext;
 
 /** One part of the health indicator {@code raft}. */
 record ReadinessCheck(String name, Handler<Promise<Status>> procedure) {
   /** That of a health check in Vert.x. */
   private static final long TIMEOUT_MS = 1_000;
 
-  /** Runs checks, adds their explanations to {@code details}, and returns whether all are up. */
-  static boolean run(Iterable<ReadinessCheck> checks, Map<String, Object> details) {
+  /**
+   * Runs the checks of all members and of coordination, adds their explanations to {@code details},
+   * and returns whether all are up.
+   */
+  static boolean runAll(ApplicationContext context, Map<String, Object> details) {
+    List<ReadinessCheck> checks =
+        new ArrayList<>(context.getBeansOfType(ReadinessCheck.class).values());
+    for (String name : context.getBeanNamesForType(RaftApp.class)) {
+      RaftApp<?> app = context.getBean(name, RaftApp.class);
+      checks.add(
+          new ReadinessCheck(name, result -> RaftHealth.readiness(app.node()).handle(result)));
+    }
     boolean isUp = true;
     for (ReadinessCheck check : checks) {
       Status status =

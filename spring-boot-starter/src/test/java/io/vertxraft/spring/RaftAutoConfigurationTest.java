@@ -85,7 +85,7 @@ class RaftAutoConfigurationTest {
     context.getBean(Coordination.class).whenReady().await();
     Map<String, Object> details = new HashMap<>();
 
-    assertThat(ReadinessCheck.run(context.getBeanProvider(ReadinessCheck.class), details)).isTrue();
+    assertThat(ReadinessCheck.runAll(context, details)).isTrue();
     assertThat(details).containsOnlyKeys("coordination");
   }
 
@@ -113,9 +113,37 @@ class RaftAutoConfigurationTest {
     assertThat(context.containsBean("raftHealthIndicator")).isTrue();
   }
 
+  @Import(Applications.Empty.class)
+  static class TwoApps {
+    @Bean
+    RaftApp<Accounts> deployed(Vertx vertx) {
+      RaftApp<Accounts> app = new RaftApp<>(new Bank().model());
+      vertx.deployVerticle(app).await();
+      app.whenReady().await();
+      return app;
+    }
+
+    @Bean
+    RaftApp<Accounts> undeployed() {
+      return new RaftApp<>(new Bank().model());
+    }
+  }
+
+  @Test
+  void everyOwnMemberCountsForReadinessEvenWithoutAModelBean() {
+    ApplicationContext context = applications.start(TwoApps.class);
+    Map<String, Object> details = new HashMap<>();
+
+    assertThat(context.containsBean("raftHealthIndicator")).isTrue();
+    assertThat(ReadinessCheck.runAll(context, details)).isFalse();
+    assertThat(details.get("deployed")).asString().contains("is ready");
+    assertThat(details.get("undeployed")).asString().contains("not deployed");
+  }
+
   @Test
   void aFailedStartIsExplained() throws IOException {
     assertThat(failureOf("--spring.profiles.active=eu-prod").getAction()).contains("raft.node-id");
+    assertThat(failureOf("--spring.profiles.default=prod").getAction()).contains("raft.node-id");
     assertThat(failureOf("--raft.node-id=n1").getDescription()).contains("lacks members and data");
     assertThat(failureOf("--raft.coordination.memberz=v1=a:1").getDescription())
         .contains("did you mean 'members'");
@@ -155,7 +183,8 @@ class RaftAutoConfigurationTest {
               .toCompletionStage()
               .toCompletableFuture()
               .join();
-      seen.add((sequence.isStopping() ? "withdrawn" : "ready") + (serves ? ", serving" : ", stopped"));
+      seen.add(
+          (sequence.isStopping() ? "withdrawn" : "ready") + (serves ? ", serving" : ", stopped"));
       done.run();
     }
 

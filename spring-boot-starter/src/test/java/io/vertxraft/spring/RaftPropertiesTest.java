@@ -63,6 +63,46 @@ class RaftPropertiesTest {
   }
 
   @Test
+  void aVariableMayHaveDotsButThoseOfKubernetesAreIgnored() {
+    properties(Map.of("raft.console.credentials", "a", "raft.console.port", 8081));
+    variables(
+        Map.of(
+            "raft.console.credentials",
+            "b",
+            "RAFT_CONSOLE_PORT",
+            "tcp://10.0.0.1:80",
+            "RAFT_COORDINATION_PORT",
+            "tcp://10.0.0.2:80"));
+
+    assertThat(RaftProperties.app(environment).getConsole().getCredentials()).isEqualTo("b");
+    assertThat(RaftProperties.app(environment).getConsole().getPort()).isEqualTo(8081);
+    assertThat(RaftProperties.coordination(environment)).isEmpty();
+  }
+
+  @Test
+  void aStoreTakesAListOfPaths() {
+    properties(
+        Map.of(
+            "raft.transport.trust-options.cert-paths[1]",
+            "b",
+            "raft.transport.trust-options.cert-paths[0]",
+            "a"));
+
+    assertThat(RaftProperties.app(environment).getTransport().toJson().encode())
+        .contains("[\"a\",\"b\"]");
+  }
+
+  @Test
+  void anUndefinedPlaceholderDoesNotRevealItsValue() {
+    properties(Map.of("raft.console.credentials", "se${cret}"));
+
+    assertThatThrownBy(() -> RaftProperties.app(environment))
+        .hasMessageContaining("raft.console.credentials")
+        .hasMessageNotContaining("cret")
+        .hasNoCause();
+  }
+
+  @Test
   void anUnknownPropertyNamesTheNearest() {
     properties(Map.of("raft.node-idd", "n1"));
 

@@ -23,12 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.server.ResponseStatusException;
 
 @Tag("integration")
 class RaftWebTest {
@@ -48,6 +50,12 @@ class RaftWebTest {
     @GetMapping("/deposit/{amount}")
     CompletionStage<Long> deposit(@PathVariable("amount") long amount) {
       return app.apply(new Deposit(amount)).toCompletionStage();
+    }
+
+    @GetMapping("/own")
+    String own() {
+      throw new ResponseStatusException(
+          HttpStatus.CONFLICT, "own", new CommandRefusedException("KIND", "why"));
     }
 
     @GetMapping("/never")
@@ -70,6 +78,7 @@ class RaftWebTest {
 
     assertThat(call(context, "/deposit/5").body()).isEqualTo("5");
     assertProblem(call(context, "/deposit/-1"), 422, "NEGATIVE");
+    assertThat(call(context, "/own").statusCode()).isEqualTo(409);
     assertThat(call(context, "/actuator/health/readiness").statusCode()).isEqualTo(200);
     assertThat(context.getBean(MeterRegistry.class).get("raft.term").gauge().value())
         .isNotNegative();
@@ -115,6 +124,7 @@ class RaftWebTest {
             "--raft.node-id=n1",
             "--raft.members=" + members,
             "--raft.data=" + directory,
+            "--management.endpoint.health.group.liveness.show-details=always",
             "--management.endpoint.health.show-details=always");
 
     HttpResponse<String> readiness = call(context, "/actuator/health/readiness");

@@ -51,12 +51,20 @@ class CompatArchitectureTest {
   /** The classes that examine a message for another reason than a release, with that reason. */
   private static final Map<String, String> READERS_OF_MESSAGES =
       Map.of(
-          "peer.TlsFiles", "Netty reports a failed bind only in words",
-          "server.impl.StartTrouble", "the JDK reports a foreign address only in words",
-          "server.impl.HeapWatch", "the JDK reports an exhausted heap only in words",
-          "leveldb.impl.directory.SystemErrors", "the JDK reports an errno only in words",
-          "impl.json.JsonMapping", "a message that is a path is part of the format of replies",
-          "impl.quorum.MemberJudge", "it matches two texts of one status, whatever their wording");
+          "spring.RaftFailureAnalyzer",
+          "the JVM names a missing class only in its text",
+          "peer.TlsFiles",
+          "Netty reports a failed bind only in words",
+          "server.impl.StartTrouble",
+          "the JDK reports a foreign address only in words",
+          "server.impl.HeapWatch",
+          "the JDK reports an exhausted heap only in words",
+          "leveldb.impl.directory.SystemErrors",
+          "the JDK reports an errno only in words",
+          "impl.json.JsonMapping",
+          "a message that is a path is part of the format of replies",
+          "impl.quorum.MemberJudge",
+          "it matches two texts of one status, whatever their wording");
 
   @Test
   void only_compat_names_a_release_or_a_format_version() {
