@@ -32,7 +32,8 @@ final class Candidate extends Role {
 
   /**
    * Starts an election. Figure 2, candidates: increment the term, vote for itself, reset the
-   * election timer, and request the other votes.
+   * election timer, and request the other votes. {@link Role#onAppendEntries} ends the campaign if
+   * another member wins.
    *
    * @param transfer whether the previous leader requested this campaign
    */

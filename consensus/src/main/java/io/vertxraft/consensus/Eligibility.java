@@ -15,7 +15,7 @@ public final class Eligibility {
 
   private final CoreSettings settings;
   private final Priorities priorities;
-  private final FollowerLease promise = new FollowerLease();
+  private final FollowerLease lease = new FollowerLease();
   private final StallDetector writes = new StallDetector();
   private boolean diskLow;
   private DiskReserve reserve = DiskReserve.NONE;
@@ -39,7 +39,7 @@ public final class Eligibility {
 
   /** Returns the nanoseconds for which this member refuses votes because it has heard a leader. */
   public long promiseRemaining(long now) {
-    return promise.remaining(now);
+    return lease.remaining(now);
   }
 
   /** Returns the age of the oldest pending write in nanoseconds; 0 if there is none. */
@@ -141,7 +141,7 @@ public final class Eligibility {
 
   /** Refuses votes for an election timeout, unless {@link #releaseLeader} ends that early. */
   void stickToLeader(long now) {
-    promise.give(now + settings.electionTimeoutNanos());
+    lease.give(now + settings.electionTimeoutNanos());
   }
 
   /** Promises irrevocably to refuse votes for an election timeout. */
@@ -158,7 +158,7 @@ public final class Eligibility {
 
   /** Promises irrevocably to refuse votes until {@code instant}. */
   void promiseLeaseUntil(long instant) {
-    promise.owe(instant);
+    lease.promise(instant);
   }
 
   /** Returns the length of the promises that this member makes; constant while it runs. */
@@ -168,12 +168,12 @@ public final class Eligibility {
 
   /** Stops refusing votes because the leader has crashed. Promises remain in force. */
   void releaseLeader() {
-    promise.takeBack();
+    lease.revoke();
   }
 
   /** Returns whether this member currently refuses votes in favour of a leader. */
   boolean hasLeasePromise(long now) {
-    return promise.holds(now);
+    return lease.holds(now);
   }
 
   /** Records a pre-vote request from a candidate with an outdated log. */

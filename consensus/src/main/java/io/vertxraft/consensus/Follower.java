@@ -180,7 +180,7 @@ final class Follower extends Role {
 
   private boolean mayCampaign(long now) {
     // A promise from before a restart may outlast the timeout, and covers the node's own vote too.
-    if (state.hasLeasePromise(now) || !state.eligibility().isElectable() || !state.mayLead(now)) {
+    if (state.refusesVotes(now) || !state.eligibility().isElectable() || !state.mayLead(now)) {
       return false;
     }
     if (state.eligibility().isStorageStalled(now)) {
@@ -224,6 +224,7 @@ final class Follower extends Role {
       reply(from, refusal(message));
       return;
     }
+    // Steps 3 and 4.
     store(message);
     // Step 5: commit as far as the leader has, but no entry that may differ from the leader's.
     commitTo(Math.min(message.leaderCommit(), verifiedIndex));

@@ -9,32 +9,32 @@ package io.vertxraft.consensus;
  * <p>The refusal survives changes of role and term. A restarted member may have made a promise
  * before it stopped, so it starts with one unless it has never taken part in an election.
  *
- * <p>The <em>owed</em> period is irrevocable, because a leader's lease depends on it. Any period
- * <em>given</em> beyond that only avoids needless elections, and can be revoked.
+ * <p>The <em>promised</em> period is irrevocable, because a leader's lease depends on it. Any
+ * period <em>given</em> beyond that only avoids needless elections, and can be revoked.
  */
 final class FollowerLease {
   private boolean given;
   private long until;
-  private boolean owed;
-  private long owedUntil;
+  private boolean promised;
+  private long promisedUntil;
 
-  /** Refuses votes until {@code instant}, or until the owed period ends if that is later. */
+  /** Refuses votes until {@code instant}, or until the promised period ends if that is later. */
   void give(long instant) {
-    until = owed && owedUntil - instant > 0 ? owedUntil : instant;
+    until = promised && promisedUntil - instant > 0 ? promisedUntil : instant;
     given = true;
   }
 
   /** Like {@link #give}, but irrevocable. */
-  void owe(long instant) {
+  void promise(long instant) {
     give(instant);
-    owed = true;
-    owedUntil = until;
+    promised = true;
+    promisedUntil = until;
   }
 
-  /** Shortens the refusal to the owed period. */
-  void takeBack() {
-    given = owed;
-    until = owedUntil;
+  /** Shortens the refusal to the promised period. */
+  void revoke() {
+    given = promised;
+    until = promisedUntil;
   }
 
   /** Returns whether votes are refused. */

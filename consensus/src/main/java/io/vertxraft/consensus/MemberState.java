@@ -31,6 +31,8 @@ final class MemberState {
   private final HeldEntries heldEntries = new HeldEntries();
   private final CatchUp catchUp = new CatchUp(this);
   private final ApplyGate applyGate;
+
+  // Figure 2, state of all servers: term, vote and log are durable, and the two indexes are not.
   private long term;
   private String votedFor;
   private long commitIndex;
@@ -324,6 +326,7 @@ final class MemberState {
     if (hardStateChanged) {
       applyGate.hardStateIssued(writeSeq);
     }
+    // Figure 2, all servers: the owner applies these entries, and then answers their clients.
     effects.commit(applyGate.release(commitIndex));
     if (log.hasUnwritten()) {
       log.markWritten(writeSeq);
@@ -353,7 +356,7 @@ final class MemberState {
   }
 
   /** Returns whether this member refuses votes, because it leads or has recently heard a leader. */
-  boolean hasLeasePromise(long now) {
+  boolean refusesVotes(long now) {
     return isLeader() || eligibility.hasLeasePromise(now);
   }
 

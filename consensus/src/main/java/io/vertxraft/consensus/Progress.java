@@ -46,6 +46,8 @@ public final class Progress {
   private final String nodeId;
   private final Inflights inflights;
   private State state = State.PROBE;
+
+  // Figure 2, state of leaders.
   private long matchIndex;
   private long nextIndex;
   private boolean probing;

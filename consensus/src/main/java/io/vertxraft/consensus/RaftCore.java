@@ -153,7 +153,7 @@ public final class RaftCore {
    */
   private boolean breaksLeasePromise(String from, VoteRequest request, long now) {
     boolean repeated = request.term() == state.term() && from.equals(state.votedFor());
-    return state.hasLeasePromise(now) && !request.transfer() && !repeated;
+    return state.refusesVotes(now) && !request.transfer() && !repeated;
   }
 
   /**

@@ -163,7 +163,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
   final void onPreVoteRequest(String from, PreVoteRequest request, long now) {
     boolean upToDate =
         isUpToDate(request.lastLogTerm(), request.lastLogIndex(), request.lineage(), now);
-    boolean leaderIsAlive = state.hasLeasePromise(now);
+    boolean leaderIsAlive = state.refusesVotes(now);
     boolean granted =
         request.term() > state.term()
             && upToDate

@@ -72,7 +72,7 @@ final class LeadershipBugs {
               consensus("Role", "            && !leaderIsAlive\n", ""),
               consensus(
                   "RaftCore",
-                  "return state.hasLeasePromise(now) && !request.transfer() && !repeated;",
+                  "return state.refusesVotes(now) && !request.transfer() && !repeated;",
                   "return false;")),
           LeadershipBugs::oneMemberIsCutOffTheLeaderOnly,
           "I10");

@@ -15,7 +15,7 @@ final class LeaseBugs {
           "promise-ends-with-the-process",
           "fast election",
           "A follower that considers its leader crashed forgets its lease promise.",
-          List.of(consensus("FollowerLease", "    given = owed;\n", "    given = false;\n")),
+          List.of(consensus("FollowerLease", "    given = promised;\n", "    given = false;\n")),
           LeaseBugs::aLeaderWithLeaseSeemsToBeGone,
           "I10");
 

@@ -40,7 +40,7 @@ final class NodeFingerprints {
           "ElectionWaits.earlyCampaigns",
           "PreCandidate.campaignsInOrder",
           // The fingerprint holds whether the promise is still in force.
-          "Eligibility.promise",
+          "Eligibility.lease",
           // One message is in flight per follower.
           "Progress.window",
           // These are only read after a heartbeat reply, which sets them.

@@ -70,7 +70,7 @@ public final class InstallLoop implements Oracle {
   public void snapshotLoaded(NodeProbe node, long index, long term, long stateHash) {
     Count count = of(node);
     count.begun = 0;
-    if (node.isDiskLow() || (count.leader != null && !node.reaches(count.leader))) {
+    if (node.isShortOfRoom() || (count.leader != null && !node.reaches(count.leader))) {
       return;
     }
     count.installs++;

@@ -125,7 +125,7 @@ public interface NodeProbe {
   }
 
   /** Returns whether the node is low on disk space and therefore accepts no entries. */
-  default boolean isDiskLow() {
+  default boolean isShortOfRoom() {
     return false;
   }
 

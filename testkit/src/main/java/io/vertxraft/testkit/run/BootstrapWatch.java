@@ -95,7 +95,10 @@ final class BootstrapWatch {
     Contact contact = contacts.get(node.nodeId());
     if (!contact.isRecorded && contact.heardAt >= 0) {
       SimDisk disk = node.machine().disk();
-      if (node.hasFailed() || node.isDiskLow() || disk.isStalled() || node.machine().isFrozen()) {
+      if (node.hasFailed()
+          || node.isShortOfRoom()
+          || disk.isStalled()
+          || node.machine().isFrozen()) {
         contact.heardAt = loop().nowNanos();
       }
       contact.isRecorded =

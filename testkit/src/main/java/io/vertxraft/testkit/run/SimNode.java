@@ -557,7 +557,7 @@ public final class SimNode implements NodeProbe {
   }
 
   @Override
-  public boolean isDiskLow() {
+  public boolean isShortOfRoom() {
     return machine.disk().room().low();
   }
 

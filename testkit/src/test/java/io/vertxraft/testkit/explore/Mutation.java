@@ -34,7 +34,7 @@ enum Mutation {
       consensus(
           "Follower.java",
           "commitTo(Math.min(message.leaderCommit(), verifiedIndex));",
-          "commitTo(Math.min(message.leaderCommit(), log.lastIndex()));")),
+          "commitTo(Math.min(message.leaderCommit(), state.log().lastIndex()));")),
   OWN_INVARIANT_BROKEN(
       consensus(
           "Follower.java",

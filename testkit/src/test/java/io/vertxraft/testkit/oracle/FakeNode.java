@@ -171,7 +171,7 @@ final class FakeNode implements NodeProbe {
   }
 
   @Override
-  public boolean isDiskLow() {
+  public boolean isShortOfRoom() {
     return diskLow;
   }
 
