@@ -43,8 +43,8 @@ public class RaftAlarm {
   public static final String SECOND_GROUP = "SECOND_GROUP";
 
   /**
-   * This member's group and another of the same name both acknowledge writes, and were started with
-   * the same list of members. Only an operator can choose between them.
+   * This member's group and another of the same name both acknowledge writes, and one was started
+   * with a member of the other in its list. Only an operator can choose between them.
    */
   public static final String SPLIT_BRAIN = "SPLIT_BRAIN";
 

@@ -77,7 +77,7 @@ class RoomTest {
     free.set(220 * MIB);
     free.set(226 * MIB);
     Room enough = told.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
-    assertThat(enough).isEqualTo(new Room(false, 226 * MIB, ""));
+    assertThat(enough).isEqualTo(new Room(false, 226 * MIB, "", -1, 200 * MIB));
     assertThat(told).isEmpty();
   }
 

@@ -94,7 +94,7 @@ public final class Rejections {
           Rejected.Reason.NOT_LEADER,
           format(
               "%s belongs to no group yet: run `raftctl members add %s` against a member's console",
-              self, argument),
+              self, (core.witnesses().isLocal() ? "--witness " : "") + argument),
           null);
     }
     if (core.eligibility().isFenced()) {

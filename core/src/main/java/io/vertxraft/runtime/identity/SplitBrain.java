@@ -2,20 +2,22 @@ package io.vertxraft.runtime.identity;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.Member;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Reports two groups of one name that both have a leader, and that share a list of members: empty
- * nodes have bootstrapped one of them while the other did not answer. Neither can tell which one is
- * the mistake, so this only raises an alarm. Confined to the node's context.
+ * Reports two groups of one name that both have a leader, where one has a member of the other as an
+ * initial member that has never joined: empty nodes have bootstrapped it while the other did not
+ * answer. Neither can tell which one is the mistake, so this only raises an alarm. Confined to the
+ * node's context.
  */
 final class SplitBrain {
   /** Election timeouts for which the evidence counts; foreign nodes are dialled less often. */
@@ -37,7 +39,7 @@ final class SplitBrain {
   /** Examines a message from another group. A host reports duplicate groups itself. */
   void heard(String from, Origin sender, Message message) {
     MembershipEntry theirs = null;
-    if (message instanceof IntroductionRequest request && listsLikeOptions(request.claim(), from)) {
+    if (message instanceof IntroductionRequest request && awaitsThisNode(request.claim())) {
       theirs = request.claim();
     } else if (message instanceof IntroductionReply reply
         && reply.leads()
@@ -55,19 +57,14 @@ final class SplitBrain {
     }
   }
 
-  /** Another deployment that has only reused this node's address has its leader elsewhere. */
-  private boolean listsLikeOptions(MembershipEntry claim, String leader) {
-    return Stream.of(leader, parts.core().nodeId())
-        .map(claim::member)
-        .allMatch(
-            claimed ->
-                claimed != null
-                    && parts.options().getMembers().stream()
-                        .anyMatch(
-                            listed ->
-                                listed.getNodeId().equals(claimed.id())
-                                    && listed.getHost().equalsIgnoreCase(claimed.host())
-                                    && listed.getPort() == claimed.port()));
+  /** Another deployment that has only reused this node's address has had a member there. */
+  private boolean awaitsThisNode(MembershipEntry claim) {
+    Member self = CurrentMembers.self(parts.options());
+    MembershipEntry.Member claimed = claim.member(self.getNodeId());
+    return claimed != null
+        && claimed.isAbsent()
+        && claimed.host().equalsIgnoreCase(self.getHost())
+        && claimed.port() == self.getPort();
   }
 
   /** Returns whether a node is an initial member that has never had a directory of this group. */
@@ -87,9 +84,9 @@ final class SplitBrain {
     return format(
         "split brain: two groups named '%s' acknowledge writes, this one of %s (identity %s) and"
             + " another of %s (identity %s). Keep the one whose data you need. Stop the members of the"
-            + " other, move their directories away, restart them with bootstrap set to never, and add"
-            + " them with 'raftctl members add'. If the other is a separate deployment, correct the"
-            + " addresses",
+            + " other, move their directories away, and restart them with bootstrap set to never. Add"
+            + " those that then wait with 'raftctl members add'. If the other is a separate deployment,"
+            + " correct the addresses",
         parts.options().getGroupId(),
         present(own()),
         Origin.text(own().groupId()),

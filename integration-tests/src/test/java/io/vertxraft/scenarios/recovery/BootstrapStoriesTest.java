@@ -37,6 +37,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Empty nodes beside an existing group, and the handling of a second group. */
 class BootstrapStoriesTest {
@@ -171,9 +172,13 @@ class BootstrapStoriesTest {
     assertThat(read(n(2), Consistency.LINEARIZABLE)).isEqualTo(7);
   }
 
-  @Test
-  void bothSidesOfASplitBrainRaiseAnAlarmUntilOneStops() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void bothSidesOfASplitBrainRaiseAnAlarmUntilOneStops(boolean keepsItsList) {
     extendTheList();
+    if (keepsItsList) {
+      n(1).nextOptions().setMembers(List.of(new Member("n1", "sim", 1)));
+    }
     cluster.boot(n(2));
     cluster.boot(n(3));
     until(() -> hasCommitted(n(2)) && hasCommitted(n(3)), "they bootstrap");

@@ -15,6 +15,7 @@ import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.LoadDriver;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -145,7 +146,10 @@ final class OrderLoad {
   @Override
   public String toString() {
     return String.format(
+        Locale.ROOT,
         "%d acknowledged writes, %d failed, %d unknown",
-        acknowledged.size(), failed.size(), unknown.size());
+        acknowledged.size(),
+        failed.size(),
+        unknown.size());
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.examples.benchmark.report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
@@ -26,6 +27,7 @@ public final class PairedTable {
   private static String cell(List<Pair> pairs, ToDoubleFunction<Pair> figure) {
     double[] sorted = pairs.stream().mapToDouble(figure).sorted().toArray();
     return String.format(
+        Locale.ROOT,
         "%s (%s to %s)",
         Numbers.brief(Numbers.median(pairs.stream().mapToDouble(figure))),
         Numbers.brief(sorted[0]),
@@ -39,6 +41,7 @@ public final class PairedTable {
         (row, pairs) ->
             text.append(
                 String.format(
+                    Locale.ROOT,
                     "| %s | %s | %s | %s |%n",
                     row,
                     cell(pairs, Pair::baseline),
