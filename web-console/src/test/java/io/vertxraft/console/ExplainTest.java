@@ -163,7 +163,7 @@ class ExplainTest {
             "a witness is no leader that serves",
             Views.of(n1(), n2().setMembers(WITNESSED), n3()),
             NO_LEADER,
-            "n2 is a witness, and leads term 7 only until a data member has caught up"),
+            "No leader: n2 is a witness, and leads term 7 only until a data member has caught up"),
         row(
             "a leader was just elected",
             Views.of(

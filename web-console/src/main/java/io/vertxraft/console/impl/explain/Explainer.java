@@ -208,7 +208,9 @@ public final class Explainer {
             : "No leader";
     String headline =
         sentences.isEmpty() ? since : since + ": " + afterColon(sentences.get(0).text());
-    if (verdict.leader().isPresent() && !sentences.isEmpty()) {
+    if (verdict.leader().isPresent()
+        && verdict.state() == QuorumVerdict.State.QUORUM_LOST
+        && !sentences.isEmpty()) {
       // The leader reaches a quorum, but too few of its members can store entries.
       headline = sentences.get(0).text();
     }

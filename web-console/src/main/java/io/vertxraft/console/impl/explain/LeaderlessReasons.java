@@ -30,7 +30,10 @@ final class LeaderlessReasons {
       sentences.add(tooFewMembers(view, verdict));
       return;
     }
-    verdict.leader().ifPresent(witness -> sentences.add(leadingWitness(witness)));
+    verdict
+        .leader()
+        .flatMap(witness -> view.member(witness.getNodeId()))
+        .ifPresent(witness -> sentences.add(leadingWitness(witness)));
     silentLeader(view, verdict, sentences);
     splitVote(view, sentences);
     campaigns(view, sentences);
@@ -39,12 +42,14 @@ final class LeaderlessReasons {
     }
   }
 
-  private static Sentence leadingWitness(RaftStatus witness) {
+  private static Sentence leadingWitness(MemberReport witness) {
+    RaftStatus status = witness.status();
     return Sentence.of(
         Severity.CRITICAL,
         format(
             "%s is a witness, and leads term %d only until a data member has caught up",
-            witness.getNodeId(), witness.getTerm()));
+            witness.nodeId(), status.getTerm()),
+        Explainer.fact(witness, "last index " + status.getLastIndex()));
   }
 
   private static Sentence tooFewMembers(ClusterView view, QuorumVerdict verdict) {
