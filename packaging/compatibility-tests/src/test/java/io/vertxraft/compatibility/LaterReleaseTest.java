@@ -83,7 +83,7 @@ class LaterReleaseTest {
             files("coordination", content -> content.setByte(5, LATER))),
         new Case(
             OrderApps::new,
-            "has format 9, but this release reads only formats up to 3",
+            "has format 9, but this release reads only formats up to 4",
             files(
                 "raft-app.json",
                 head -> Buffer.buffer(head.toString().replace("\"format\":1", "\"format\":9")))),
