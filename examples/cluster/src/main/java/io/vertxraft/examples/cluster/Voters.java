@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 /** The configuration of both examples: each application process also hosts a voter. */
 final class Voters {
+  static final String CLUSTER_ID = "shop";
+
   /** Shorter than the default of ten seconds, so that a failover is quick to watch. */
   static final long SESSION_TIMEOUT_MS = 5_000;
 
@@ -15,7 +17,7 @@ final class Voters {
   static CoordinationOptions options(String id, String members) {
     return new CoordinationOptions()
         .setMembers(Stream.of(members.split(",")).map(Member::parse).toList())
-        .setRaft(new RaftOptions().setClusterId("shop"))
+        .setRaft(new RaftOptions().setClusterId(CLUSTER_ID))
         .setVoterId(id)
         .setDirectory(id)
         .setNodeName(id)

@@ -8,6 +8,7 @@ import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
 import io.vertxraft.Member;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.CoordinationOptions;
@@ -104,11 +105,19 @@ class FencedTableTest {
 
     /** Takes the voter and the database's port. */
     public static void main(String[] arguments) throws IOException {
+      // The threads of Vert.x would keep the process alive, and the test waiting for its output.
+      Thread.currentThread()
+          .setUncaughtExceptionHandler(
+              (thread, failure) -> {
+                System.out.println(failure);
+                System.exit(1);
+              });
       Vertx vertx = Vertx.vertx();
       Pool database = Postgres.connect(vertx, Integer.parseInt(arguments[1]));
       CoordinationOptions options =
           new CoordinationOptions()
               .setMembers(List.of(Member.parse(arguments[0])))
+              .setRaft(new RaftOptions().setClusterId(Voters.CLUSTER_ID))
               .setSessionTimeoutMs(Voters.SESSION_TIMEOUT_MS);
       CoordinationLock lock = Coordination.create(vertx, options).lock(LOCK, PATIENCE_MS).await();
       while (System.in.read() >= 0) {
