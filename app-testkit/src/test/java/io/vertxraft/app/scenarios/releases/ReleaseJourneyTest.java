@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * then through five releases, none of which has a version branch.
  */
 @Tag("long")
+@Tag("extended")
 class ReleaseJourneyTest {
   /** Includes each kind of write. */
   private static final int WRITES_PER_LEADER = 10;
