@@ -183,6 +183,9 @@ class ActionsTest {
     shown.remove("heartbeatIntervalMs");
     RaftOptions read = new RaftOptions(OptionReader.strict(RaftOptions.class).read(shown));
     Assertions.assertThat(shown.size()).isPositive();
-    Assertions.assertThat(read.toJson()).isEqualTo(new RaftOptions().toJson());
+    // A snapshot trigger that was entered is exact, even with its default value.
+    RaftOptions expected = new RaftOptions();
+    expected.getSnapshots().setProportional(false);
+    Assertions.assertThat(read.toJson()).isEqualTo(expected.toJson());
   }
 }
