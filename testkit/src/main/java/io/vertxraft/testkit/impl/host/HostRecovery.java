@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.DrainOptions;
+import io.vertxraft.MembershipChange;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.sim.SimRandom;
@@ -100,9 +101,11 @@ final class HostRecovery {
       run.reachedIf(
           hosts.oracles().histories().stream().anyMatch(mustMove),
           HostMark.DECOMMISSION_OUTLIVED_A_NODE);
+      // A move to the lost node is aborted only at the silence limit of its membership change.
+      int abortTimeouts = (int) (MembershipChange.DEFAULT_SILENCE_LIMIT_MS / run.electionTimeoutMs);
       await(
           SimHosts.PROGRESS,
-          CONVERGENCE_TIMEOUTS,
+          abortTimeouts + CONVERGENCE_TIMEOUTS,
           "without " + victim.nodeId(),
           group -> mustMove.test(group) ? "is still on " + leaving : null);
       hosts.network().healAll();
