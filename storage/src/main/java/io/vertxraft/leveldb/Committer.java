@@ -310,18 +310,15 @@ final class Committer implements WriterThread.Sink {
     Room room = opened.room();
     if (opened.hasFailed()) {
       // Report the failure now, because the next write may be a long time away.
-      room =
-          new Room(
-              true,
-              room.usableBytes(),
-              opened.failure().getMessage(),
-              room.totalBytes(),
-              room.lowBytes());
+      room = asLow(room, opened.failure());
     } else if (shortage != null && !room.low()) {
-      room =
-          new Room(
-              true, room.usableBytes(), shortage.getMessage(), room.totalBytes(), room.lowBytes());
+      room = asLow(room, shortage);
     }
     host.report(room);
+  }
+
+  private static Room asLow(Room room, Throwable cause) {
+    return new Room(
+        true, room.usableBytes(), cause.getMessage(), room.totalBytes(), room.lowBytes());
   }
 }

@@ -8,6 +8,14 @@ import io.vertxraft.RegistryStatus;
 public final class GapText {
   private GapText() {}
 
+  /** Returns whether a gap may be intended or unavoidable, and so leaves the cluster healthy. */
+  public static boolean isNote(RegistryStatus.Gap gap) {
+    return switch (gap.kind()) {
+      case FEW_ZONES, SINGLE_COPY -> true;
+      case MISSING_SHARD, FEW_REPLICAS, ONE_ZONE -> false;
+    };
+  }
+
   /** Returns the condition, without a capital or a full stop. */
   public static String problem(RegistryStatus.Gap gap) {
     boolean isOne = gap.count() == 1;

@@ -83,9 +83,7 @@ public final class NodeAlarms {
 
   private String gaps() {
     List<RegistryStatus.Gap> avoidable =
-        gaps.current().stream()
-            .filter(gap -> gap.kind().compareTo(RegistryStatus.Kind.FEW_ZONES) < 0)
-            .toList();
+        gaps.current().stream().filter(gap -> !GapText.isNote(gap)).toList();
     return avoidable.isEmpty()
         ? null
         : avoidable.stream().map(GapText::problem).collect(Collectors.joining("; "))

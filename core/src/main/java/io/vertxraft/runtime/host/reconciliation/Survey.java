@@ -142,14 +142,17 @@ final class Survey {
     String nodeId = operation.nodeId;
     ReplicaMirror source = groups.answered().get(nodeId);
     if (source == null) {
+      List<Step> unknown = unopened(nodeId);
+      if (showsAllGroups()) {
+        return unknown;
+      }
       // A group that has a quorum without the node has two more voters, of which one must answer.
       List<String> others = groups.unreachable().stream().filter(id -> !id.equals(nodeId)).toList();
       String problem =
           format("the nodes %s are down and may hold further groups: start them", others);
-      List<Step> unknown = unopened(nodeId);
-      if (others.size() >= 2 && !showsAllGroups()) {
+      if (others.size() >= 2) {
         unknown.add(new Step(Operation.ALL, nodeId, null, problem));
-      } else if (!operation.isLost.getAsBoolean() && !showsAllGroups()) {
+      } else if (!operation.isLost.getAsBoolean()) {
         String onlyCopies =
             format(
                 "%s is down, and may hold the only copies of groups: start it, or repeat the decommission to give them up",

@@ -180,9 +180,10 @@ public final class RegistryClient {
               if (known.isRunning() == (state == Rebalance.State.RUNNING) && replicas == 0) {
                 return Future.succeededFuture();
               }
-              return submit(new SetRebalance(known.next(state, parts.nodeId()), replicas))
+              Rebalance next = known.next(state, parts.nodeId());
+              return submit(new SetRebalance(next, replicas))
                   .compose(
-                      done -> requireOwn(known.next(state, parts.nodeId())),
+                      done -> requireOwn(next),
                       cause ->
                           Future.failedFuture(
                               LifecycleErrors.undecided("the rebalance may have changed", cause)));

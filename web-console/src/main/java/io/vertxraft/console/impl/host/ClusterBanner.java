@@ -50,18 +50,13 @@ final class ClusterBanner {
     this.down = nodes(node -> !node.up());
     this.unlisted =
         nodes(node -> node.up() && picture.groups().unreachable().contains(node.nodeId()));
-    this.gaps = picture.registry().gaps().stream().filter(gap -> !isNote(gap)).toList();
+    this.gaps = picture.registry().gaps().stream().filter(gap -> !GapText.isNote(gap)).toList();
     this.lacksRegistry =
         picture.statuses().stream()
             .flatMap(status -> status.alarms().stream())
             .anyMatch(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()));
     this.state =
         totals.state() == State.HEALTHY && !problems().isEmpty() ? State.DEGRADED : totals.state();
-  }
-
-  /** Returns whether a gap may be intended or unavoidable, and so leaves the cluster healthy. */
-  private static boolean isNote(Gap gap) {
-    return gap.kind() == Kind.FEW_ZONES || gap.kind() == Kind.SINGLE_COPY;
   }
 
   private List<NodeInfo> nodes(Predicate<NodeInfo> test) {
@@ -203,7 +198,7 @@ final class ClusterBanner {
         " is drained",
         " are drained");
     for (Gap gap : picture.registry().gaps()) {
-      if (isNote(gap)) {
+      if (GapText.isNote(gap)) {
         String opening =
             gap.kind() == Kind.FEW_ZONES ? "With the present nodes, " : "As recorded, ";
         notes.add(opening + GapText.problem(gap));
