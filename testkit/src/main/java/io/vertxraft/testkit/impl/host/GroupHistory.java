@@ -106,6 +106,14 @@ final class GroupHistory {
     return destroyedAt;
   }
 
+  /**
+   * Returns whether the group has started and is not destroyed. That can end at any time, even
+   * after the faults: the registry finishes a destruction whose caller has crashed.
+   */
+  boolean isLive() {
+    return destroyedAt() == 0 && membership().isKnown();
+  }
+
   /** Records a destruction that has no entry, such as a forced one. */
   void discard() {
     destroyedAt = destroyedAt() == 0 ? Long.MAX_VALUE : destroyedAt;

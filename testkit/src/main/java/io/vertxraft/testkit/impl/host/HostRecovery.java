@@ -51,7 +51,9 @@ final class HostRecovery {
         FAILOVER_TIMEOUTS,
         "without " + victim.nodeId(),
         group ->
-            survivors.contains(group) && !isLedWithout(group, victim) ? "has no leader" : null);
+            survivors.contains(group) && group.isLive() && !isLedWithout(group, victim)
+                ? "has no leader"
+                : null);
     for (int i = 0; i < 3 && !survivors.isEmpty(); i++) {
       String groupId = HostRun.pick(random, survivors).groupId();
       SimReplica leader = hosts.leader(groupId);
@@ -91,7 +93,7 @@ final class HostRecovery {
       Predicate<GroupHistory> mustMove =
           group -> {
             Set<String> voters = group.membership().configuration().voters();
-            return isLive(group)
+            return group.isLive()
                 && !group.groupId().equals(HostRun.MIXED_GROUP)
                 && voters.size() >= 3
                 && voters.contains(leaving)
@@ -163,7 +165,7 @@ final class HostRecovery {
   /** Returns the groups that have a quorum without a node. */
   private List<GroupHistory> survivors(SimHost victim) {
     return hosts.oracles().histories().stream()
-        .filter(HostRecovery::isLive)
+        .filter(GroupHistory::isLive)
         .filter(
             group -> {
               Set<String> voters = group.membership().configuration().voters();
@@ -175,10 +177,6 @@ final class HostRecovery {
   private boolean isLedWithout(GroupHistory group, SimHost victim) {
     SimReplica leader = hosts.leader(group.groupId());
     return leader != null && leader.host() != victim && leader.core().isReady();
-  }
-
-  private static boolean isLive(GroupHistory group) {
-    return group.destroyedAt() == 0 && group.membership().isKnown();
   }
 
   private void settle(String when) {
@@ -198,17 +196,17 @@ final class HostRecovery {
       return run.created.contains(group) ? "was created, but has never had a leader" : null;
     }
     for (SimHost host : hosts.hosts()) {
-      boolean belongs = isLive(group) && membership.member(host.nodeId()) != null;
+      boolean belongs = group.isLive() && membership.member(host.nodeId()) != null;
       SimReplica replica = host.replica(groupId);
       if (belongs && (replica == null || replica.probe == null || replica.probe.group() != group)) {
         return "has no running replica on " + host.nodeId();
       }
       if (!belongs && hosts.deletions().groupOf(host, groupId) == group) {
-        return (isLive(group) ? "has a former replica on " : "is destroyed, but stored on ")
+        return (group.isLive() ? "has a former replica on " : "is destroyed, but stored on ")
             + host.nodeId();
       }
     }
-    if (!isLive(group)) {
+    if (!group.isLive()) {
       return null;
     }
     if (membership.isChanging() || !membership.configuration().learners().isEmpty()) {
@@ -228,7 +226,7 @@ final class HostRecovery {
   /** Returns why a group's activity is wrong, or null. */
   private String restlessness(GroupHistory group) {
     if (!group.groupId().equals(HostRun.MIXED_GROUP)) {
-      return !isLive(group) || hosts.isQuiescent(group.groupId()) ? null : "is not quiescent";
+      return !group.isLive() || hosts.isQuiescent(group.groupId()) ? null : "is not quiescent";
     }
     if (hosts.replicas(group.groupId()).stream().anyMatch(SimReplica::isQuiescent)) {
       throw hosts.violation(QUIESCENCE, group + " is quiescent, although a member cannot be");

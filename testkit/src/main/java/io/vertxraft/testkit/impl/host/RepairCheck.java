@@ -57,6 +57,7 @@ final class RepairCheck {
           REPAIR_TIMEOUTS * run.electionTimeoutMs,
           "the replicas of " + victim.nodeId() + " are rebuilt");
     }
+    before.keySet().removeIf(group -> !group.isLive());
     before.forEach(this::requireSafe);
   }
 
@@ -69,7 +70,8 @@ final class RepairCheck {
 
   private boolean awaitsRepair(GroupHistory group) {
     Set<String> voters = voters(group);
-    return voters.contains(victim.nodeId())
+    return group.isLive()
+        && voters.contains(victim.nodeId())
         && HostRun.NODES.stream()
             .filter(id -> !voters.contains(id))
             .anyMatch(id -> crowding(id, voters) <= crowding(victim.nodeId(), voters));

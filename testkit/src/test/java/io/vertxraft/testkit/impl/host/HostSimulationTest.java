@@ -45,6 +45,12 @@ class HostSimulationTest {
   }
 
   @Test
+  @Tag("search")
+  void aGroupWhoseDestructionFinishesAfterTheFaultsNeedsNoRepair() {
+    assertThat(HostSimulation.run(21456, 5, 0).violation()).isNull();
+  }
+
+  @Test
   void aSeedGivesTheSameRunEveryTime() {
     assertThat(HostSimulation.run(2, 5, 0).traceHash())
         .isEqualTo(HostSimulation.run(2, 5, 0).traceHash());
