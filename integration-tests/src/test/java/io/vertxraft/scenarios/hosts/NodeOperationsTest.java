@@ -196,10 +196,28 @@ class NodeOperationsTest {
     hosts.require(() -> replicas(hosts).get(3) > 4, 30_000, "some replicas have moved");
 
     hosts.host("n1").crash();
-    hosts.run(3_000);
+    // With a registry, the decommission would finish during a longer absence.
+    hosts.run(hasRegistry ? 100 : 3_000);
     hosts.startAll();
 
     assertThat(hosts.await(report).finished()).isTrue();
+    assertThat(replicas(hosts)).containsExactly(0, 10, 10, 10);
+    hosts.finish();
+  }
+
+  @Test
+  void aDecommissionFinishesWithoutItsNodeWhichDeletesItsReplicasOnItsReturn() {
+    SimHosts hosts = cluster(4, 10);
+    Future<DrainReport> report = hosts.api("n2").decommission(of("n1"));
+    hosts.require(() -> replicas(hosts).get(3) > 4, 30_000, "some replicas have moved");
+
+    hosts.host("n1").crash();
+
+    assertThat(hosts.await(report).finished()).isTrue();
+    assertThat(list(hosts, "n2", new GroupFilter()).groups())
+        .hasSize(10)
+        .allMatch(group -> group.voters().equals(List.of("n2", "n3", "n4")));
+    hosts.startAll();
     hosts.require(() -> replicas(hosts).equals(List.of(0, 10, 10, 10)), 30_000, "n1 is empty");
     hosts.finish();
   }
