@@ -9,7 +9,7 @@ import io.vertxraft.examples.harness.ServerProcess;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Checks that the {@code RaftApp} has a managed state, whose timers fire and events arrive. */
+/** Checks that the {@code RaftApp} runs a given model, whose timers fire and events arrive. */
 final class AppAudit {
   private static final long PATIENCE_SECONDS = 60;
   private static final int LOOK_MS = 100;
@@ -17,28 +17,33 @@ final class AppAudit {
   private AppAudit() {}
 
   /** Waits for progress on every member, and describes the counts of the first. */
-  static String check(Group group) throws InterruptedException {
+  static String check(Group group, String model) throws InterruptedException {
     JsonObject counts = null;
     for (ServerProcess member : group.members()) {
-      JsonObject audit = awaitProgress(group, member);
+      JsonObject audit = awaitProgress(group, member, model);
       counts = counts == null ? audit : counts;
     }
     return String.format(
         Locale.ROOT,
-        "%,d timers have fired in the managed state, and %s has read %,d events",
+        "%,d timers have fired, and %s has read %,d events",
         counts.getLong("timersFired"),
         group.members().get(0),
         counts.getLong("eventsRead"));
   }
 
-  private static JsonObject awaitProgress(Group group, ServerProcess member)
+  /** Returns whether a model has answered an audit. */
+  static boolean isFrom(Answer audit, String model) {
+    return audit.isDone() && model.equals(audit.json().getString("model"));
+  }
+
+  private static JsonObject awaitProgress(Group group, ServerProcess member, String model)
       throws InterruptedException {
     long end =
         System.nanoTime() + TimeUnit.SECONDS.toNanos(group.patienceSeconds(PATIENCE_SECONDS));
     JsonObject first = null;
     while (true) {
       Answer answer = group.get(member, StoreMain.AUDIT);
-      if (answer.isDone()) {
+      if (isFrom(answer, model)) {
         JsonObject audit = answer.json();
         if (audit.getLong("timersWrong") > 0 || audit.getString("eventFault") != null) {
           throw new Violation(member + " has lost or repeated a timer or an event: " + audit);
@@ -51,7 +56,7 @@ final class AppAudit {
       }
       if (System.nanoTime() - end > 0) {
         throw new Violation(
-            member + " has no new timers or events in a managed state: " + answer.body());
+            member + " has no new timers or events in a " + model + " model: " + answer.body());
       }
       Thread.sleep(LOOK_MS);
     }

@@ -38,13 +38,25 @@ final class Deployment {
   private final Links links = new Links();
   private final Map<ServerProcess, List<Integer>> ports = new HashMap<>();
   private String initialMembers;
-  private boolean isManaged;
+
+  /** The model that the application was last converted to, or null. */
+  private String model;
 
   /** The program that the members run. */
   enum Kind {
     APP,
+    TRANSACTIONAL,
     SHARDS,
     CLUSTER;
+
+    /** Returns the models that succeed the JSON state after the upgrade, in order. */
+    List<String> models() {
+      return switch (this) {
+        case APP -> List.of(StoreMain.MANAGED);
+        case TRANSACTIONAL -> List.of(StoreMain.MANAGED, StoreMain.TRANSACTIONAL);
+        case SHARDS, CLUSTER -> List.of();
+      };
+    }
 
     Path jarOf(Release release) {
       return this == SHARDS ? release.server() : release.store();
@@ -78,10 +90,10 @@ final class Deployment {
       members.add(member.id() + "=" + relayPeerPort(member));
       if (kind == Kind.CLUSTER) {
         member.set("--event-bus", relayedAddress(member));
-      } else if (kind == Kind.APP) {
-        addConsole(member);
-      } else {
+      } else if (kind == Kind.SHARDS) {
         member.set("--snapshot-log-bytes", SHARD_SNAPSHOT_LOG_BYTES);
+      } else {
+        addConsole(member);
       }
     }
     initialMembers = String.join(",", members);
@@ -125,18 +137,18 @@ final class Deployment {
     return "upgraded and finalized";
   }
 
-  /** Converts the JSON state to a managed one by a rolling upgrade of the application. */
-  String convert() throws IOException, InterruptedException {
+  /** Switches to the next model by a rolling upgrade of the application. */
+  String convert(String next) throws IOException, InterruptedException {
     for (ServerProcess member : group.members()) {
-      if (group.get(group.members().get(0), StoreMain.AUDIT).isDone()) {
+      if (AppAudit.isFrom(group.get(group.members().get(0), StoreMain.AUDIT), next)) {
         throw new Violation("the state was converted before " + member + " was upgraded");
       }
       // The upgraded member tries the conversion on this snapshot.
       site.raftctl("snapshot", "take", "--url", urlOf(member)).runChecked();
-      restart(member.set("--model", "managed"));
+      restart(member.set("--model", next));
     }
-    isManaged = true;
-    return "converted to a managed state";
+    model = next;
+    return "converted to a " + next + " model";
   }
 
   /** Restarts a member, and reads every key through the others meanwhile. */
@@ -166,7 +178,7 @@ final class Deployment {
 
   /** Checks timers and events, and describes them; empty if the deployment has no managed state. */
   Optional<String> audit() throws InterruptedException {
-    return isManaged ? Optional.of(AppAudit.check(group)) : Optional.empty();
+    return model != null ? Optional.of(AppAudit.check(group, model)) : Optional.empty();
   }
 
   /** Cuts a member off in one or both directions, while its clients still reach it. */
@@ -216,7 +228,7 @@ final class Deployment {
         .runChecked();
     Map<String, String> flags =
         switch (kind) {
-          case APP -> Map.of("--model", "managed");
+          case APP, TRANSACTIONAL -> Map.of("--model", model);
           case SHARDS -> Map.of();
           case CLUSTER -> Map.of("--event-bus", Links.PRIVATE_HOST + ":" + FreePorts.next());
         };

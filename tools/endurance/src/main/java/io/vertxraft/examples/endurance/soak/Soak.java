@@ -57,9 +57,10 @@ final class Soak {
       for (Deployment deployment : deployments) {
         deployment.start();
         play(deployment, deployment::upgrade);
-        if (deployment.kind() == Deployment.Kind.APP) {
-          play(deployment, deployment::convert);
-        } else if (deployment.kind() == Deployment.Kind.CLUSTER) {
+        for (String model : deployment.kind().models()) {
+          play(deployment, () -> deployment.convert(model));
+        }
+        if (deployment.kind() == Deployment.Kind.CLUSTER) {
           play(deployment, deployment::addWitnesses);
         }
       }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     showDefaultValues = true,
     description =
-        "Upgrades a RaftApp, a sharded store and a clustered Vert.x, and keeps them under load and"
+        "Upgrades two RaftApps, a sharded store and a clustered Vert.x, and keeps them under load and"
             + " faults. Needs root on Linux.",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:no violation", "1:a guarantee was violated", "2:invalid usage"})
@@ -37,7 +37,7 @@ public final class SoakCommand implements Callable<Integer> {
   private static final int KEYS = 200;
   private static final int WRITES_PER_SECOND = 15;
 
-  /** Twelve servers share the machine, so only progress is checked. */
+  /** Fifteen servers share the machine, so only progress is checked. */
   private static final int RECOVERY_TIMEOUTS = 60;
 
   @Option(

@@ -1,5 +1,5 @@
 /**
- * The soak test: three long-lived deployments under steady load and random faults, whose use of
+ * The soak test: four long-lived deployments under steady load and random faults, whose use of
  * resources must level off.
  */
 package io.vertxraft.examples.endurance.soak;

@@ -89,6 +89,7 @@ final class AppStore implements Store {
             timers ->
                 reader
                     .report()
+                    .put("model", timers.model())
                     .put("timersFired", timers.fired())
                     .put("timersWrong", timers.wrong()));
   }

@@ -23,6 +23,12 @@ public final class StoreMain {
   /** The path of {@link Store#audit}. */
   public static final String AUDIT = "/audit";
 
+  /** The value of {@code --model} for the successor of the JSON state. */
+  public static final String MANAGED = "managed";
+
+  /** The value of {@code --model} for the successor of {@link #MANAGED}. */
+  public static final String TRANSACTIONAL = "transactional";
+
   private static final String LOOPBACK = "127.0.0.1";
   private static final String KEYS = "/kv/";
 
@@ -41,9 +47,9 @@ public final class StoreMain {
   /**
    * Runs a member until SIGTERM.
    *
-   * @param arguments flags of the key-value server; {@code --console PORT}; {@code --model
-   *     managed}; and for a clustered Vert.x instead of a {@code RaftApp}, the advertised {@code
-   *     --event-bus HOST:PORT}
+   * @param arguments flags of the key-value server; {@code --console PORT}; {@code --model NAME};
+   *     and for a clustered Vert.x instead of a {@code RaftApp}, the advertised {@code --event-bus
+   *     HOST:PORT}
    */
   public static void main(String[] arguments) {
     Map<String, String> flags = new HashMap<>();
@@ -90,8 +96,11 @@ public final class StoreMain {
     }
     String bus = flags.get("--event-bus");
     if (bus == null) {
-      boolean isManaged = "managed".equals(flags.get("--model"));
-      return AppStore.start(isManaged ? ManagedModel.MODEL : AppStore.MODEL, options);
+      return switch (flags.getOrDefault("--model", "")) {
+        case MANAGED -> AppStore.start(ManagedModel.MODEL, options);
+        case TRANSACTIONAL -> AppStore.start(ManagedModel.transactional(), options);
+        default -> AppStore.start(AppStore.MODEL, options);
+      };
     }
     VertxOptions vertx = new VertxOptions();
     vertx
