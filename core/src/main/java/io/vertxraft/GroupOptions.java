@@ -59,7 +59,7 @@ public class GroupOptions {
     JsonObject values = JsonLists.withoutNulls(READER.read(json));
     replicas = JsonLists.strings(values.getJsonArray("replicas"));
     replicaCount = values.getInteger("replicaCount", replicaCount);
-    overrides = values.getJsonObject("overrides", overrides).copy();
+    overrides = storedForm(values.getJsonObject("overrides", overrides));
   }
 
   /** Returns the JSON form that {@link #GroupOptions(JsonObject)} reads. */
@@ -96,6 +96,23 @@ public class GroupOptions {
     return this;
   }
 
+  /**
+   * Returns a copy without {@code proportional} beside a snapshot trigger, which is exact anyway.
+   * {@link SnapshotOptions#toJson()} writes that key, but earlier releases neither stored nor
+   * accept it.
+   */
+  private static JsonObject storedForm(JsonObject overrides) {
+    JsonObject copy = overrides.copy();
+    if (copy.getValue("snapshots") instanceof JsonObject own && hasTrigger(own)) {
+      own.remove("proportional");
+    }
+    return copy;
+  }
+
+  private static boolean hasTrigger(JsonObject snapshots) {
+    return snapshots.containsKey("entries") || snapshots.containsKey("logBytes");
+  }
+
   private JsonObject checkedOverrides() {
     JsonObject checked = OVERRIDES.read(overrides);
     for (String name : checked.fieldNames()) {
@@ -115,9 +132,7 @@ public class GroupOptions {
     if (!overrides.isEmpty()) {
       JsonObject checked = checkedOverrides();
       RaftOptionsConverter.fromJson(defaults.toJson().mergeIn(checked, true), options);
-      if (checked.getValue("snapshots") instanceof JsonObject own
-          && !own.containsKey("proportional")
-          && (own.containsKey("entries") || own.containsKey("logBytes"))) {
+      if (checked.getValue("snapshots") instanceof JsonObject own && hasTrigger(own)) {
         options.getSnapshots().setProportional(false);
       }
     }
@@ -160,7 +175,7 @@ public class GroupOptions {
    * RaftHostOptions#getGroupDefaults()}, in their JSON form. They are stored with each replica.
    * Ids, members, addresses, {@code bootstrap}, {@code electionTimeoutMs}, {@code
    * heartbeatIntervalMs}, {@code clockDriftMaxPercent} and {@code storageStallMs} cannot be
-   * overridden.
+   * overridden. Overriding a snapshot trigger turns {@link SnapshotOptions#isProportional()} off.
    */
   public JsonObject getOverrides() {
     return overrides;
@@ -168,7 +183,7 @@ public class GroupOptions {
 
   /** Sets {@linkplain #getOverrides() the overrides}. */
   public GroupOptions setOverrides(JsonObject overrides) {
-    this.overrides = overrides.copy();
+    this.overrides = storedForm(overrides);
     return this;
   }
 

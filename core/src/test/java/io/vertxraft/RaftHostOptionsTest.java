@@ -136,6 +136,24 @@ class RaftHostOptionsTest {
         .withMessageContaining("set only one");
   }
 
+  /** A repeated creation compares them with the stored ones, and earlier releases read them. */
+  @Test
+  void overridesFromSnapshotOptionsHaveTheKeysOfEarlierReleases() {
+    JsonObject overrides = JsonObject.of("snapshots", new SnapshotOptions().setKept(3).toJson());
+    String keys =
+        "intervalMs entries logBytes entriesMin kept retainEntries retainBytes compressed"
+            + " retainForFollowersBytesMax saveTimeoutMs receiveTimeoutMs loadTimeoutMs chunkBytes"
+            + " chunksInFlightMax chunkTimeoutMs fromFollowers";
+
+    for (GroupOptions options :
+        List.of(
+            new GroupOptions().setOverrides(overrides),
+            new GroupOptions(JsonObject.of("overrides", overrides)))) {
+      assertThat(options.getOverrides().getJsonObject("snapshots").fieldNames())
+          .containsExactlyInAnyOrder(keys.split(" "));
+    }
+  }
+
   @Test
   void anOverriddenSnapshotTriggerIsExact() {
     GroupOptions exact =
