@@ -71,18 +71,25 @@ record Theatre(
     }
   }
 
+  /** Takes over the data of version 0, which was managed. A new service needs no {@code after}. */
   static final RaftModel<Theatre> MODEL =
-      RaftModel.transactional(Theatre.class)
-          .writeVoid("hold", Hold.class, Theatre::hold)
-          .write("buy", Buy.class, Theatre::buy)
-          .writeVoid("expire", Expire.class, Theatre::expire)
-          .writeVoid(
-              "mark-sent",
-              MarkSent.class,
-              (theatre, sent, ctx) -> theatre.outbox.remove(sent.ticket()))
-          .query("plan", Plan.class, (theatre, query) -> theatre.plan())
-          .query("unsent", Unsent.class, (theatre, query) -> theatre.outbox.values().toList())
-          .event("changed", Changed.class);
+      withHandlers(RaftModel.transactional(Theatre.class))
+          .version(1)
+          .after(withHandlers(RaftModel.managed(Theatre.class)));
+
+  static RaftModel<Theatre> withHandlers(RaftModel<Theatre> model) {
+    return model
+        .writeVoid("hold", Hold.class, Theatre::hold)
+        .write("buy", Buy.class, Theatre::buy)
+        .writeVoid("expire", Expire.class, Theatre::expire)
+        .writeVoid(
+            "mark-sent",
+            MarkSent.class,
+            (theatre, sent, ctx) -> theatre.outbox.remove(sent.ticket()))
+        .query("plan", Plan.class, (theatre, query) -> theatre.plan())
+        .query("unsent", Unsent.class, (theatre, query) -> theatre.outbox.values().toList())
+        .event("changed", Changed.class);
+  }
 
   private static void require(String seat, String token) {
     if (seat == null || !SEAT.matcher(seat).matches()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.examples.seats.Theatre.Buy;
@@ -49,6 +50,21 @@ class TheatreTest {
     assertThat(theatre.apply(new Buy("A1", ADA))).isEqualTo(ticket);
     assertThat(theatre.read(new Plan())).containsEntry("A1", Status.SOLD);
     assertThat(theatre.read(new Unsent())).containsExactly(new Ticket(ticket, "A1"));
+  }
+
+  @Test
+  void theSeatsAndTimersOfAManagedReleaseAreKept() {
+    TestModel<Theatre> managed =
+        TestModel.of(Theatre.withHandlers(RaftModel.managed(Theatre.class)));
+    managed.apply(new Hold("A1", ADA));
+    long ticket = managed.apply(new Buy("A1", ADA));
+    managed.apply(new Hold("A2", BOB));
+
+    TestModel<Theatre> upgraded = managed.upgradeTo(Theatre.MODEL);
+
+    assertThat(upgraded.apply(new Buy("A1", ADA))).isEqualTo(ticket);
+    assertThat(upgraded.read(new Plan())).containsOnlyKeys("A1", "A2");
+    assertThat(upgraded.advance(Theatre.HOLD_TIME).read(new Plan())).containsOnlyKeys("A1");
   }
 
   @Test
