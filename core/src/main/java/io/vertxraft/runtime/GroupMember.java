@@ -485,7 +485,7 @@ final class GroupMember {
         .setFormatVersion(parts.stateMachine().formatVersion())
         .setEffectiveFormatVersion(applier.sessions().versions().effectiveFormat())
         .setReadOnly(applier.sessions().isReadOnly())
-        .setRecovering(!core.isRecovered() || applier.isLoading())
+        .setRecovering(!applier.isRecovered())
         .setMembers(CurrentMembers.of(options, core))
         .setLearners(List.copyOf(core.configuration().learners()))
         .setMembersIndex(core.log().memberships().committedIndex(core.commitIndex()))

@@ -197,8 +197,7 @@ final class MemberNotices {
       events.publish(RaftEventType.LEADER_READY, null, "first entry of the term is applied");
     }
     boolean isUsable =
-        core.isRecovered()
-            && !applier.isLoading()
+        applier.isRecovered()
             && serves.getAsBoolean()
             && (core.isLeader() ? core.isReady() : core.witnesses().servingLeader() != null)
             && !CurrentMembers.isRemoved(options, core);

@@ -25,6 +25,7 @@ import io.vertxraft.runtime.context.StageMeter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Applies committed entries to the state machine: without gaps, in order, one batch at a time.
@@ -89,6 +90,7 @@ public final class Applier {
   private final StateMachine stateMachine;
   private final StoredEntries stored;
   private final RaftCore core;
+  private final Runnable requestTurn;
   private final LogView log;
   private final RaftOptions options;
   private final Probe probe;
@@ -161,6 +163,7 @@ public final class Applier {
     this.stateMachine = parts.stateMachine();
     this.stored = new StoredEntries(parts.storage()::read);
     this.core = parts.core();
+    this.requestTurn = () -> parts.host().step(unchanged -> {});
     this.log = core.log();
     this.unrehearsed = conversions;
     this.options = parts.options();
@@ -280,7 +283,7 @@ public final class Applier {
   /** Runs the due queries between batches, so that none sees a partly applied batch. */
   private void runQueries() {
     queriesScheduled = false;
-    if (!busy && !stopped) {
+    if (!busy && !stopped && !owesRehearsal()) {
       queries.run(appliedIndex, Math.max(appliedIndex, stateIndex));
     }
   }
@@ -348,9 +351,9 @@ public final class Applier {
     return !applying || skips.lateDecision(message, Math.max(givenIndex, seenIndex)) == null;
   }
 
-  /** Continues applying, because more of the log may have become durable. */
+  /** Continues applying, because more of the log may be durable, or the replay may have ended. */
   public void turnEnded() {
-    if (keepsState) {
+    if (keepsState || owesRehearsal()) {
       next();
     }
   }
@@ -404,6 +407,11 @@ public final class Applier {
     return restoreIndex > appliedIndex;
   }
 
+  /** Returns whether the state is loaded, the log is replayed, and the rehearsal has passed. */
+  public boolean isRecovered() {
+    return core.isRecovered() && !isLoading() && !owesRehearsal();
+  }
+
   /** Returns whether the state machine and the session table are both at the applied index. */
   boolean isBetweenBatches() {
     return givenIndex <= appliedIndex && !isLoading();
@@ -439,6 +447,8 @@ public final class Applier {
     }
     if (isLoading()) {
       load(restoreIndex);
+    } else if (owesRehearsal()) {
+      rehearse();
     } else if (waitingCall != null
         && appliedIndex >= stateIndex
         && !skips.isBetween(appliedIndex)) {
@@ -593,20 +603,7 @@ public final class Applier {
       scheduler.execute(() -> guarded(() -> applied(batch, List.of())));
       return;
     }
-    int formatVersion = sessions.versions().effectiveFormat();
-    stateMachineContext.call(
-        () ->
-            callStateMachine(batch.commands(), conversions, formatVersion)
-                .onComplete(
-                    result ->
-                        scheduler.execute(
-                            () -> {
-                              if (result.succeeded()) {
-                                guarded(() -> applied(batch, result.result()));
-                              } else {
-                                stuck(batch, result.cause());
-                              }
-                            })));
+    callStateMachine(batch.commands(), conversions, replies -> applied(batch, replies));
   }
 
   /** A witness only measures the entries, so it needs to know no version of their content. */
@@ -628,6 +625,39 @@ public final class Applier {
     }
     unrehearsed = null;
     return due;
+  }
+
+  /**
+   * Returns whether the replay has ended without a batch that could carry the rehearsal: with a
+   * snapshot, or before a leader confirmed the commit index. An idle group has no further batch.
+   */
+  private boolean owesRehearsal() {
+    return unrehearsed != null && core.isReplayedAt(appliedIndex) && !core.witnesses().isLocal();
+  }
+
+  private void rehearse() {
+    busy = true;
+    callStateMachine(List.of(), unrehearsed, none -> rehearsed());
+  }
+
+  private void rehearsed() {
+    unrehearsed = null;
+    busy = false;
+    requestTurn.run();
+    runQueries();
+    next();
+  }
+
+  /** Applies commands, rehearses the conversions if given, and returns to the node's context. */
+  private void callStateMachine(
+      List<Command> commands, ConvertingState conversions, Consumer<List<Buffer>> done) {
+    int formatVersion = sessions.versions().effectiveFormat();
+    stateMachineContext.call(
+        () ->
+            callStateMachine(commands, conversions, formatVersion)
+                .onComplete(
+                    replies -> scheduler.execute(() -> guarded(() -> done.accept(replies))),
+                    cause -> scheduler.execute(() -> stuck(commands, cause))));
   }
 
   private Future<List<Buffer>> callStateMachine(
@@ -660,7 +690,7 @@ public final class Applier {
     int commands = batch.commands().size();
     if (replies == null || replies.size() != commands) {
       stuck(
-          batch,
+          batch.commands(),
           new IllegalStateException(
               format(
                   "StateMachine.apply returned %s replies for %d commands",
@@ -702,10 +732,10 @@ public final class Applier {
   }
 
   /** Stops after a state machine failure, which invalidates the state but not the log. */
-  private void stuck(CommittedBatch batch, Throwable cause) {
+  private void stuck(List<Command> batch, Throwable cause) {
     if (!stopped) {
       stopped = true;
-      listener.stuck(StuckEntry.in(batch.commands(), cause, options.getGroupId()), cause);
+      listener.stuck(StuckEntry.in(batch, cause, options.getGroupId()), cause);
     }
   }
 

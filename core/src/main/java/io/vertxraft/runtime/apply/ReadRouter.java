@@ -150,7 +150,7 @@ public final class ReadRouter implements PendingReads.Sink {
   private void route(Read read, List<Read> toConfirm, List<Read> toLease) {
     if (isBarred(read)) {
       reads.fail(read, Rejections.isolated(core));
-    } else if (!core.isRecovered() || applier.isLoading()) {
+    } else if (!applier.isRecovered()) {
       probe.reached(Mark.READ_REFUSED_RECOVERING);
       reads.fail(
           read,

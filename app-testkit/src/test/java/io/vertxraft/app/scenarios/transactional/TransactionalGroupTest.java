@@ -101,6 +101,27 @@ class TransactionalGroupTest {
     }
 
     @Test
+    void aRenameStopsAMemberThatHasNothingToReplay() {
+      record Renamed(StateMap<Long, String> passes, StateValue<Long> count) {}
+      RaftModel<Renamed> renamed =
+          RaftModel.transactional(Renamed.class)
+              .writeVoid("ring", Ring.class, (s, w, ctx) -> {})
+              .query("tickets", Tickets.class, (s, q) -> s.passes().values().toList());
+      cluster.awaitVersion();
+      cluster.client().apply(new Issue(1)).await();
+      assertEqualReplicas(cluster, 1);
+      String id = cluster.follower().node().nodeId();
+      cluster.member(id).node().snapshot().await();
+
+      assertThatThrownBy(() -> cluster.restart(id, renamed).whenReady().await())
+          .hasMessageContaining("lack .tickets and add .passes");
+      assertThatThrownBy(() -> cluster.restart(id, renamed).read(new Tickets()).await())
+          .hasMessageContaining("lack .tickets and add .passes");
+      cluster.restart(id, RANDOM).whenReady().await();
+      assertEqualReplicas(cluster, 1);
+    }
+
+    @Test
     void aRefusedOrOversizedPartUndoesOnlyItself() {
       List<AsyncResult<Long>> results =
           cluster
