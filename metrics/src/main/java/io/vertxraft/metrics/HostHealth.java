@@ -45,11 +45,16 @@ final class HostHealth {
       return "is not ready: " + refilling;
     }
     Map<GroupState, Integer> replicas = status.replicas();
-    int running =
-        status.replicaCount() - replicas.get(GroupState.FAILED) - replicas.get(GroupState.STOPPED);
+    int failed = replicas.get(GroupState.FAILED);
+    int running = status.replicaCount() - failed - replicas.get(GroupState.STOPPED);
     int leaderless = replicas.get(GroupState.NO_LEADER);
-    return leaderless > 1 && 2 * leaderless > running
-        ? format("is not ready: %d of its %d running replicas have no leader", leaderless, running)
+    if (leaderless > 1 && 2 * leaderless > running) {
+      return format(
+          "is not ready: %d of its %d running replicas have no leader", leaderless, running);
+    }
+    // The leaderless ones count too, because they may be about to fail.
+    return failed > 1 && 2 * (failed + leaderless) > running + failed
+        ? format("is not ready: %d of its %d replicas have failed", failed, status.replicaCount())
         : null;
   }
 

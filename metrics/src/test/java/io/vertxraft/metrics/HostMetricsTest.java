@@ -173,6 +173,10 @@ class HostMetricsTest {
     "RUNNING, 0, 0, 1, true, true, n1 is ready",
     "RUNNING, 5, 0, 5, true, true, n1 is ready",
     "RUNNING, 4, 3, 5, true, false, 5 of its 9 running replicas have no leader",
+    "RUNNING, 5, 5, 0, true, true, n1 is ready",
+    "RUNNING, 0, 1, 1, true, true, n1 is ready",
+    "RUNNING, 0, 6, 0, true, false, 6 of its 6 replicas have failed",
+    "RUNNING, 2, 2, 1, true, false, 2 of its 5 replicas have failed",
     "STARTING, 0, 0, 0, true, false, n1 is starting",
     "FAILED, 9, 0, 0, false, false, n1 has failed: the disk is gone",
     "STOPPED, 0, 0, 0, false, false, n1 was closed"
