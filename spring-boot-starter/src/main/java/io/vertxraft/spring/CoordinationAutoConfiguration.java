@@ -61,8 +61,8 @@ public final class CoordinationAutoConfiguration {
   }
 
   @Bean
-  ReadinessCheck coordinationReadiness(Coordination node) {
-    return new ReadinessCheck("coordination", CoordinationMonitoring.readiness(node));
+  HealthCheck coordinationReadiness(Coordination node) {
+    return new HealthCheck("coordination", CoordinationMonitoring.readiness(node));
   }
 
   @Bean

@@ -9,6 +9,7 @@ import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -25,14 +26,15 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Adds the meters, and the health indicator {@code raft}. The indicator joins the readiness group,
- * unless the application defines that group's members.
+ * Adds the meters, and the health indicators {@code raft} and {@code raftLiveness}. They join the
+ * readiness and the liveness group, unless the application defines that group's members.
  */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnBean(RaftLifecycle.class)
 public final class RaftActuatorAutoConfiguration {
   private static final String ENABLED = "management.health.raft.enabled";
   private static final String INDICATOR = "raftHealthIndicator";
+  private static final String LIVENESS_INDICATOR = "raftLivenessHealthIndicator";
   private static final String GROUPS = "management.endpoint.health.group.";
 
   RaftActuatorAutoConfiguration() {}
@@ -59,9 +61,9 @@ public final class RaftActuatorAutoConfiguration {
       if (beans.containsBean(INDICATOR) && beans.containsBean("readinessStateHealthIndicator")) {
         addDefault(environment, GROUPS + "readiness.include", "readinessState,raft");
       }
-      // A group that has other properties but no members would include every indicator.
-      if (beans.containsBean(INDICATOR) && beans.containsBean("livenessStateHealthIndicator")) {
-        addDefault(environment, GROUPS + "liveness.include", "livenessState");
+      if (beans.containsBean(LIVENESS_INDICATOR)
+          && beans.containsBean("livenessStateHealthIndicator")) {
+        addDefault(environment, GROUPS + "liveness.include", "livenessState,raftLiveness");
       }
     };
   }
@@ -92,9 +94,21 @@ public final class RaftActuatorAutoConfiguration {
     @ConditionalOnMissingBean(name = INDICATOR)
     org.springframework.boot.actuate.health.HealthIndicator raftHealthIndicator(
         ApplicationContext context) {
+      return indicator(details -> HealthCheck.isReady(context, details));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(name = LIVENESS_INDICATOR)
+    org.springframework.boot.actuate.health.HealthIndicator raftLivenessHealthIndicator(
+        ApplicationContext context) {
+      return indicator(details -> HealthCheck.isAlive(context, details));
+    }
+
+    private static org.springframework.boot.actuate.health.HealthIndicator indicator(
+        Predicate<Map<String, Object>> isUp) {
       return () -> {
         Map<String, Object> details = new LinkedHashMap<>();
-        String status = ReadinessCheck.runAll(context, details) ? "UP" : "DOWN";
+        String status = isUp.test(details) ? "UP" : "DOWN";
         return org.springframework.boot.actuate.health.Health.status(status)
             .withDetails(details)
             .build();
@@ -110,9 +124,21 @@ public final class RaftActuatorAutoConfiguration {
     @ConditionalOnMissingBean(name = INDICATOR)
     org.springframework.boot.health.contributor.HealthIndicator raftHealthIndicator(
         ApplicationContext context) {
+      return indicator(details -> HealthCheck.isReady(context, details));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(name = LIVENESS_INDICATOR)
+    org.springframework.boot.health.contributor.HealthIndicator raftLivenessHealthIndicator(
+        ApplicationContext context) {
+      return indicator(details -> HealthCheck.isAlive(context, details));
+    }
+
+    private static org.springframework.boot.health.contributor.HealthIndicator indicator(
+        Predicate<Map<String, Object>> isUp) {
       return () -> {
         Map<String, Object> details = new LinkedHashMap<>();
-        String status = ReadinessCheck.runAll(context, details) ? "UP" : "DOWN";
+        String status = isUp.test(details) ? "UP" : "DOWN";
         return org.springframework.boot.health.contributor.Health.status(status)
             .withDetails(details)
             .build();

@@ -85,7 +85,7 @@ class RaftAutoConfigurationTest {
     context.getBean(Coordination.class).whenReady().await();
     Map<String, Object> details = new HashMap<>();
 
-    assertThat(ReadinessCheck.runAll(context, details)).isTrue();
+    assertThat(HealthCheck.isReady(context, details)).isTrue();
     assertThat(details).containsOnlyKeys("coordination");
   }
 
@@ -135,9 +135,10 @@ class RaftAutoConfigurationTest {
     Map<String, Object> details = new HashMap<>();
 
     assertThat(context.containsBean("raftHealthIndicator")).isTrue();
-    assertThat(ReadinessCheck.runAll(context, details)).isFalse();
+    assertThat(HealthCheck.isReady(context, details)).isFalse();
     assertThat(details.get("deployed")).asString().contains("is ready");
     assertThat(details.get("undeployed")).asString().contains("not deployed");
+    assertThat(HealthCheck.isAlive(context, details)).isTrue();
   }
 
   @Test

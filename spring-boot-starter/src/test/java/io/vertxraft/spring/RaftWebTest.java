@@ -135,6 +135,15 @@ class RaftWebTest {
   }
 
   @Test
+  void aMemberThatNeedsARestartIsNotAlive() {
+    ApplicationContext context = applications.start(Api.class, SERVLET);
+
+    context.getBean(Api.class).app().node().close().await();
+
+    assertThat(call(context, "/actuator/health/liveness").statusCode()).isEqualTo(503);
+  }
+
+  @Test
   void aDisabledIndicatorLeavesTheReadinessGroup() {
     ApplicationContext context =
         applications.start(Api.class, SERVLET, "--management.health.raft.enabled=false");

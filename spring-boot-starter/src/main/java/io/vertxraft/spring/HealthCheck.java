@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.springframework.context.ApplicationContext;
 
-/** One part of the health indicator {@code raft}. */
-record ReadinessCheck(String name, Handler<Promise<Status>> procedure) {
+/** One part of a health indicator. Beans of this type count for readiness. */
+record HealthCheck(String name, Handler<Promise<Status>> procedure) {
   /** That of a health check in Vert.x. */
   private static final long TIMEOUT_MS = 1_000;
 
@@ -23,16 +23,32 @@ record ReadinessCheck(String name, Handler<Promise<Status>> procedure) {
    * Runs the checks of all members and of coordination, adds their explanations to {@code details},
    * and returns whether all are up.
    */
-  static boolean runAll(ApplicationContext context, Map<String, Object> details) {
-    List<ReadinessCheck> checks =
-        new ArrayList<>(context.getBeansOfType(ReadinessCheck.class).values());
+  static boolean isReady(ApplicationContext context, Map<String, Object> details) {
+    List<HealthCheck> checks = new ArrayList<>(context.getBeansOfType(HealthCheck.class).values());
     for (String name : context.getBeanNamesForType(RaftApp.class)) {
       RaftApp<?> app = context.getBean(name, RaftApp.class);
-      checks.add(
-          new ReadinessCheck(name, result -> RaftHealth.readiness(app.node()).handle(result)));
+      checks.add(new HealthCheck(name, result -> RaftHealth.readiness(app.node()).handle(result)));
     }
+    return runAll(checks, details);
+  }
+
+  /** Like {@link #isReady}, but returns whether no member needs a restart. */
+  static boolean isAlive(ApplicationContext context, Map<String, Object> details) {
+    List<HealthCheck> checks = new ArrayList<>();
+    for (String name : context.getBeanNamesForType(RaftApp.class)) {
+      RaftApp<?> app = context.getBean(name, RaftApp.class);
+      try {
+        checks.add(new HealthCheck(name, RaftHealth.liveness(app.node())));
+      } catch (IllegalStateException notDeployedYet) {
+        details.put(name, notDeployedYet.getMessage());
+      }
+    }
+    return runAll(checks, details);
+  }
+
+  private static boolean runAll(List<HealthCheck> checks, Map<String, Object> details) {
     boolean isUp = true;
-    for (ReadinessCheck check : checks) {
+    for (HealthCheck check : checks) {
       Status status =
           Future.future(check.procedure())
               .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
