@@ -7,6 +7,9 @@ import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -15,6 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Runs a {@link RaftModel} bean as a {@link RaftApp} bean. */
@@ -45,6 +49,30 @@ public final class RaftAutoConfiguration {
   RaftAppOptions raftAppOptions(ConfigurableEnvironment environment) {
     return RaftStartException.during(
         "Reading the Raft options", () -> RaftProperties.app(environment));
+  }
+
+  /**
+   * Gives the member's bean the state type of the model's. Spring cannot infer it from {@link
+   * #raftApp}, so {@code @MockitoBean} would add a bean instead of replacing the member.
+   */
+  @Bean
+  static BeanDefinitionRegistryPostProcessor raftAppType() {
+    return registry -> {
+      ConfigurableListableBeanFactory beans = (ConfigurableListableBeanFactory) registry;
+      String[] models = beans.getBeanNamesForType(RaftModel.class, true, false);
+      if (models.length == 1
+          && beans.containsBeanDefinition(models[0])
+          && beans.containsBeanDefinition("raftApp")
+          && beans.getBeanDefinition("raftApp") instanceof RootBeanDefinition app
+          && RaftAutoConfiguration.class.getName().equals(app.getFactoryBeanName())) {
+        ResolvableType state =
+            beans.getMergedBeanDefinition(models[0]).getResolvableType().getGeneric();
+        if (state.resolve() != null) {
+          app.setTargetType(ResolvableType.forClassWithGenerics(RaftApp.class, state));
+          beans.clearMetadataCache();
+        }
+      }
+    };
   }
 
   /** Takes the lifecycle, so that it exists if the start fails. */

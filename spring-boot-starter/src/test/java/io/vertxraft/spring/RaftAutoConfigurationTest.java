@@ -25,12 +25,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.ResolvableType;
 
 @Tag("integration")
 class RaftAutoConfigurationTest {
@@ -70,6 +72,22 @@ class RaftAutoConfigurationTest {
         assertThat(deposit(temporary)).isEqualTo(5);
       }
     }
+  }
+
+  /** Looks for the member as Spring's bean overrides do, before any bean exists. */
+  @Import(Bank.class)
+  static class Overriding {
+    @Bean
+    static BeanFactoryPostProcessor override() {
+      ResolvableType type = ResolvableType.forClassWithGenerics(RaftApp.class, Accounts.class);
+      return beans ->
+          beans.registerSingleton("found", List.of(beans.getBeanNamesForType(type, true, false)));
+    }
+  }
+
+  @Test
+  void aTestFindsTheMemberToReplaceByItsStateType() {
+    assertThat(applications.start(Overriding.class).getBean("found")).isEqualTo(List.of("raftApp"));
   }
 
   @Test
