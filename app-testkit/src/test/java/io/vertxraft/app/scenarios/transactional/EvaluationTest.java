@@ -115,6 +115,40 @@ class EvaluationTest {
     assertThat(follower.state().texts().values()).containsExactly(id, id);
   }
 
+  /** Returns a member of another release that has replayed an empty log. */
+  private static <S> ModelStateMachine<S> started(RaftModel<S> release) {
+    ModelStateMachine<S> member =
+        new ModelStateMachine<>(
+            Model.of(release.writeVoid("later", Later.class, (s, w, ctx) -> {})), Worker.INLINE);
+    member.rehearse(4).await();
+    return member;
+  }
+
+  @Test
+  void aRenameStopsAMemberThatHasStartedBeforeTheFirstWrite() {
+    record Renamed(StateMap<Long, String> notes) {}
+    record Extended(StateMap<Long, String> texts, StateMap<Long, String> notes) {}
+    RaftModel<Renamed> renamed = RaftModel.transactional(Renamed.class);
+    evaluate((s, w, ctx) -> put(s, 1, "a"));
+    List<Command> batch =
+        IntStream.range(0, log.size())
+            .mapToObj(i -> Command.of(i + 1L, log.get(i)).withFormatVersion(4))
+            .toList();
+    commit();
+    MemorySnapshot snapshot = new MemorySnapshot(index, 0);
+    leader.saveSnapshot(snapshot.writer()).await();
+
+    assertThat(started(renamed).apply(batch).cause())
+        .hasMessageContaining("lack .texts and add .notes");
+    assertThat(started(renamed).loadSnapshot(snapshot.reader()).cause())
+        .hasMessageContaining("lack .texts and add .notes");
+    for (RaftModel<?> fitting :
+        List.of(renamed.discard(Renamed.class, "texts"), RaftModel.transactional(Extended.class))) {
+      assertThat(started(fitting).apply(batch).cause()).isNull();
+      assertThat(started(fitting).loadSnapshot(snapshot.reader()).cause()).isNull();
+    }
+  }
+
   /** The bytes are those of the log; never record them again. */
   @Test
   void theEffectsHaveTheirGoldenBytes() {

@@ -25,6 +25,7 @@ public final class StoredTypes {
   private final List<String> unknown = new ArrayList<>();
 
   private final boolean hasUnknown;
+  private final String misfit;
 
   /** Compares the kinds at each path, as in {@link Schema#kinds}, with a schema. */
   public StoredTypes(Schema<?> schema, Map<String, String> stored) {
@@ -51,6 +52,7 @@ public final class StoredTypes {
                     path ->
                         schema.containers().stream()
                             .anyMatch(each -> Schema.isWithin(path, each.name())));
+    this.misfit = findMisfit();
   }
 
   private boolean isUnknown(String path) {
@@ -118,6 +120,10 @@ public final class StoredTypes {
    * meaningful only for the current types, because a later leader may have declared the added one.
    */
   public String misfit() {
+    return misfit;
+  }
+
+  private String findMisfit() {
     for (String lacked : unknown) {
       for (String added : schema.kinds().keySet()) {
         if (!kinds.containsKey(added) && ownerOf(lacked).equals(ownerOf(added))) {

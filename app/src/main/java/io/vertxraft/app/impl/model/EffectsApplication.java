@@ -14,15 +14,18 @@ final class EffectsApplication implements Effects.Sink {
   private final ManagedState<?> rows;
   private final long index;
   private final boolean changesRows;
+  private final boolean isReplayed;
 
   /** Null while nothing is declared. */
   private Map<String, String> declared;
 
-  private EffectsApplication(Replica<?> replica, long index, boolean changesRows) {
+  private EffectsApplication(
+      Replica<?> replica, long index, boolean changesRows, boolean isReplayed) {
     this.replica = replica;
     this.rows = replica.managed();
     this.index = index;
     this.changesRows = changesRows;
+    this.isReplayed = isReplayed;
   }
 
   /**
@@ -30,14 +33,17 @@ final class EffectsApplication implements Effects.Sink {
    *
    * @param evaluated the rows after the call if this member has evaluated it, so that its state and
    *     its fork keep sharing their memory; otherwise null
-   * @throws ConversionFailure if the leader has declared a type that this member's classes change
+   * @param isReplayed whether the member has replayed its log, so that it has the current types
+   * @throws ConversionFailure if this member's classes do not fit the types that are declared
    */
-  static Buffer apply(Replica<?> replica, Command command, ManagedState.Version evaluated) {
+  static Buffer apply(
+      Replica<?> replica, Command command, ManagedState.Version evaluated, boolean isReplayed) {
     if (evaluated != null) {
       replica.managed().adopt(evaluated);
     }
     return Effects.read(
-        command.payloadView(), new EffectsApplication(replica, command.index(), evaluated == null));
+        command.payloadView(),
+        new EffectsApplication(replica, command.index(), evaluated == null, isReplayed));
   }
 
   /** Stops a member whose classes do not fit, if there is a problem. */
@@ -90,6 +96,9 @@ final class EffectsApplication implements Effects.Sink {
     if (declared != null) {
       rows.declare(declared);
       requireFit(rows.types().conflict());
+    } else if (isReplayed) {
+      // A declaration may span several entries, so only the next call shows that it is complete.
+      requireFit(rows.types().misfit());
     }
   }
 }

@@ -62,6 +62,9 @@ public final class ModelStateMachine<S>
 
   private boolean checksMutations;
 
+  /** Whether the replay has ended. The classes must fit the stored types from then on. */
+  private boolean isReplayed;
+
   /** Creates a state machine in the model's initial state. */
   public ModelStateMachine(Model<S> model, Worker worker) {
     this(model, Replica.initial(model.at(0)), worker);
@@ -181,11 +184,12 @@ public final class ModelStateMachine<S>
   /** A state in the model's own format cannot be copied, so only its snapshots are rehearsed. */
   @Override
   public Future<Void> rehearse(int formatVersion) {
+    isReplayed = true;
     Model<?> running = running();
     if (running.isTransactional()) {
       return Worker.INLINE.run(
           () -> {
-            EffectsApplication.requireFit(replica.managed().types().misfit());
+            requireFit();
             return null;
           });
     }
@@ -193,6 +197,12 @@ public final class ModelStateMachine<S>
       return Future.succeededFuture();
     }
     return read(() -> convertCopy(formatVersion)).recover(ModelStateMachine::failedConversion);
+  }
+
+  private void requireFit() {
+    if (isReplayed && running().isTransactional()) {
+      EffectsApplication.requireFit(replica.managed().types().misfit());
+    }
   }
 
   /** The conversion may drain a JSON state, but cannot change a managed one. */
@@ -219,7 +229,7 @@ public final class ModelStateMachine<S>
   private Reply apply(Command command) {
     replica.enter(command.term());
     if (transactions != null) {
-      return Reply.encoded(transactions.apply(command));
+      return Reply.encoded(transactions.apply(command, isReplayed));
     } else if (Effects.isIn(command.payloadView())) {
       throw new ConversionFailure(
           "the group runs a transactional model, but this member does not: start it with the"
@@ -436,6 +446,7 @@ public final class ModelStateMachine<S>
             loaded -> {
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
               use(loaded);
+              requireFit();
               return null;
             });
   }

@@ -36,7 +36,7 @@ final class Transactions {
    *
    * @throws ConversionFailure if this release cannot run the group
    */
-  Buffer apply(Command command) {
+  Buffer apply(Command command, boolean isReplayed) {
     replica.revisions().formatVersion(command.formatVersion());
     if (command.isSessionEnd()) {
       Timer end = Timer.ofSessionEnd(command.sessionId(), command.timeMs(), command.index());
@@ -59,6 +59,6 @@ final class Transactions {
       // Another member leads, and the fork would keep old rows on the heap.
       evaluator = null;
     }
-    return EffectsApplication.apply(replica, command, rows);
+    return EffectsApplication.apply(replica, command, rows, isReplayed);
   }
 }
