@@ -119,7 +119,7 @@ public final class ManagedState<S> implements RowChanges {
   /** Shares all rows and types of the managed state that this transactional one succeeds. */
   public void inherit(ManagedState<?> earlier) {
     earlier.byName().forEach(this::replace);
-    declare(earlier.schema.kinds());
+    types = StoredTypes.inherited(schema, earlier.schema);
   }
 
   /** Returns the types of a transactional state; otherwise null. */
@@ -130,6 +130,11 @@ public final class ManagedState<S> implements RowChanges {
   /** Adds to the {@link #types}. */
   public void declare(Map<String, String> kinds) {
     types = types.with(kinds);
+  }
+
+  /** Notes that the leader has declared all its types, which replace the inherited ones. */
+  public void endDeclaration() {
+    types = types.onlyDeclared();
   }
 
   /** Returns the removed containers that still have rows, although the model discards them. */

@@ -37,7 +37,7 @@ public final class StateCapture implements Iterator<Map.Entry<byte[], byte[]>> {
     rest.add(timerRows);
     this.index =
         new RowIndex(
-            containers, state.types() == null ? state.schema().kinds() : state.types().kinds());
+            containers, state.types() == null ? state.schema().kinds() : state.types().saved());
   }
 
   /** Returns what the rows are. */

@@ -6,19 +6,30 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The types that the rows of a transactional state may hold, compared with one release's classes.
  * They are the union of what all leaders have declared, each before its first write. Immutable.
+ *
+ * <p>Invariant: from the first call on, the types depend only on the log. Those that a member
+ * <em>inherits</em> at the switch from a managed model come from its own release, so they hold only
+ * until then, and the first leader declares its own.
  */
 public final class StoredTypes {
   /** The kind of a component that is known only from {@code RaftModel.discard}. */
   static final String DISCARDED = "discarded";
 
+  /** Precedes an inherited kind in a snapshot. */
+  private static final String INHERITED = "inherited ";
+
   private final Schema<?> schema;
-  private final SortedMap<String, String> kinds;
+  private final SortedMap<String, String> saved;
+  private final SortedMap<String, String> kinds = new TreeMap<>();
+  private final Set<String> inherited = new TreeSet<>();
   private final SortedMap<String, String> undeclared = new TreeMap<>();
 
   /** The paths of the components that the classes lack and do not discard. */
@@ -30,7 +41,8 @@ public final class StoredTypes {
   /** Compares the kinds at each path, as in {@link Schema#kinds}, with a schema. */
   public StoredTypes(Schema<?> schema, Map<String, String> stored) {
     this.schema = schema;
-    this.kinds = Collections.unmodifiableSortedMap(new TreeMap<>(stored));
+    this.saved = Collections.unmodifiableSortedMap(new TreeMap<>(stored));
+    saved.forEach(this::add);
     schema.discardedPaths().stream()
         .filter(path -> !kinds.containsKey(path))
         .forEach(path -> undeclared.put(path, DISCARDED));
@@ -55,6 +67,16 @@ public final class StoredTypes {
     this.misfit = findMisfit();
   }
 
+  private void add(String path, String kind) {
+    if (kind.startsWith(INHERITED)) {
+      kinds.put(path, kind.substring(INHERITED.length()));
+      inherited.add(path);
+      undeclared.put(path, kinds.get(path));
+    } else {
+      kinds.put(path, kind);
+    }
+  }
+
   private boolean isUnknown(String path) {
     String owner = ownerOf(path);
     return owner != null
@@ -72,9 +94,9 @@ public final class StoredTypes {
         : path.substring(0, dot);
   }
 
-  /** Returns the kind of value at each path. */
-  public SortedMap<String, String> kinds() {
-    return kinds;
+  /** Returns the kind of value at each path, in the form of a snapshot. */
+  SortedMap<String, String> saved() {
+    return saved;
   }
 
   /** Returns what a leader with these classes must declare before it writes. */
@@ -83,9 +105,25 @@ public final class StoredTypes {
   }
 
   StoredTypes with(Map<String, String> declared) {
-    Map<String, String> union = new TreeMap<>(kinds);
+    Map<String, String> union = new TreeMap<>(saved);
     union.putAll(declared);
     return new StoredTypes(schema, union);
+  }
+
+  static StoredTypes inherited(Schema<?> schema, Schema<?> earlier) {
+    Map<String, String> marked = new TreeMap<>();
+    earlier.kinds().forEach((path, kind) -> marked.put(path, INHERITED + kind));
+    return new StoredTypes(schema, marked);
+  }
+
+  /** Returns the types without the inherited ones that no leader has declared. */
+  StoredTypes onlyDeclared() {
+    if (inherited.isEmpty()) {
+      return this;
+    }
+    Map<String, String> declared = new TreeMap<>(saved);
+    declared.keySet().removeAll(inherited);
+    return new StoredTypes(schema, declared);
   }
 
   /** Returns whether the rows of the schema's containers may have parts that the classes lack. */

@@ -96,9 +96,10 @@ final class EffectsApplication implements Effects.Sink {
     if (declared != null) {
       rows.declare(declared);
       requireFit(rows.types().conflict());
-    } else if (isReplayed) {
+    } else {
       // A declaration may span several entries, so only the next call shows that it is complete.
-      requireFit(rows.types().misfit());
+      rows.endDeclaration();
+      requireFit(isReplayed ? rows.types().misfit() : null);
     }
   }
 }
