@@ -617,7 +617,10 @@ public final class Applier {
     }
   }
 
-  /** Returns the conversions once, for the batch that ends the replay; otherwise null. */
+  /**
+   * Returns the conversions once, for the batch that ends the replay; otherwise null. They cannot
+   * follow that batch: once it is applied, the leader counts this member for a version switch.
+   */
   private ConvertingState takeDueRehearsal() {
     ConvertingState due = unrehearsed;
     if (due == null || !core.isReplayedAt(givenIndex)) {

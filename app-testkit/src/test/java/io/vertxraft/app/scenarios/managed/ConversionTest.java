@@ -167,6 +167,22 @@ class ConversionTest {
     }
 
     @Test
+    void aConversionThatFailsOnTheLastMemberPreventsTheSwitch() {
+      RaftModel<Till> planning = CENTS.writeVoid("plan", Plan.class, (s, w, ctx) -> {});
+      cluster.client().apply(new Deposit(5)).await();
+      cluster.restart("n1", planning).whenReady().await();
+      cluster.restart("n2", planning).whenReady().await();
+
+      assertThat(failureOf(cluster.restart("n3", FAILS_AT_FIVE))).contains("correct the function");
+
+      Await.value(
+          "a refusal of the new write",
+          () -> cluster.leader().apply(new Plan()).map("").otherwise(Throwable::toString).await(),
+          refusal -> refusal.contains("n3 has not replayed its log yet"));
+      assertThat(cluster.restart("n3", PLAIN).read(new Total()).await()).isEqualTo(5);
+    }
+
+    @Test
     void aTimerInTheLogThatTheNewModelCannotDecodeIsFoundBeforeTheSwitch() {
       RaftModel<Till> scheduling =
           PLAIN
