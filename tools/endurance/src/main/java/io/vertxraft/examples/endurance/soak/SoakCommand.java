@@ -35,7 +35,6 @@ import picocli.CommandLine.Spec;
     exitCodeList = {"0:no violation", "1:a guarantee was violated", "2:invalid usage"})
 public final class SoakCommand implements Callable<Integer> {
   private static final int KEYS = 200;
-  private static final int WRITES_PER_SECOND = 15;
 
   /** Fifteen servers share the machine, so only progress is checked. */
   private static final int RECOVERY_TIMEOUTS = 60;
@@ -52,6 +51,9 @@ public final class SoakCommand implements Callable<Integer> {
 
   @Option(names = "--minutes", paramLabel = "N", description = "The duration after the upgrades.")
   private int minutes = 60;
+
+  @Option(names = "--rate", paramLabel = "N", description = "Writes per second and deployment.")
+  private int rate = 15;
 
   @Option(names = "--seed", paramLabel = "N", description = "Determines the events.")
   private long seed = 1;
@@ -84,6 +86,7 @@ public final class SoakCommand implements Callable<Integer> {
       require(Files.isRegularFile(jar), jar + " is not a file: build it with mvn package");
     }
     require(minutes >= 0, "--minutes is " + minutes + ": use 0 or more");
+    require(rate > 0, "--rate is " + rate + ": use 1 or more");
     require(!steps.isEmpty(), "--events is empty: name at least one");
     WorkDirectory work = WorkDirectory.create();
     String noDisks = SmallDisk.impossible(work.path());
@@ -119,7 +122,7 @@ public final class SoakCommand implements Callable<Integer> {
                 isSharded ? Site.Layout.SHARDS : Site.Layout.GROUP,
                 Workload.LARGE,
                 KEYS,
-                WRITES_PER_SECOND,
+                rate,
                 RECOVERY_TIMEOUTS,
                 seed);
         deployments.add(
