@@ -17,6 +17,7 @@ import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.spi.GroupStorage;
@@ -41,6 +42,7 @@ final class MemberNotices {
   private final ProposalRouter router;
   private final TransferCalls transfers;
   private final Readiness readiness;
+  private final ReplicaFate fate;
   private final GroupStorage storage;
   private final Consumer<Throwable> storageFailed;
   private final MemberHealth health;
@@ -72,6 +74,7 @@ final class MemberNotices {
     this.router = router;
     this.transfers = transfers;
     this.readiness = readiness;
+    this.fate = parts.shared().fate();
     this.health = health;
     this.votedTerm = core.term();
     this.votedFor = core.votedFor();
@@ -205,6 +208,7 @@ final class MemberNotices {
     if (readiness.becomes(isUsable)) {
       events.publish(
           RaftEventType.READY, null, "the state is loaded, and " + core.leaderId() + " leads");
+      fate.becameReady();
       readiness.tell();
     }
   }

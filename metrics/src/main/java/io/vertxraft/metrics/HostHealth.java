@@ -47,13 +47,17 @@ final class HostHealth {
     Map<GroupState, Integer> replicas = status.replicas();
     int failed = replicas.get(GroupState.FAILED);
     int running = status.replicaCount() - failed - replicas.get(GroupState.STOPPED);
-    int leaderless = replicas.get(GroupState.NO_LEADER);
-    if (leaderless > 1 && 2 * leaderless > running) {
+    int recovering =
+        Integer.parseInt(status.attributes().getOrDefault(Observation.RECOVERING, "0"));
+    // After a restart, the leaderless replicas are among the recovering ones.
+    int waiting = Math.max(replicas.get(GroupState.NO_LEADER), recovering);
+    if (waiting > 1 && 2 * waiting > running) {
       return format(
-          "is not ready: %d of its %d running replicas have no leader", leaderless, running);
+          "is not ready: %d of its %d running replicas have no leader or are replaying their logs",
+          waiting, running);
     }
-    // The leaderless ones count too, because they may be about to fail.
-    return failed > 1 && 2 * (failed + leaderless) > running + failed
+    // The waiting ones count too, because they may be about to fail.
+    return failed > 1 && 2 * (failed + waiting) > running + failed
         ? format("is not ready: %d of its %d replicas have failed", failed, status.replicaCount())
         : null;
   }

@@ -77,11 +77,11 @@ public final class RaftHealth {
 
   /**
    * Returns a procedure that is up while the host is running and not stopping, unless most of its
-   * running replicas, and at least two, have no leader, as after a restart or in a partition; or
-   * most of its replicas have failed, as with a release that cannot read their state. One failed or
-   * leaderless group never makes it down; the field {@code replicas} counts them. A host whose
-   * directory is empty or an older copy is also down until it counts for the quorum of every group
-   * that lists it as a voter.
+   * running replicas, and at least two, have no leader or have not replayed their logs since its
+   * restart; or most of its replicas have failed, as with a release that cannot read their state.
+   * One failed or leaderless group never makes it down; the field {@code replicas} counts them. A
+   * host whose directory is empty or an older copy is also down until it counts for the quorum of
+   * every group that lists it as a voter.
    */
   public static Handler<Promise<Status>> readiness(RaftHost host) {
     return promise -> report(host.status().map(HostHealth::ready), promise);

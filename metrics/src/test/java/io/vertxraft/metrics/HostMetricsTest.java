@@ -199,6 +199,25 @@ class HostMetricsTest {
     assertThat(readiness.getData().getString("explanation")).contains(explanation);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "4, 0, 0, 4, 4 of its 4 running replicas have no leader or are replaying",
+    "2, 2, 0, 2, 2 of its 2 running replicas have no leader or are replaying",
+    "2, 2, 0, 1, 2 of its 4 replicas have failed",
+    "2, 0, 2, 2, n1 is ready",
+    "1, 0, 0, 1, n1 is ready"
+  })
+  void a_replica_that_replays_its_log_counts_like_a_leaderless_one(
+      int quiescent, int failed, int leaderless, String recovering, String explanation) {
+    ScriptedHost host = new ScriptedHost(quiescent);
+    host.states.putAll(Map.of(GroupState.FAILED, failed, GroupState.NO_LEADER, leaderless));
+    host.attributes.put(Observation.RECOVERING, recovering);
+
+    Status readiness = Future.future(RaftHealth.readiness(host.host())).await();
+
+    assertThat(readiness.getData().getString("explanation")).contains(explanation);
+  }
+
   @Test
   void a_host_that_is_being_refilled_is_alive_but_not_ready() {
     ScriptedHost host = new ScriptedHost(0);

@@ -21,6 +21,9 @@ public record Observation(
   /** The status attribute that says why a host with a new directory is not ready yet. */
   public static final String REFILLING = "raft.refilling";
 
+  /** The status attribute with the number of replicas that a restarted host still recovers. */
+  public static final String RECOVERING = "raft.recovering";
+
   /** The status attribute with advice that consoles show like a warning, and no check reads. */
   public static final String NOTICE = "raft.notice";
 

@@ -20,6 +20,9 @@ public interface ReplicaFate {
   /** Reports, once per start, that the group waits for a log time. */
   default void hasTimers() {}
 
+  /** Reports that the replica has replayed its log, and has a leader. */
+  default void becameReady() {}
+
   /** Returns false for a group of the host itself. */
   default boolean servesClients() {
     return true;

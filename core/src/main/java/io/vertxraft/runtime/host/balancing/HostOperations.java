@@ -14,6 +14,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.context.ProcessReports;
@@ -29,6 +30,7 @@ import io.vertxraft.runtime.host.reconciliation.Mover;
 import io.vertxraft.runtime.host.reconciliation.Reconciler;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.EnumMap;
@@ -186,12 +188,19 @@ public final class HostOperations {
             .flatMap(List::stream)
             .toList(),
         parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
-        attributes.all(),
+        currentAttributes(),
         upgrade.pending(feed),
         parts.options().getZone(),
         ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room()),
         parts.nodeFactory().traffic().describe(now),
         registry.status(gaps.current()));
+  }
+
+  private Map<String, String> currentAttributes() {
+    long recovering =
+        parts.replicas().all().values().stream().filter(Replica::isRecovering).count();
+    attributes.put(Observation.RECOVERING, recovering == 0 ? null : Long.toString(recovering));
+    return attributes.all();
   }
 
   private NodeInfo describe(Member node, long now) {

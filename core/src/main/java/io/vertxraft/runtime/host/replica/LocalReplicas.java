@@ -287,6 +287,11 @@ public final class LocalReplicas {
       }
 
       @Override
+      public void becameReady() {
+        replica.becameReady();
+      }
+
+      @Override
       public void hasTimers() {
         parts.scheduler().execute(() -> inTurn(groupId, () -> storeTimerHint(replica)));
       }

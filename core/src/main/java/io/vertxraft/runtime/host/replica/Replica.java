@@ -22,6 +22,9 @@ public final class Replica {
   private volatile boolean isDormant;
   private volatile boolean isReopening;
 
+  /** Cleared on the replica's own context. */
+  private volatile boolean isRecovering;
+
   /** The replica's standing when its last node was closed. */
   private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
 
@@ -129,6 +132,19 @@ public final class Replica {
     isDormant = true;
     isUnaudited = true;
     isReopening = true;
+    isRecovering = true;
+  }
+
+  /**
+   * Returns whether the replica runs, but has not been ready since the host restarted. With a full
+   * disk it cannot catch up, which must not affect the host's readiness.
+   */
+  public boolean isRecovering() {
+    return isRecovering && view.state() == NodeState.RUNNING && view.shortage() == null;
+  }
+
+  void becameReady() {
+    isRecovering = false;
   }
 
   /** Returns whether the replica is dormant, or has not finished its first opening. */
