@@ -128,7 +128,10 @@ public abstract sealed class RaftException extends VertxException {
       MEMBERSHIP_REFUSED,
       /** The membership change was cancelled or aborted, and the membership is unchanged. */
       MEMBERSHIP_ENDED,
-      /** The state machine's {@link CommandValidator} has refused the command. */
+      /**
+       * The state machine's {@link CommandValidator} has refused the command, or a member's model
+       * cannot decode the query.
+       */
       INVALID_COMMAND,
       /** The command needs an application version that the named members do not support. */
       VERSION_UNSUPPORTED,

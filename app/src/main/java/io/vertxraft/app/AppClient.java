@@ -54,7 +54,11 @@ public interface AppClient {
     return read(query, Consistency.LINEARIZABLE);
   }
 
-  /** Runs a query with the given consistency. A failed read is always safe to retry. */
+  /**
+   * Runs a query with the given consistency. A failed read is always safe to retry. A member whose
+   * model lacks the query, or cannot decode it, rejects it with {@link
+   * RaftException.Rejected.Reason#INVALID_COMMAND}.
+   */
   <R> Future<R> read(Query<R> query, Consistency consistency);
 
   /** Calls {@link #read(Query, Consistency)}, with the argument order of the low-level API. */

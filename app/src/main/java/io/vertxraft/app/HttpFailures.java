@@ -18,7 +18,7 @@ public final class HttpFailures {
 
   /**
    * Responds with {@code {"error": code, "message": text}}. The status is 422 for a refusal, 413 or
-   * 400 for a write that is too large or invalid, 404 or 410 for a group that is unknown or
+   * 400 for a call that is too large or invalid, 404 or 410 for a group that is unknown or
    * destroyed, 503 for other rejections, which are safe to retry, and 500 if the outcome is unknown
    * or the handler has {@linkplain WriteHandler#FAILED failed}. Other failures go to the next
    * handler.

@@ -90,6 +90,8 @@ public final class TestModel<S> {
   /**
    * Runs a query and returns its result, or throws its failure.
    *
+   * @throws io.vertxraft.RaftException.Rejected if the running model, which may be an {@linkplain
+   *     #version earlier} one, lacks the query or cannot decode it
    * @throws AssertionError if the handler changes the state's checksum, or if the result on a
    *     loaded copy of a JSON state differs in more than its order
    */

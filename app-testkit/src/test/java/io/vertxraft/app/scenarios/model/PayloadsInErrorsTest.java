@@ -107,13 +107,12 @@ class PayloadsInErrorsTest {
     ModelStateMachine<Notes> machine = new ModelStateMachine<>(model, Worker.INLINE);
     Registered<Notes> write = model.tagged(Kind.WRITE, "deposit");
     Buffer ask = Buffer.buffer("{\"deposit\":").appendBuffer(json).appendString("}");
-    Buffer answer = machine.query(new Frame(0, "read", ask).toBuffer()).result();
 
     assertRedacted(
         () -> machine.commandValidator().validate(new Frame(0, "deposit", json).toBuffer()),
         expected);
     assertRedacted(() -> Replies.decode(write, reply(json)), expected);
-    assertRedacted(() -> Replies.decodeRevised(model.tagged(Kind.QUERY, "read"), answer), "of Ask");
+    assertRedacted(() -> machine.query(new Frame(0, "read", ask).toBuffer()), "of Ask");
   }
 
   private static Buffer reply(Buffer payload) {

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.ReadBudget;
@@ -13,8 +14,9 @@ import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 
 /**
- * One query, at the revision that the replica has when this is created. Its failure is part of the
- * reply.
+ * One query, at the revision that the replica has when this is created. The failure of its handler
+ * is part of the reply. A query that the model cannot decode throws {@link Rejected} instead, which
+ * core delivers to callers of any release as it does for a write.
  *
  * @param <S> the type of the state
  */
@@ -75,10 +77,19 @@ final class QueryCall<S> {
       registered = replica.model().tagged(Kind.QUERY, frame.tag());
       decoded = registered.decode(frame.payload());
     } catch (RuntimeException e) {
-      String note = isLatest ? "" : "; the earlier model answers until all members are upgraded";
-      return Reply.encoded(Replies.queryFailed(e.getMessage() + note)).atRevision(revision);
+      throw invalid(e);
     }
     return handle(registered, state, decoded, budget).atRevision(revision);
+  }
+
+  private Rejected invalid(RuntimeException cause) {
+    String note = isLatest ? "" : "; the earlier model answers until all members are upgraded";
+    return new Rejected(
+        Rejected.Reason.INVALID_COMMAND,
+        format(
+            "the query is invalid (%s%s): correct it, or upgrade all members before you send it",
+            cause.getMessage(), note),
+        null);
   }
 
   private Reply handle(Registered<S> registered, S state, Object decoded, ReadBudget budget) {
