@@ -6,7 +6,8 @@ import io.vertx.core.VertxException;
  * A value could not be encoded or decoded. The message states which value, where it failed, and
  * whether the command was applied.
  */
-public sealed class CodecException extends VertxException permits BatchCodecException {
+// Not sealed, because the application API has a subclass in its own package.
+public class CodecException extends VertxException {
   private static final long serialVersionUID = 1L;
 
   private final boolean applied;

@@ -91,8 +91,8 @@ public interface AppClient {
    * starts when it has a handler and stops with {@code handler(null)}.
    *
    * <p>It fails with {@link EventsLostException} instead of skipping events that are no longer
-   * retained, and with {@link RaftException} if no member responds in time. It ends when the client
-   * is closed.
+   * retained, with {@link EventCodecException} at an event that this model cannot decode, and with
+   * {@link RaftException} if no member responds in time. It ends when the client is closed.
    *
    * @param type a registered event class, or a supertype of several
    * @param afterRevision the {@link Event#revision()} of the last event received, or a {@link

@@ -15,8 +15,10 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.Event;
+import io.vertxraft.app.EventCodecException;
 import io.vertxraft.app.EventsLostException;
 import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.RemoteApp;
 import io.vertxraft.app.Revised;
 import io.vertxraft.app.Write;
@@ -34,6 +36,7 @@ import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -187,6 +190,45 @@ class EventsTest {
                 assertThat(lost.lostRevision()).isGreaterThan(received);
               });
     }
+  }
+
+  @Test
+  void anEventThatTheReaderCannotDecodeFailsWithTheRevisionFromWhichItResumes() throws Exception {
+    enum Seat {
+      A1,
+      A3
+    }
+    record HeldSeat(Seat seat) {}
+    AppClient older =
+        cluster.connect(RaftModel.json(Shop.class, Shop::new).event("held", HeldSeat.class));
+    Received all = new Received(cluster.client().events(Held.class));
+    cluster
+        .client()
+        .applyEach(Stream.of("A1", "A2", "A3").map(seat -> new Hold(seat, 60_000)).toList())
+        .await();
+    all.event();
+    long revision = all.event().revision();
+
+    Received events = new Received(older.events(0));
+
+    assertThat(events.values(1)).containsExactly(new HeldSeat(Seat.A1));
+    assertThat((Throwable) events.next())
+        .hasMessageContainingAll("event 'held'", "seat", "events(type, " + revision + ")")
+        .isInstanceOfSatisfying(
+            EventCodecException.class, e -> assertThat(e.revision()).isEqualTo(revision));
+    assertThat(new Received(older.events(revision)).values(1))
+        .containsExactly(new HeldSeat(Seat.A3));
+    assertThat(events.isEmpty()).isTrue();
+
+    RxAppClient rx = RxAppClient.of(older);
+    assertThat(
+            rx.rxEvents(0)
+                .onErrorResumeNext(e -> rx.rxEvents(((EventCodecException) e).revision()))
+                .map(Event::value)
+                .take(2)
+                .toList()
+                .blockingGet())
+        .containsExactly(new HeldSeat(Seat.A1), new HeldSeat(Seat.A3));
   }
 
   @Test

@@ -3,7 +3,9 @@ package io.vertxraft.app.impl.model;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Change;
 import io.vertxraft.Changes;
+import io.vertxraft.CodecException;
 import io.vertxraft.app.Event;
+import io.vertxraft.app.EventCodecException;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,10 +121,19 @@ public final class EventLog {
     return Frame.parse(data.slice(Long.BYTES, data.length()));
   }
 
-  /** Decodes the data of a change. */
+  /**
+   * Decodes the data of a change.
+   *
+   * @throws EventCodecException if the model cannot decode the event
+   */
   public static <E> Event<E> decode(Model<?> model, Class<E> type, Buffer data) {
     Frame frame = frameOf(data);
-    Object value = model.tagged(Kind.EVENT, frame.tag()).decode(frame.payload());
-    return new Event<>(data.getLong(0), type.cast(value));
+    long revision = data.getLong(0);
+    try {
+      Object value = model.tagged(Kind.EVENT, frame.tag()).decode(frame.payload());
+      return new Event<>(revision, type.cast(value));
+    } catch (CodecException e) {
+      throw new EventCodecException(revision, e);
+    }
   }
 }
