@@ -932,7 +932,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${compatibility.directory}/3e66b3a4/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/829e7460/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                 </configuration>

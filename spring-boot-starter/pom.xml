@@ -22,8 +22,6 @@
     <spring-boot-health.version>4.0.10</spring-boot-health.version>
     <!-- This is the only module that may depend on Spring. -->
     <enforcer.skip>true</enforcer.skip>
-    <!-- No release has this artifact yet, so there is no API to compare with. -->
-    <japicmp.skip>true</japicmp.skip>
   </properties>
 
   <dependencies>

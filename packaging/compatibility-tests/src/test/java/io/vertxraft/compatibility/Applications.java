@@ -18,13 +18,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Members that run a model in a {@link RaftApp}. */
-abstract class Applications<S> extends Cluster {
-  final Map<String, RaftApp<S>> apps = new TreeMap<>();
-  private final RaftModel<S> model;
+abstract class Applications extends Cluster {
+  final Map<String, RaftApp<?>> apps = new TreeMap<>();
+  private final RaftModel<?> model;
 
-  Applications(String folder, RaftModel<S> model) {
+  Applications(String folder, RaftModel<?> model) {
     super(folder);
     this.model = model;
+  }
+
+  /** Returns the model with which a member starts next. */
+  RaftModel<?> model(String id) {
+    return model;
   }
 
   @Override
@@ -35,7 +40,7 @@ abstract class Applications<S> extends Cluster {
                 .put("console", JsonObject.of("port", 0, "actions", true)));
     options.getTransport().setServeClients(true);
     configure(options.getRaft(), options.getTransport());
-    RaftApp<S> app = new RaftApp<>(model, options);
+    RaftApp<?> app = new RaftApp<>(model(id), options);
     String deployment = result(vertx.deployVerticle(app));
     apps.put(id, app);
     return new Running(

@@ -242,6 +242,11 @@ abstract class Cluster {
     result(Future.join(stops));
   }
 
+  final void restart(String id) throws Exception {
+    stop(List.of(id));
+    start(directory, List.of(id));
+  }
+
   final void close() {
     try {
       stop(runningIds());

@@ -41,7 +41,7 @@ class EarlierApplicationTest {
     cluster.assertRoutesAndMetrics(release);
     assertFormatIsKept(release);
 
-    RaftApp<Orders> app = cluster.apps.get("n2");
+    RaftApp<?> app = cluster.apps.get("n2");
     Calls.retried(() -> result(app.node().finalizeUpgrade()));
     long revision = recorded.getLong("revision");
     Promise<Event<Object>> next = Promise.promise();
@@ -66,7 +66,7 @@ class EarlierApplicationTest {
     cluster.restore(release.file(cluster.file("members.zip")), directory);
     long issued = release.json(cluster.file("members.json")).getLong("revision");
 
-    for (RaftApp<Orders> app : cluster.apps.values()) {
+    for (RaftApp<?> app : cluster.apps.values()) {
       Revised<List<String>> read =
           Calls.retried(() -> result(app.readWithRevision(new Describe())));
       assertThat(read.value()).anyMatch(line -> line.contains("snapshot-later"));
@@ -81,7 +81,7 @@ class EarlierApplicationTest {
   }
 
   private void assertFormatIsKept(EarlierRelease release) throws Exception {
-    for (RaftApp<Orders> app : cluster.apps.values()) {
+    for (RaftApp<?> app : cluster.apps.values()) {
       Calls.retried(() -> result(app.read(new Describe())));
     }
     RaftNode node = cluster.apps.get("n1").node();
@@ -92,7 +92,8 @@ class EarlierApplicationTest {
               case COMMIT_9BDDCFF8 -> 0;
               case COMMIT_4886CF37 -> 1;
               case COMMIT_FF52EA22 -> 2;
-              default -> 3;
+              case COMMIT_3E66B3A4 -> 3;
+              default -> 4;
             });
   }
 }

@@ -18,6 +18,7 @@ import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.leveldb.StorageOwner;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.runtime.host.model.Intent;
+import io.vertxraft.runtime.host.model.Rebalance;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -167,17 +168,22 @@ class EarlierKeyValueTest {
   /** With a quorum, the hosts would record all this again. */
   @ParameterizedTest
   @MethodSource(SINCE_WITNESSES)
-  void a_lone_host_knows_the_zones_drains_and_shards(EarlierRelease release) throws Exception {
+  void a_lone_host_knows_the_zones_drains_shards_and_rebalance(EarlierRelease release)
+      throws Exception {
     KeyValueShards shards = new KeyValueShards();
     cluster = shards;
     Cluster.unzip(release.file(shards.file("members.zip")), directory);
     shards.start(directory, List.of());
     Map<String, String> zones = Map.of("n1", "zone-of-n1", "n2", "zone-of-n2", "n3", "zone-of-n3");
+    Rebalance rebalance =
+        EarlierRelease.sinceTransactions().contains(release)
+            ? new Rebalance(Rebalance.State.FINISHED, "n1", 2)
+            : null;
 
     Cluster.Running host = shards.launch("n1");
     try {
       assertThat(Calls.retried(() -> shards.intent("n1")))
-          .isEqualTo(new Intent(true, zones, List.of("n2"), new ShardSet(3, 2, true), null));
+          .isEqualTo(new Intent(true, zones, List.of("n2"), new ShardSet(3, 2, true), rebalance));
     } finally {
       result(host.stop().get());
     }

@@ -33,7 +33,7 @@ class EarlierManagedStateTest {
     JsonObject recorded = cluster.assertContent(release);
     cluster.assertRoutesAndMetrics(release);
 
-    RaftApp<Stock> app = cluster.apps.get("n2");
+    RaftApp<?> app = cluster.apps.get("n2");
     ApplyOptions patient = new ApplyOptions().setTimeoutMs(120_000);
     for (String lot : List.of("snapshot-later", "log-later")) {
       assertThat(result(app.apply(new Ship(lot), patient))).as("timer of %s", lot).isTrue();

@@ -15,7 +15,8 @@ enum EarlierRelease {
   COMMIT_9BDDCFF8,
   COMMIT_4886CF37,
   COMMIT_FF52EA22,
-  COMMIT_3E66B3A4;
+  COMMIT_3E66B3A4,
+  COMMIT_829E7460;
 
   /** Whether the slow tests run all their cases, as with the profile {@code checks}. */
   static final boolean ALL = Boolean.getBoolean("compatibility.all");
@@ -38,6 +39,11 @@ enum EarlierRelease {
   /** Returns the releases whose baselines have a witness, a managed state, lineages and zones. */
   static List<EarlierRelease> sinceWitnesses() {
     return List.of(values()).subList(COMMIT_3E66B3A4.ordinal(), values().length);
+  }
+
+  /** Returns the releases whose baselines have a transactional state and a rebalance. */
+  static List<EarlierRelease> sinceTransactions() {
+    return List.of(values()).subList(COMMIT_829E7460.ordinal(), values().length);
   }
 
   /** Returns the releases for a slow test: the newest, or {@link #ALL}. */

@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 
 /**
  * Hosts with three shards of two replicas. One replica has moved, one node is drained, and of two
- * further groups one overrides an option and one is destroyed. The registry has the creations in
- * its snapshot, the destruction in its log, and a changed number of replicas in each. Finally a
- * backup is restored as a further group.
+ * further groups one overrides an option and one is destroyed. The registry has the creations and a
+ * rebalance in its snapshot, the destruction in its log, and a changed number of replicas in each.
+ * Finally a backup is restored as a further group.
  */
 final class KeyValueShards extends KeyValueGroup {
   static final String MOVED = "shard-0-of-3";
@@ -108,6 +108,8 @@ final class KeyValueShards extends KeyValueGroup {
     GroupOptions everywhere = new GroupOptions().setReplicas(INITIAL_MEMBERS);
     result(host.createGroup(DESTROYED, everywhere));
     result(host.createGroup(TUNED, everywhere.setOverrides(JsonObject.of("watchesMax", 3))));
+    // The nodes are still balanced, so this moves nothing.
+    result(host.rebalance());
     writeKeys("snapshot");
     JsonObject inSnapshot = createInSession(host.replica(TUNED), "snapshot-session");
     result(host.moveReplica(MOVED, "n1", "n3"));

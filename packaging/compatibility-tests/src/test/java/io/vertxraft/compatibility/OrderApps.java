@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Members of {@link Orders}. Snapshot and log each have timers, events and a session. */
-final class OrderApps extends Applications<Orders> {
+final class OrderApps extends Applications {
   OrderApps() {
     super("app/", Orders.MODEL);
   }
@@ -70,7 +70,7 @@ final class OrderApps extends Applications<Orders> {
 
   @Override
   JsonObject readData(String id) throws Exception {
-    RaftApp<Orders> app = apps.get(id);
+    RaftApp<?> app = apps.get(id);
     Revised<List<String>> state =
         Calls.retried(
             () -> {

@@ -42,6 +42,7 @@ public final class Recorder {
           "GET /",
           "GET /health",
           "GET /health/live",
+          "GET /health/serving",
           "GET /metrics",
           "GET /kv",
           "GET /kv/key",
@@ -110,6 +111,7 @@ public final class Recorder {
     recorder.recordCluster(KeyValueShards::new);
     recorder.recordCluster(OrderApps::new);
     recorder.recordCluster(StockApps::new);
+    recorder.recordCluster(ParcelApps::new);
     recorder.recordCluster(Coordinators::new);
     recorder.recordBundle();
     System.exit(0);
@@ -121,7 +123,9 @@ public final class Recorder {
       try (ZipFile zip = new ZipFile(jar)) {
         zip.stream()
             .map(ZipEntry::getName)
-            .filter(name -> name.endsWith(".class") && !name.matches(".*/(rx|rxjava3|testkit)/.*"))
+            .filter(
+                name ->
+                    name.endsWith(".class") && !name.matches(".*/(rx|rxjava3|spring|testkit)/.*"))
             .forEach(name -> names.add(name.replace(".class", "").replace('/', '.')));
       }
     }

@@ -13,7 +13,7 @@ import io.vertxraft.compatibility.Stock.Ship;
 import java.util.List;
 
 /** Members of {@link Stock}. Snapshot and log each have rows, timers, events and a session. */
-final class StockApps extends Applications<Stock> {
+final class StockApps extends Applications {
   StockApps() {
     super("managed/", Stock.MODEL);
   }
