@@ -24,7 +24,7 @@ public enum PeerCapability {
   WITNESSES(3),
 
   /** Entries with the effects of commands. A data member without them stops at such an entry. */
-  @Since("0.1.0")
+  @Since("0.0.7")
   EVALUATED_ENTRIES(4);
 
   private static final int NEWEST = values()[values().length - 1].level;

@@ -24,7 +24,7 @@ public final class EarlierHosts {
   }
 
   /** Returns whether a registry of this format records rebalances. */
-  @Since("0.1.0")
+  @Since("0.0.7")
   public static boolean recordsRebalances(int formatVersion) {
     return formatVersion > 1;
   }

@@ -17,7 +17,7 @@ public final class HeadFormat {
   public static final int EXTENDED = 3;
 
   /** For a transactional state, which no managed model may continue. */
-  @Since("0.1.0")
+  @Since("0.0.7")
   public static final int TRANSACTIONAL = 4;
 
   private HeadFormat() {}

@@ -40,7 +40,7 @@ public enum ModelCapability {
   NULL_KEYS(3),
 
   /** A conversion keeps the containers that it does not write. Before, it empties them. */
-  @Since("0.1.0")
+  @Since("0.0.7")
   KEPT_CONTAINERS(4);
 
   /** The newest format version. */

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * in which its leader runs them. A node runs its own decommission. The called node runs a
  * rebalance, and the decommission of a node that is down. Confined to the host's context.
  */
-@Since("0.1.0")
+@Since("0.0.7")
 public final class UnrecordedOperations {
   private static final Logger LOG = Logs.of(UnrecordedOperations.class);
 
