@@ -70,6 +70,12 @@ public class RaftAlarm {
    */
   public static final String HANDLER_FAILED = "HANDLER_FAILED";
 
+  /**
+   * In the last ten minutes, a call of a transactional model has dropped a stored value of a
+   * component that the leader's or the caller's release lacks. The call has succeeded.
+   */
+  public static final String COMPONENT_DROPPED = "COMPONENT_DROPPED";
+
   /** A peer certificate expires within weeks, has expired, or is unusable. */
   public static final String CERTIFICATE_EXPIRES = "CERTIFICATE_EXPIRES";
 

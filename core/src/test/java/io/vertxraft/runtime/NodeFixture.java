@@ -62,6 +62,7 @@ public final class NodeFixture {
   public final List<String> readsBeyondDurable = new ArrayList<>();
   public StateMachine stateMachine = StateMachine.of(command -> command.payload());
   public List<ObservedState.Container> containers = List.of();
+  public String droppedComponents;
   public Transport.Receiver receiver;
 
   /** Wraps the state machine of the next start in one that evaluates, unless it is null. */
@@ -211,6 +212,11 @@ public final class NodeFixture {
 
   /** Whatever state machine the test has put in place by now. */
   private final class Current implements StateMachine, ObservedState {
+    @Override
+    public String droppedComponents() {
+      return droppedComponents;
+    }
+
     @Override
     public List<Container> containers() {
       return containers;

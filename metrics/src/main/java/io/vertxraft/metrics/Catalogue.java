@@ -269,6 +269,7 @@ final class Catalogue {
           RaftAlarm.SNAPSHOT_FAILING,
           RaftAlarm.DATA_NOT_SAVED,
           RaftAlarm.HANDLER_FAILED,
+          RaftAlarm.COMPONENT_DROPPED,
           RaftAlarm.STATE_DIVERGED,
           RaftAlarm.WITNESS_LOG);
 

@@ -26,6 +26,11 @@ public interface ObservedState {
     return null;
   }
 
+  /** Returns the text of the alarm {@code COMPONENT_DROPPED}, new for each reason; or null. */
+  default String droppedComponents() {
+    return null;
+  }
+
   /** Returns the containers of a managed state; otherwise none. */
   default List<Container> containers() {
     return List.of();

@@ -54,8 +54,6 @@ final class MemberMonitor {
   /** A member that takes part in elections sends messages more often than this. */
   private static final int HEARD_TIMEOUTS = 4;
 
-  private static final long HANDLER_FAILED_NANOS = TimeUnit.MINUTES.toNanos(10);
-
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final RaftCore core;
@@ -74,8 +72,8 @@ final class MemberMonitor {
   private long lookedAt;
   private int looksWhileForgotten;
   private boolean hasEnded;
-  private ObservedState.Failure handlerFailure;
-  private long handlerFailedAt;
+  private final RecentReason<ObservedState.Failure> handlerFailure = new RecentReason<>();
+  private final RecentReason<String> droppedComponents = new RecentReason<>();
   private Supplier<Map<String, String>> strangers = Map::of;
   private Set<String> reportedStrangers = Set.of();
   private Supplier<String> splitBrain = () -> null;
@@ -630,16 +628,16 @@ final class MemberMonitor {
       alarms.raise(RaftAlarm.STATE_MACHINE_SLOW, null, call.since(), call.words(), now);
     }
     report(RaftAlarm.DATA_NOT_SAVED, observed.loss(), "no data is being lost", now);
-    ObservedState.Failure latest = observed.handlerFailure();
-    if (latest != null && !latest.equals(handlerFailure)) {
-      handlerFailure = latest;
-      handlerFailedAt = now;
-    }
-    boolean isRecent = handlerFailure != null && now - handlerFailedAt < HANDLER_FAILED_NANOS;
+    ObservedState.Failure failure = handlerFailure.recent(observed.handlerFailure(), now);
     report(
         RaftAlarm.HANDLER_FAILED,
-        isRecent ? handlerFailure.text() : null,
+        failure == null ? null : failure.text(),
         "no handler has failed for ten minutes",
+        now);
+    report(
+        RaftAlarm.COMPONENT_DROPPED,
+        droppedComponents.recent(observed.droppedComponents(), now),
+        "no value has been dropped for ten minutes",
         now);
   }
 

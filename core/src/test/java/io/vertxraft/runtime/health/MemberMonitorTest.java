@@ -92,6 +92,22 @@ class MemberMonitorTest {
   }
 
   @Test
+  void the_alarm_for_dropped_components_ends_ten_minutes_after_the_last_call() {
+    NodeRuntime node = start();
+    fixture.droppedComponents = "Line.note in 1 call";
+    peers.pass(400_000);
+    fixture.droppedComponents = "Line.note in 2 calls";
+    peers.pass(400_000);
+    assertThat(status(node).getAlarms())
+        .extracting(alarm -> alarm.getCode() + ": " + alarm.getText())
+        .containsExactly("COMPONENT_DROPPED: Line.note in 2 calls");
+
+    peers.pass(220_000);
+
+    assertThat(status(node).getAlarms()).isEmpty();
+  }
+
+  @Test
   void a_missing_leader_raises_one_alarm_with_the_cause_and_clears_it_once() {
     NodeRuntime node = start();
     peers.pass(3_000);

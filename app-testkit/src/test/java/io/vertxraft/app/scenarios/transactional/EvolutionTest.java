@@ -11,8 +11,10 @@ import io.vertxraft.app.testkit.ModelRelease;
 import io.vertxraft.app.testkit.TestModel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -155,41 +157,99 @@ class EvolutionTest {
   }
 
   @Test
-  void aCallThatMayStoreAnIncompleteCopyFails() {
-    assertRefused("note", s -> s.closed().put("ada", s.accounts().remove("ada").with(5)));
-    assertRefused("note", s -> s.accounts().put("ada", s.accounts().remove("ada").with(5)));
-    assertRefused("note", s -> s.accounts().update("bob", b -> s.accounts().remove("ada").with(5)));
-    List<Old.Address> changed = List.of(new Old.Address("Chur"));
-    assertRefused(
-        "zip",
-        s -> s.accounts().update("ada", a -> new Old.Account(1, a.home(), changed, a.status())));
+  void anEditedCopyUnderAnotherKeyLacksThem() {
+    old.write(s -> s.closed().put("ada", s.accounts().remove("ada").with(5)));
+
+    assertThat(returned().closed().get("ada"))
+        .isEqualTo(new New.Account(5, ADA.home(), ADA.others(), ADA.status(), null));
   }
 
   @Test
-  void aChangeOfSubtypeCannotDropAnUnknownValue() {
+  void anEditedElementAndAnotherSubtypeLackThem() {
+    List<Old.Address> changed = List.of(new Old.Address("Chur"));
+    Old.Status sent = new Old.Sent(new Old.Address("Chur"));
+    old.write(s -> s.accounts().update("ada", a -> new Old.Account(1, a.home(), changed, sent)));
+
+    New.Address chur = new New.Address("Chur", null);
+    assertThat(returned().accounts().get("ada"))
+        .isEqualTo(new New.Account(1, ADA.home(), List.of(chur), new New.Sent(chur), "vip"));
+  }
+
+  @Test
+  void theAlarmCountsTheCallsThatMayHaveLostAValue() {
+    record Run(String step) implements Write<Void> {}
     Old.Status sent = new Old.Sent(null);
-    assertRefused(
-        "since of Status",
-        s -> s.accounts().update("ada", a -> new Old.Account(1, a.home(), a.others(), sent)));
+    RaftModel<New.State> later =
+        RaftModel.transactional(New.State.class)
+            .writeVoid(
+                "fill",
+                Run.class,
+                (s, w, ctx) ->
+                    List.of("a", "b", "c", "d").forEach(id -> s.accounts().put(id, ADA)));
+    RaftModel<Old.State> earlier =
+        RaftModel.transactional(Old.State.class)
+            .writeVoid(
+                "run",
+                Run.class,
+                (s, w, ctx) -> {
+                  switch (w.step()) {
+                    case "edit" -> s.accounts().update("a", each -> each.with(2));
+                    case "move" -> s.closed().put("a", s.accounts().remove("a"));
+                    case "delete" -> s.closed().remove("a");
+                    case "send" ->
+                        s.accounts()
+                            .update("b", b -> new Old.Account(1, b.home(), b.others(), sent));
+                    default -> s.closed().put(w.step(), s.accounts().remove(w.step()).with(2));
+                  }
+                });
+    Leader<New.State> first = new Leader<>(later);
+    first.apply(later, new Run(""));
+    Leader<Old.State> leader = first.then(earlier);
+
+    List.of("edit", "move", "delete").forEach(step -> leader.apply(earlier, new Run(step)));
+    assertThat(leader.dropped()).isNull();
+    List.of("send", "c", "d").forEach(step -> leader.apply(earlier, new Run(step)));
+    assertThat(leader.dropped())
+        .contains("Account.note in 2 calls", "Open.since in 1 call", "write 'run'");
+  }
+
+  @Test
+  void anUnchangedSetKeepsItsOrder() {
+    record Tagged(String colour, String name) {}
+    record Tag(String name) {}
+    record Later(StateMap<String, Map<String, Set<Tagged>>> tags) {}
+    record Earlier(StateMap<String, Map<String, Set<Tag>>> tags) {}
+    List<Tagged> sorted =
+        List.of(new Tagged("blue", "z"), new Tagged("green", "a"), new Tagged("red", "z"));
+
+    Later returned =
+        new Release<>(Later.class)
+            .write(s -> s.tags().put("a", Map.of("set", Set.copyOf(sorted))))
+            .then(Earlier.class)
+            .write(s -> s.tags().update("a", a -> Map.of("set", Set.copyOf(a.get("set")))))
+            .then(Later.class)
+            .state();
+
+    assertThat(returned.tags().get("a").get("set")).containsExactlyElementsOf(sorted);
   }
 
   @Test
   void aWriteThatUnsetsAnUnknownComponentFails() {
     record Flagged(long points, boolean admin) {}
     record Flags(StateMap<String, Flagged> scores) {}
-    record Set(Flagged score) implements Write<Void> {}
+    record Put(Flagged score) implements Write<Void> {}
     record OldSet(Score score) implements Write<Void> {}
     TestModel<Flags> newer =
         TestModel.of(
             RaftModel.transactional(Flags.class)
                 .writeVoid(
                     "set",
-                    Set.class,
+                    Put.class,
                     (s, w, ctx) -> {
                       s.scores().put("ada", w.score());
-                      ctx.schedule(Duration.ofSeconds(1), new Set(new Flagged(2, false)));
+                      ctx.schedule(Duration.ofSeconds(1), new Put(new Flagged(2, false)));
                     }));
-    newer.apply(new Set(new Flagged(1, true)));
+    newer.apply(new Put(new Flagged(1, true)));
     TestModel<First> older =
         newer.upgradeTo(
             RaftModel.transactional(First.class)

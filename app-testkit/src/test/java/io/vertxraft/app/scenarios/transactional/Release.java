@@ -32,6 +32,12 @@ final class Release<S> {
     return test.state();
   }
 
+  /** Replaces the state with a snapshot of another release. */
+  Release<S> load(Release<?> other) {
+    test = other.test.upgradeTo(model);
+    return this;
+  }
+
   <T> Release<T> then(Class<T> type) {
     return then(RaftModel.transactional(type));
   }

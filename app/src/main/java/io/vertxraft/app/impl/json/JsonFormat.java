@@ -48,10 +48,12 @@ import io.vertxraft.app.impl.json.values.JsonText;
 import io.vertxraft.app.impl.json.values.KotlinData;
 import io.vertxraft.app.impl.json.values.Shapes;
 import io.vertxraft.app.impl.json.values.Singletons;
+import io.vertxraft.app.impl.managed.StoredClass;
 import io.vertxraft.impl.json.JsonMapping;
 import io.vertxraft.impl.json.Redaction;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -60,6 +62,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -79,6 +82,9 @@ public final class JsonFormat {
 
   private final ObjectMapper base;
 
+  /** The classes whose annotations are overridden; see {@link #withStored}. */
+  private final Map<Class<?>, StoredClass> stored;
+
   /** For values that may become part of the state, whose containers must survive a snapshot. */
   private final JsonMapping<Object> inputs;
 
@@ -95,10 +101,15 @@ public final class JsonFormat {
 
   /** Derives the mappers from one that is not modified. */
   public JsonFormat(ObjectMapper mapper) {
+    this(mapper, Map.of());
+  }
+
+  private JsonFormat(ObjectMapper mapper, Map<Class<?>, StoredClass> stored) {
+    this.stored = stored;
     this.base = byFields(mapper);
     this.inputs =
         mapping(
-            strict(current(base.copy())).addHandler(new UnsetProperties()),
+            strict(current(base.copy())).addHandler(new UnsetProperties(stored)),
             new Containers(Use.INPUT));
     this.outputs = mapping(current(base.copy()).registerModule(sortedProperties()), orderedSets());
     this.inputShapes = new Shapes(inputs);
@@ -221,7 +232,24 @@ public final class JsonFormat {
 
   /** Returns a format that has further mappings. */
   JsonFormat with(List<SimpleModule> modules) {
-    return new JsonFormat(base.copy().registerModules(modules));
+    return new JsonFormat(base.copy().registerModules(modules), stored);
+  }
+
+  /** Returns a format that has exactly the components of these classes, whatever their settings. */
+  JsonFormat withStored(Map<Class<?>, StoredClass> classes) {
+    return new JsonFormat(StoredAnnotations.addTo(base.copy(), classes), classes);
+  }
+
+  /** Returns the fields of a class that a write does not exclude. */
+  List<Field> fieldsOf(Class<?> type) {
+    return inputs.fieldsOf(type);
+  }
+
+  /** Passes each record or other object with fields in a write to a consumer. */
+  void forEachObject(Object write, Consumer<Object> consumer) {
+    Fingerprint walk = new Fingerprint(inputShapes, Fingerprint.Mode.VALUES);
+    walk.objects = consumer;
+    walk.of(write);
   }
 
   /** Returns the mapper of writes and queries, or that of replies and events; do not modify. */
@@ -319,7 +347,7 @@ public final class JsonFormat {
         isInput ? "inputs" : "outputs",
         name ->
             mapping(
-                base.copy().addHandler(new UnsetProperties()),
+                base.copy().addHandler(new UnsetProperties(stored)),
                 isInput ? new Containers(Use.LEGACY_INPUT) : orderedSets()));
   }
 
@@ -328,9 +356,13 @@ public final class JsonFormat {
     return new Description.Builder(inputs.extendedMapper(), type).description();
   }
 
-  /** Returns the fields that the JSON of a write or query omits. */
-  public Losses lossesOf(JavaType type) {
-    return new Losses(inputShapes, new Description.Builder(inputs.extendedMapper(), type));
+  /**
+   * Returns the fields that the JSON of a write or query omits.
+   *
+   * @param inRows the classes whose ignored fields are not derived, because a row holds them
+   */
+  public Losses lossesOf(JavaType type, Set<Class<?>> inRows) {
+    return new Losses(inputShapes, new Description.Builder(inputs.extendedMapper(), type), inRows);
   }
 
   /** Returns whether encoding a reply would keep an event loop busy for long. Takes little time. */

@@ -55,9 +55,9 @@ public final class Losses {
   }
 
   /** Inspects the classes that a type declares. */
-  Losses(Shapes shapes, Description.Builder type) {
+  Losses(Shapes shapes, Description.Builder type, Set<Class<?>> inRows) {
     this(shapes);
-    type.plainClasses().forEach(this::inspect);
+    type.plainClasses().forEach(each -> inspect(each, inRows.contains(each)));
     certain.addAll(omitted.values());
     type.containers().forEach(this::addSettings);
   }
@@ -96,7 +96,7 @@ public final class Losses {
     }
   }
 
-  private void inspect(Class<?> type) {
+  private void inspect(Class<?> type, boolean isInRows) {
     List<Field> saved = shapes.fieldsOf(type);
     // Beside saved content, a transient field is derived, even in a class that serializes itself.
     boolean savesNoContent = saved.stream().allMatch(Losses::isSetting);
@@ -110,6 +110,12 @@ public final class Losses {
                   "%s is not saved, because JSON does not use the Java serialization of its class: use a type of the JDK, or register a Jackson module for %s",
                   name, type.getName()));
         }
+      } else if (!saved.contains(field) && isInRows) {
+        omitted.put(
+            field,
+            format(
+                "%s is stored, but a Jackson annotation hides it from the calls of a managed model: send the value beside the record, or switch to a transactional model",
+                name));
       } else if (!saved.contains(field)
           && !field.isSynthetic()
           && !field.isAnnotationPresent(JsonIgnore.class)

@@ -41,6 +41,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -127,7 +128,7 @@ public final class StateJson<S> {
         .forEach(
             bean ->
                 aliases.find(bean.getRawClass(), () -> template(bean), each -> reload(each, bean)));
-    this.losses = new Losses(shapes, builder);
+    this.losses = new Losses(shapes, builder, Set.of());
     builder
         .beans()
         .keySet()

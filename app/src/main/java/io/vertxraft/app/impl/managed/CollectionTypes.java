@@ -3,13 +3,11 @@ package io.vertxraft.app.impl.managed;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -31,12 +29,6 @@ final class CollectionTypes {
 
   /** Is written like its content, so a component may change between nullable and optional. */
   record OptionalType(ValueType content) implements ValueType {
-    @Override
-    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
-      content.align(
-          ((Optional<?>) before).orElseThrow(), ((Optional<?>) after).orElseThrow(), pairs);
-    }
-
     @Override
     public void write(Object value, JsonText out) {
       content.write(((Optional<?>) value).orElseThrow(), out);
@@ -69,8 +61,13 @@ final class CollectionTypes {
     }
 
     @Override
-    public RecordType record() {
-      return content.record();
+    public ValueType writtenAs() {
+      return content.writtenAs();
+    }
+
+    @Override
+    public boolean hasRecords() {
+      return content.hasRecords();
     }
   }
 
@@ -104,11 +101,6 @@ final class CollectionTypes {
 
   record ListType(ValueType element) implements ValueType {
     @Override
-    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
-      alignEqual(element, (Collection<?>) before, (Collection<?>) after, pairs);
-    }
-
-    @Override
     public void write(Object value, JsonText out) {
       out.open("[");
       for (Object each : (Collection<?>) value) {
@@ -131,15 +123,15 @@ final class CollectionTypes {
     public Map<String, ValueType> parts() {
       return Map.of("[*]", element);
     }
+
+    @Override
+    public boolean hasRecords() {
+      return element.hasRecords();
+    }
   }
 
   /** A {@code Queue} or {@code Deque}, like a list from its head to its tail. */
   record QueueType(ListType list) implements ValueType {
-    @Override
-    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
-      list.align(before, after, pairs);
-    }
-
     @Override
     public void write(Object value, JsonText out) {
       if (value instanceof PriorityQueue || value instanceof PriorityBlockingQueue) {
@@ -163,6 +155,16 @@ final class CollectionTypes {
     @Override
     public Map<String, ValueType> parts() {
       return list.parts();
+    }
+
+    @Override
+    public ValueType writtenAs() {
+      return list;
+    }
+
+    @Override
+    public boolean hasRecords() {
+      return list.hasRecords();
     }
   }
 
@@ -202,18 +204,17 @@ final class CollectionTypes {
 
   record SetType(ValueType element) implements ValueType {
     @Override
-    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
-      alignEqual(element, (Collection<?>) before, (Collection<?>) after, pairs);
-    }
-
-    @Override
     public void write(Object value, JsonText out) {
       writeSorted((Set<?>) value, each -> each, element, element::writeOrNull, out);
     }
 
     @Override
     public Object read(JsonParser in) throws IOException {
-      return Collections.unmodifiableSet(readAll(element, in, new LinkedHashSet<>()));
+      int from = Origins.position(in);
+      List<Object> elements = readAll(element, in, new ArrayList<>());
+      Set<Object> set = Collections.unmodifiableSet(new LinkedHashSet<>(elements));
+      Origins.noteCollection(in, from, this, set, elements, set.size());
+      return set;
     }
 
     @Override
@@ -225,24 +226,15 @@ final class CollectionTypes {
     public Map<String, ValueType> parts() {
       return Map.of("[*]", element);
     }
+
+    @Override
+    public boolean hasRecords() {
+      return element.hasRecords();
+    }
   }
 
   /** A map, as an array of pairs. */
   record MapType(ValueType key, ValueType content) implements ValueType {
-    @Override
-    public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
-      Map<?, ?> from = (Map<?, ?>) before;
-      Map<?, ?> to = (Map<?, ?>) after;
-      matchEqual(
-          key,
-          from.keySet(),
-          to.keySet(),
-          (one, other) -> {
-            key.alignNullable(one, other, pairs);
-            content.alignNullable(from.get(one), to.get(other), pairs);
-          });
-    }
-
     @Override
     public void write(Object value, JsonText out) {
       writeSorted(((Map<?, ?>) value).entrySet(), Map.Entry::getKey, key, this::writePair, out);
@@ -257,16 +249,21 @@ final class CollectionTypes {
     @Override
     public Object read(JsonParser in) throws IOException {
       ValueType.expect(in.currentToken(), JsonToken.START_ARRAY);
+      int from = Origins.position(in);
+      List<Object> keys = new ArrayList<>();
       Map<Object, Object> map = new LinkedHashMap<>();
       while (in.nextToken() != JsonToken.END_ARRAY) {
         ValueType.expect(in.currentToken(), JsonToken.START_ARRAY);
         in.nextToken();
         Object read = key.readOrAbsent(in);
+        keys.add(read);
         in.nextToken();
         map.put(read, content.readOrAbsent(in));
         ValueType.expect(in.nextToken(), JsonToken.END_ARRAY);
       }
-      return Collections.unmodifiableMap(map);
+      Map<Object, Object> view = Collections.unmodifiableMap(map);
+      Origins.noteCollection(in, from, this, view, keys, map.size());
+      return view;
     }
 
     @Override
@@ -278,54 +275,38 @@ final class CollectionTypes {
     public Map<String, ValueType> parts() {
       return Map.of("[key]", key, "[*]", content);
     }
-  }
 
-  private static void alignEqual(
-      ValueType element,
-      Collection<?> before,
-      Collection<?> after,
-      BiConsumer<Object, Object> pairs) {
-    matchEqual(element, before, after, (one, other) -> element.alignNullable(one, other, pairs));
-  }
-
-  /** Pairs the elements that have the same JSON, in their order. */
-  private static void matchEqual(
-      ValueType type, Collection<?> before, Collection<?> after, BiConsumer<Object, Object> match) {
-    Map<ByteBuffer, List<Object>> unmatched = new HashMap<>();
-    for (Object each : before) {
-      unmatched
-          .computeIfAbsent(ByteBuffer.wrap(type.encode(each)), json -> new ArrayList<>())
-          .add(each);
-    }
-    unmatched.values().forEach(Collections::reverse);
-    for (Object each : after) {
-      List<Object> equal = unmatched.getOrDefault(ByteBuffer.wrap(type.encode(each)), List.of());
-      if (!equal.isEmpty()) {
-        match.accept(equal.remove(equal.size() - 1), each);
-      }
+    @Override
+    public boolean hasRecords() {
+      return key.hasRecords() || content.hasRecords();
     }
   }
 
-  private record Written(Object key, String json) {}
+  /** An element of a set or a pair of a map, with its JSON. */
+  record Written(Object key, String json) {}
 
-  /** Sorts by the natural order of the keys, if they have one, and then by the JSON. */
   private static <T> void writeSorted(
       Collection<? extends T> elements,
       Function<T, Object> keyOf,
       ValueType keyType,
       BiConsumer<T, JsonText> write,
       JsonText out) {
-    out.open("[");
     List<Written> written = new ArrayList<>();
     long length = 0;
     for (T element : elements) {
-      JsonText text = out.sibling();
+      JsonText text = out.nested();
       write.accept(element, text);
       String json = text.toString();
       length += json.length();
       JsonText.requireFits(length);
       written.add(new Written(keyOf.apply(element), json));
     }
+    writeSorted(written, keyType, out);
+  }
+
+  /** Sorts by the natural order of the keys, if they have one, and then by the JSON. */
+  static void writeSorted(List<Written> written, ValueType keyType, JsonText out) {
+    out.open("[");
     written.sort(
         Comparator.comparing(Written::key, keyType::compareNullable).thenComparing(Written::json));
     written.forEach(each -> out.next().append(each.json()));

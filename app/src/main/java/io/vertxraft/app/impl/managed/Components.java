@@ -148,6 +148,11 @@ public final class Components {
     return type.getRawClass();
   }
 
+  /** Returns whether all values are the same instance, as for a Kotlin object. */
+  boolean isSingleton() {
+    return instance != null;
+  }
+
   /** Returns the number of components. */
   public int size() {
     return fields.size();
@@ -156,6 +161,11 @@ public final class Components {
   /** Returns the name of a component's field. */
   public String name(int component) {
     return fields.get(component).getName();
+  }
+
+  /** Returns the names of all components, by position. */
+  public List<String> names() {
+    return fields.stream().map(Field::getName).toList();
   }
 
   /** Returns the declared type of a component. */

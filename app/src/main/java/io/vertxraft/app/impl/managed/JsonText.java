@@ -7,10 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.vertxraft.impl.rows.RowFiles;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.HexFormat;
-import java.util.SortedMap;
-import java.util.function.BiFunction;
 
 /**
  * The JSON of one value while it is written, within the limits of a row. It uses no generator of a
@@ -22,21 +19,6 @@ final class JsonText {
 
   private final StringBuilder text = new StringBuilder(64);
   private int depth;
-
-  private final BiFunction<RecordType, Object, SortedMap<String, String>> unknown;
-
-  JsonText() {
-    this((type, record) -> Collections.emptySortedMap());
-  }
-
-  /** Creates a text whose records get further properties, each with its JSON. */
-  JsonText(BiFunction<RecordType, Object, SortedMap<String, String>> unknown) {
-    this.unknown = unknown;
-  }
-
-  SortedMap<String, String> unknownOf(RecordType type, Object record) {
-    return unknown.apply(type, record);
-  }
 
   /** Appends the value at a parser's current token, as this class has once written it. */
   JsonText copy(JsonParser in) throws IOException {
@@ -57,11 +39,11 @@ final class JsonText {
     return this;
   }
 
-  /** Returns an empty text at the same depth, for an element whose position is not known yet. */
-  JsonText sibling() {
-    JsonText sibling = new JsonText(unknown);
-    sibling.depth = depth;
-    return sibling;
+  /** Returns an empty text for an element of the next array, whose position is not known yet. */
+  JsonText nested() {
+    JsonText nested = new JsonText();
+    nested.depth = depth + 1;
+    return nested;
   }
 
   JsonText append(String token) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Maps the keys of one type to the parts of {@link KeyBytes}. */
 final class KeyType {
@@ -191,6 +192,12 @@ final class KeyType {
       children.get(i).partNames().forEach(inner -> names.add(name + "." + inner));
     }
     return names;
+  }
+
+  /** Returns the records within the key. */
+  Stream<Components> records() {
+    return Stream.concat(
+        Stream.ofNullable(components), children.stream().flatMap(KeyType::records));
   }
 
   /** Adds the kinds. That of a record lists its parts, because their order is part of the bytes. */

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
 import org.pcollections.TreePMap;
 
 /**
@@ -169,36 +169,39 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Allows changes until {@link #commit} or {@link #rollBack}. */
   public void begin() {
-    begin(null, name -> false);
+    begin(null);
   }
 
-  /**
-   * Like {@link #begin()}, and passes each change to a recorder before it is made.
-   *
-   * @param isInWrite whether the call's write has a property of a name
-   */
-  public void begin(RowChanges changes, Predicate<String> isInWrite) {
+  /** Like {@link #begin()}, and passes each change to a recorder before it is made. */
+  public void begin(RowChanges changes) {
     recorder = changes;
-    merge = types != null && types.hasUnknown() ? new RowMerge(isInWrite) : null;
+    merge = types != null && types.hasUnknown() ? new RowMerge(new CallerClasses()) : null;
     beforeWrite = tables;
     unreadable = null;
+  }
+
+  /** Sets the caller of the current write, before its handler runs. */
+  public void mergeFor(CallerClasses caller) {
+    if (merge != null || caller.lacksAny()) {
+      merge = new RowMerge(caller);
+    }
   }
 
   /**
    * Keeps the changes. If this throws, they can still be undone.
    *
-   * @throws IllegalStateException if the write has met a row that this member cannot decode, or
-   *     might lose an unknown value
+   * @return the components of which the write may have lost an unknown value
+   * @throws IllegalStateException if the write has met a row that this member cannot decode, or has
+   *     kept an unknown value that its caller may mean to unset
    */
-  public void commit() {
+  public Set<String> commit() {
     if (unreadable == null && mutations != null) {
       mutations.requireStored();
     }
     requireReadable();
-    if (merge != null) {
-      merge.requireNoLoss();
-    }
+    Set<String> dropped = merge == null ? Set.of() : merge.end();
     end();
+    return dropped;
   }
 
   /** Undoes the changes. */

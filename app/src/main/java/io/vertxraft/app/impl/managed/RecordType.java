@@ -6,13 +6,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
 /** A record: an object with the components in the order of their names, without absent ones. */
@@ -36,13 +33,36 @@ final class RecordType implements ValueType {
     return components.rawClass();
   }
 
+  StoredClass stored() {
+    return new StoredClass(components, discarded());
+  }
+
   Set<String> discarded() {
     return discarded == null ? Set.of() : discarded;
   }
 
   @Override
-  public RecordType record() {
-    return this;
+  public boolean hasRecords() {
+    return true;
+  }
+
+  Set<String> names() {
+    return byName.keySet();
+  }
+
+  /** Returns the type of a component, or null if the class lacks it. */
+  ValueType typeOf(String name) {
+    Component component = byName.get(name);
+    return component == null ? null : component.type();
+  }
+
+  /** Returns whether the class lacks a stored component whose values must be kept. */
+  boolean isUnknown(String name) {
+    return !byName.containsKey(name) && !discarded().contains(name);
+  }
+
+  Object get(Object record, String name) {
+    return components.get(record, byName.get(name).position());
   }
 
   /** Sets the types of the components, which may refer to this one. */
@@ -58,44 +78,21 @@ final class RecordType implements ValueType {
 
   @Override
   public void write(Object value, JsonText out) {
-    SortedMap<String, String> unknown = out.unknownOf(this, value);
     out.open("{");
     for (Component each : sorted) {
-      unknown = writeBefore(components.name(each.position()), unknown, out);
       Object component = components.get(value, each.position());
       if (!each.type().isAbsent(component)) {
         each.type().write(component, out.next().append(each.label()));
       }
     }
-    writeBefore(null, unknown, out);
     out.close("}");
-  }
-
-  /** Writes the unknown components that precede a name, or all of them; returns the others. */
-  private static SortedMap<String, String> writeBefore(
-      String name, SortedMap<String, String> unknown, JsonText out) {
-    if (unknown.isEmpty()) {
-      return unknown;
-    }
-    (name == null ? unknown : unknown.headMap(name))
-        .forEach((each, json) -> out.next().quote(each).append(":").append(json));
-    return name == null ? Collections.emptySortedMap() : unknown.tailMap(name);
-  }
-
-  @Override
-  public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
-    pairs.accept(before, after);
-    for (Component each : sorted) {
-      int at = each.position();
-      each.type().alignNullable(components.get(before, at), components.get(after, at), pairs);
-    }
   }
 
   @Override
   public Object read(JsonParser in) throws IOException {
     ValueType.expect(in.currentToken(), JsonToken.START_OBJECT);
     Object[] values = absent.clone();
-    SortedMap<String, String> unknown = in instanceof RowMerge.Parser ? new TreeMap<>() : null;
+    int from = Origins.position(in);
     for (String name; (name = in.nextFieldName()) != null; ) {
       Component component = byName.get(name);
       if (component == null && discarded == null) {
@@ -104,15 +101,13 @@ final class RecordType implements ValueType {
       in.nextToken();
       if (component != null) {
         values[component.position()] = read(component, in);
-      } else if (unknown != null && !discarded.contains(name)) {
-        unknown.put(name, new JsonText().copy(in).toString());
       } else {
         in.skipChildren();
       }
     }
     Object record = components.create(values);
-    if (in instanceof RowMerge.Parser parser) {
-      parser.listener.decoded(this, record, unknown);
+    if (!components.isSingleton()) {
+      Origins.noteRecord(in, from, record);
     }
     return record;
   }

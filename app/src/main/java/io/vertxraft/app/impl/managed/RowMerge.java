@@ -2,175 +2,226 @@ package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.HashMap;
+import io.vertxraft.app.impl.managed.CollectionTypes.ListType;
+import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
+import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
+import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
+import io.vertxraft.app.impl.managed.CollectionTypes.Written;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
- * Keeps the components that another release has stored, and that this one's classes lack, through
- * one call of a handler.
+ * Keeps unknown values through one call of a handler. A component is <em>unknown</em> if this
+ * release or the write's caller lacks it, and behaves like a column that an SQL update omits.
  *
  * <ol>
  *   <li>A record that the handler has read keeps its unknown values, wherever it is stored.
- *   <li>A record that the handler has built gets those of the one that it replaces.
- *   <li>The call fails if it drops an unknown value, and also stores a record that it has built of
- *       that class or its sealed family, because that may be an incomplete copy.
+ *   <li>A record that the handler has built gets those of the record that it replaces: at the same
+ *       key, in the same component, or at the same key of a map, if the subtype is the same. In a
+ *       list or set it replaces only an equal element.
+ *   <li>In any other record they are unset.
  * </ol>
  */
 final class RowMerge {
-  /** Receives each decoded record with the JSON of its unknown components, by name. */
-  interface Listener {
-    void decoded(RecordType type, Object record, SortedMap<String, String> unknown);
+  private final CallerClasses caller;
+  private final Origins origins = new Origins();
+  private final ReplacedEntries replacedEntries;
+  private final DroppedValues dropped;
+
+  /** Fails the call when it ends, because a handler might catch an exception. */
+  private String conflict;
+
+  RowMerge(CallerClasses caller) {
+    this.caller = caller;
+    this.replacedEntries = new ReplacedEntries(origins, caller);
+    this.dropped = new DroppedValues(caller);
   }
 
-  /** A parser that makes {@link RecordType} report to a listener. */
-  static final class Parser extends JsonParserDelegate {
-    final Listener listener;
-
-    Parser(JsonParser parser, Listener listener) {
-      super(parser);
-      this.listener = listener;
-    }
+  /** Decodes a row for the handler. */
+  Object read(Rows rows, byte[] key, byte[] row) {
+    dropped.noteRow(rows, key, row);
+    return origins.decode(rows.container().valueType(), row);
   }
 
-  private record Row(Rows rows, ByteBuffer key) {}
-
-  private record Value(Class<?> family, String name, String json) {}
-
-  private final Predicate<String> isInWrite;
-  private final IdentityHashMap<Object, SortedMap<String, String>> read = new IdentityHashMap<>();
-
-  /** The rows that the call has read or stored, as it found them; null for a new one. */
-  private final Map<Row, byte[]> found = new LinkedHashMap<>();
-
-  /** The families of the records that the call has built and stored. */
-  private final Set<Class<?>> built = new HashSet<>();
-
-  /** Kept, because a handler might catch an exception. */
-  private String loss;
-
-  /**
-   * Begins a call.
-   *
-   * @param isInWrite whether the call's write has a property of a name
-   */
-  RowMerge(Predicate<String> isInWrite) {
-    this.isInWrite = isInWrite;
-  }
-
-  private static Object decode(Rows rows, byte[] bytes, Listener listener) {
-    return rows.container().valueType().decode(bytes, parser -> new Parser(parser, listener));
-  }
-
-  private void note(Rows rows, byte[] key, byte[] bytes) {
-    Row row = new Row(rows, ByteBuffer.wrap(key));
-    if (!found.containsKey(row)) {
-      found.put(row, bytes);
-    }
-  }
-
-  /** Decodes a value for the handler. */
-  Object read(Rows rows, byte[] key, byte[] bytes) {
-    Object value = decode(rows, bytes, (type, record, unknown) -> read.put(record, unknown));
-    note(rows, key, bytes);
-    return value;
-  }
-
-  /** Returns the bytes of a valid value that replaces a row, or null for none. */
+  /** Returns the bytes of a valid value; {@code current} is the row that it replaces, or null. */
   byte[] store(Rows rows, byte[] key, byte[] current, Object value) {
-    ValueType type = rows.container().valueType();
-    IdentityHashMap<Object, SortedMap<String, String>> replaced = new IdentityHashMap<>();
-    if (current != null) {
-      IdentityHashMap<Object, SortedMap<String, String>> stored = new IdentityHashMap<>();
-      type.alignNullable(
-          decode(rows, current, (each, record, unknown) -> stored.put(record, unknown)),
-          value,
-          (before, after) -> replaced.put(after, stored.get(before)));
-    }
-    note(rows, key, current);
-    JsonText out =
-        new JsonText(
-            (each, record) ->
-                read.containsKey(record) ? read.get(record) : inherit(each, replaced.get(record)));
-    type.writeOrNull(value, out);
+    dropped.noteRow(rows, key, current);
+    JsonText out = new JsonText();
+    write(rows.container().valueType(), value, Json.of(current), out);
     return out.toBytes();
   }
 
-  private SortedMap<String, String> inherit(RecordType type, SortedMap<String, String> unknown) {
-    built.add(familyOf(type.type()));
-    if (unknown == null) {
-      return Collections.emptySortedMap();
-    }
-    // The write's class has ignored the property, so the caller may have meant to unset it.
-    unknown.keySet().stream().filter(isInWrite).forEach(name -> lose(type.type(), name));
-    return unknown;
-  }
-
-  /** Returns the outermost sealed supertype of a class, or else the class. */
-  private static Class<?> familyOf(Class<?> type) {
-    return Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
-        .filter(Class::isSealed)
-        .findFirst()
-        .<Class<?>>map(RowMerge::familyOf)
-        .orElse(type);
-  }
-
-  private void lose(Class<?> type, String component) {
-    loss =
-        format(
-            "the call could lose or misplace the component %s of %s, which another release has"
-                + " stored and this one lacks: retry on a release that has the component, or that"
-                + " declares its removal with discard",
-            component, type.getSimpleName());
-  }
-
   /**
-   * Ends the call.
+   * Ends the call, and returns its {@link DroppedValues}.
    *
-   * @throws IllegalStateException if it might lose an unknown value
+   * @throws IllegalStateException if it has kept a value that the caller may mean to unset
    */
-  @SuppressWarnings({"ReferenceEquality", "ArrayEquals"})
-  void requireNoLoss() {
-    Map<Value, Integer> gained = new HashMap<>();
-    found.forEach(
-        (row, before) -> {
-          byte[] after = row.rows().tree().get(row.key().array());
-          if (after != before) {
-            count(row.rows(), before, -1, gained);
-            count(row.rows(), after, 1, gained);
-          }
-        });
-    gained.forEach(
-        (value, count) -> {
-          if (count < 0 && built.contains(value.family())) {
-            lose(value.family(), value.name());
-          }
-        });
-    if (loss != null) {
-      throw new IllegalStateException(loss);
+  SortedSet<String> end() {
+    if (conflict != null) {
+      throw new IllegalStateException(conflict);
+    }
+    return dropped.components();
+  }
+
+  private void write(ValueType declared, Object value, Json replaced, JsonText out) {
+    if (declared.isAbsent(value) || !declared.hasRecords()) {
+      declared.writeOrNull(value, out);
+      return;
+    }
+    ValueType type = declared.writtenAs();
+    Object content = declared instanceof OptionalType ? ((Optional<?>) value).get() : value;
+    if (type instanceof SealedType sealed) {
+      String name = sealed.nameOf(content);
+      Json sameSubtype = replaced.properties().getOrDefault(name, Json.NONE);
+      write(sealed.typeOf(name), content, sameSubtype, out.open("{").quote(name).append(":"));
+      out.close("}");
+      return;
+    }
+    Json source = origins.jsonOf(content, replaced);
+    if (type instanceof RecordType record) {
+      writeRecord(record, content, source.properties(), out);
+    } else if (type instanceof ListType list) {
+      writeList(list, new ArrayList<>((Collection<?>) content), source, out);
+    } else if (type instanceof SetType set) {
+      writeSorted(set.element(), elements(set, (Set<?>) content, source, out), source, out);
+    } else if (type instanceof MapType map) {
+      writeSorted(map.key(), pairs(map, (Map<?, ?>) content, source, out), source, out);
     }
   }
 
-  private static void count(Rows rows, byte[] row, int sign, Map<Value, Integer> counts) {
-    if (row != null) {
-      decode(
-          rows,
-          row,
-          (type, record, unknown) ->
-              unknown.forEach(
-                  (name, json) ->
-                      counts.merge(
-                          new Value(familyOf(type.type()), name, json), sign, Integer::sum)));
+  private void writeRecord(
+      RecordType type, Object record, SortedMap<String, Json> source, JsonText out) {
+    boolean isBuilt = !origins.isRead(record);
+    if (isBuilt) {
+      dropped.noteBuilt(type);
     }
+    SortedSet<String> names = new TreeSet<>(type.names());
+    source.keySet().stream().filter(type::isUnknown).forEach(names::add);
+    out.open("{");
+    for (String name : names) {
+      ValueType known = type.typeOf(name);
+      Json stored = source.get(name);
+      if (known == null) {
+        if (isBuilt && caller.mayUnset(type, name)) {
+          conflict = mayUnset(type, name);
+        }
+        out.next().quote(name).append(":").append(stored.text());
+        continue;
+      }
+      Object value = type.get(record, name);
+      if (isBuilt && stored != null && isLeftUnset(type, name, value)) {
+        String kept = ComponentFilter.WITHOUT_DISCARDED.apply(known, stored).text();
+        out.next().quote(name).append(":").append(kept);
+      } else if (!known.isAbsent(value)) {
+        write(
+            known, value, stored == null ? Json.NONE : stored, out.next().quote(name).append(":"));
+      }
+    }
+    out.close("}");
+  }
+
+  /** Returns whether the caller lacks a component, and the handler has not set it either. */
+  private boolean isLeftUnset(RecordType type, String name, Object value) {
+    return caller.lacks(type, name)
+        && (type.typeOf(name).isAbsent(value) || caller.isDefault(type, name, value));
+  }
+
+  private static String mayUnset(RecordType type, String component) {
+    return format(
+        "the caller may mean to unset the component %s of %s, which the leader's release lacks:"
+            + " retry when the leader has the caller's release",
+        component, type.type().getSimpleName());
+  }
+
+  private void writeList(ListType type, List<?> elements, Json source, JsonText out) {
+    List<List<Json>> replaced = replacedEntries.match(type, elements, source);
+    out.open("[");
+    for (int i = 0; i < elements.size(); i++) {
+      write(type.element(), elements.get(i), first(replaced.get(i)), out.next());
+    }
+    out.close("]");
+  }
+
+  /** Of the stored elements that differ only in unknown components, a handler sees the first. */
+  private List<Written> elements(SetType type, Set<?> set, Json source, JsonText out) {
+    List<?> elements = new ArrayList<>(set);
+    List<List<Json>> replaced = replacedEntries.match(type, elements, source);
+    List<Written> written = new ArrayList<>();
+    for (int i = 0; i < elements.size(); i++) {
+      Object element = elements.get(i);
+      JsonText own = out.nested();
+      write(type.element(), element, first(replaced.get(i)), own);
+      List<Json> equal = equalEntries(type, element, replaced.get(i));
+      Set<String> all = new LinkedHashSet<>(List.of(own.toString()));
+      equal.stream().skip(1).forEach(hidden -> all.add(kept(type, hidden)));
+      written.add(new Written(element, String.join(",", all)));
+    }
+    return written;
+  }
+
+  /** Of the stored keys that differ only in unknown components, a handler sees the last value. */
+  private List<Written> pairs(MapType type, Map<?, ?> map, Json source, JsonText out) {
+    List<Map.Entry<?, ?>> pairs = new ArrayList<>(map.entrySet());
+    List<Object> keys = new ArrayList<>();
+    pairs.forEach(pair -> keys.add(pair.getKey()));
+    List<List<Json>> replaced = replacedEntries.match(type, keys, source);
+    List<Written> written = new ArrayList<>();
+    for (int i = 0; i < pairs.size(); i++) {
+      Object key = keys.get(i);
+      List<Json> equal = equalEntries(type, key, replaced.get(i));
+      Json seen = last(equal.isEmpty() ? replaced.get(i) : equal);
+      JsonText own = out.nested();
+      for (Json hidden : equal.subList(0, Math.max(0, equal.size() - 1))) {
+        own.append(kept(type, hidden)).append(",");
+      }
+      own.open("[");
+      if (equal.size() > 1 && origins.isRead(key)) {
+        own.append(ComponentFilter.WITHOUT_DISCARDED.apply(type.key(), seen.element(0)).text());
+      } else {
+        write(type.key(), key, seen.element(0), own);
+      }
+      write(type.content(), pairs.get(i).getValue(), seen.element(1), own.append(","));
+      own.close("]");
+      written.add(new Written(key, own.toString()));
+    }
+    return written;
+  }
+
+  /** Returns the stored entries for which an element or key stands, by the first two rules. */
+  private List<Json> equalEntries(ValueType collection, Object key, List<Json> replaced) {
+    return origins.isRead(key) ? origins.entriesOf(key, collection) : replaced;
+  }
+
+  private static String kept(ValueType collection, Json entry) {
+    return ComponentFilter.WITHOUT_DISCARDED.applyToEntry(collection, entry).text();
+  }
+
+  /** An unchanged set or map keeps its order, which may depend on unknown components. */
+  private static void writeSorted(ValueType key, List<Written> entries, Json source, JsonText out) {
+    JsonText sorted = new JsonText();
+    CollectionTypes.writeSorted(entries, key, sorted);
+    Json result = new Json(sorted.toString());
+    boolean isUnchanged =
+        result.text().length() == source.text().length()
+            && !entries.isEmpty()
+            && new HashSet<>(result.elements()).equals(new HashSet<>(source.elements()));
+    out.append(isUnchanged ? source.text() : result.text());
+  }
+
+  private static Json first(List<Json> entries) {
+    return entries.isEmpty() ? Json.NONE : entries.get(0);
+  }
+
+  private static Json last(List<Json> entries) {
+    return entries.isEmpty() ? Json.NONE : entries.get(entries.size() - 1);
   }
 }

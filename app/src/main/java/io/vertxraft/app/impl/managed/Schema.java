@@ -40,6 +40,7 @@ public final class Schema<S> {
   private final Map<String, Integer> positions = new HashMap<>();
   private final Set<String> discardedPaths = new TreeSet<>();
   private final Set<Class<?>> records = new HashSet<>();
+  private final Map<Class<?>, StoredClass> classes = new HashMap<>();
   private final boolean isEvolving;
 
   /**
@@ -100,9 +101,14 @@ public final class Schema<S> {
       kinds.put(path, container.keyType() == null ? "StateValue" : "StateMap");
       if (container.keyType() != null) {
         container.keyType().describe(path + "[key]", kinds);
+        container
+            .keyType()
+            .records()
+            .forEach(key -> classes.put(key.rawClass(), new StoredClass(key, Set.of())));
       }
       describe(container.valueType(), path + "[*]", new ArrayList<>());
     }
+    values.records().forEach(record -> classes.put(record.type(), record.stored()));
   }
 
   private Container container(String name, JavaType declared, ValueTypes values) {
@@ -126,9 +132,9 @@ public final class Schema<S> {
     kinds.put(path, value.kind());
     if (!enclosing.contains(value) && kinds.size() < PATHS_MAX) {
       enclosing.add(value);
-      if (value.record() != null) {
-        records.add(value.record().type());
-        value.record().discarded().forEach(name -> discardedPaths.add(path + "." + name));
+      if (value.writtenAs() instanceof RecordType record) {
+        records.add(record.type());
+        record.discarded().forEach(name -> discardedPaths.add(path + "." + name));
       }
       new TreeMap<>(value.parts()).forEach((step, part) -> describe(part, path + step, enclosing));
       enclosing.remove(value);
@@ -138,6 +144,11 @@ public final class Schema<S> {
   /** Returns the kind of value at each path, such as {@code .accounts[*].balance}. */
   public SortedMap<String, String> kinds() {
     return Collections.unmodifiableSortedMap(kinds);
+  }
+
+  /** Returns the records in the keys and values. */
+  public Map<Class<?>, StoredClass> classes() {
+    return Collections.unmodifiableMap(classes);
   }
 
   /** Returns whether a value has the same bytes in two kinds, if it fits both. */

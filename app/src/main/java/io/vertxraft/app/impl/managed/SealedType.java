@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /** A sealed type: an object whose only property has the simple name of the value's class. */
 final class SealedType implements ValueType {
@@ -33,11 +32,22 @@ final class SealedType implements ValueType {
 
   @Override
   public void write(Object value, JsonText out) {
+    String name = nameOf(value);
+    typeOf(name).write(value, out.open("{").quote(name).append(":"));
+    out.close("}");
+  }
+
+  /** Returns the encoding of a subtype, or null for an unknown one. */
+  ValueType typeOf(String name) {
+    Subtype subtype = byName.get(name);
+    return subtype == null ? null : subtype.encoding();
+  }
+
+  /** Returns the name of a value's subtype. */
+  String nameOf(Object value) {
     for (Map.Entry<String, Subtype> each : byName.entrySet()) {
       if (each.getValue().type().isInstance(value)) {
-        each.getValue().encoding().write(value, out.open("{").quote(each.getKey()).append(":"));
-        out.close("}");
-        return;
+        return each.getKey();
       }
     }
     throw new IllegalArgumentException(format("%s is no %s", value.getClass(), type.getName()));
@@ -59,12 +69,8 @@ final class SealedType implements ValueType {
   }
 
   @Override
-  public void align(Object before, Object after, BiConsumer<Object, Object> pairs) {
-    for (Subtype each : byName.values()) {
-      if (each.type().isInstance(before) && each.type().isInstance(after)) {
-        each.encoding().align(before, after, pairs);
-      }
-    }
+  public boolean hasRecords() {
+    return true;
   }
 
   @Override

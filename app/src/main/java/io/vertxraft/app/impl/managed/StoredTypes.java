@@ -127,7 +127,7 @@ public final class StoredTypes {
   }
 
   /** Returns whether the rows of the schema's containers may have parts that the classes lack. */
-  boolean hasUnknown() {
+  public boolean hasUnknown() {
     return hasUnknown;
   }
 

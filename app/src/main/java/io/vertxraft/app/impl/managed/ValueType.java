@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.vertxraft.impl.json.Redaction;
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /** Maps the values of one type to canonical JSON, in which equal values have equal bytes. */
@@ -41,18 +40,14 @@ interface ValueType {
     return Map.of();
   }
 
-  /** Returns the record that this type is written as, or null. */
-  default RecordType record() {
-    return null;
+  /** Returns the type as which this one is written: that of an optional's content, for example. */
+  default ValueType writtenAs() {
+    return this;
   }
 
-  /** Reports the records that have the same place in two values, neither of which is absent. */
-  default void align(Object before, Object after, BiConsumer<Object, Object> pairs) {}
-
-  default void alignNullable(Object before, Object after, BiConsumer<Object, Object> pairs) {
-    if (!isAbsent(before) && !isAbsent(after)) {
-      align(before, after, pairs);
-    }
+  /** Returns whether a value can hold a record, and so an unknown component. */
+  default boolean hasRecords() {
+    return false;
   }
 
   /** Orders two values that are not null; 0 if the type has no natural order. */

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Chooses the encoding of each type. This is the complete list of what a value may contain. */
 final class ValueTypes {
@@ -84,6 +85,11 @@ final class ValueTypes {
       return sealed;
     }
     return ofRecord(type, path);
+  }
+
+  /** Returns the records that have been resolved. */
+  Stream<RecordType> records() {
+    return known.values().stream().filter(RecordType.class::isInstance).map(RecordType.class::cast);
   }
 
   /** Returns whether a type has an empty value that is written as null. */

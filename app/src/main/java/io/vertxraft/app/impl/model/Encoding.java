@@ -7,8 +7,10 @@ import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.Losses;
+import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.json.graph.SortedInputs;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +20,7 @@ import java.util.function.Predicate;
  * @param unmarked for a group without {@link ModelCapability#SORTED_INPUTS}
  * @param legacy for a group without {@link ModelCapability#ORDERED_VALUES}
  * @param losses the fields that a write or query loses on its way to the handler
+ * @param stored null unless the value is the JSON of a transactional model's write or query
  * @param isLarge whether encoding a value takes too long for an event loop
  */
 public record Encoding(
@@ -26,12 +29,15 @@ public record Encoding(
     Codec<Object> legacy,
     Description description,
     Losses losses,
+    StoredJson stored,
     Predicate<Object> isLarge) {
   static Encoding of(Codec<Object> own) {
-    return new Encoding(own, own, own, Description.OPAQUE, Losses.NONE, value -> false);
+    return new Encoding(own, own, own, Description.OPAQUE, Losses.NONE, null, value -> false);
   }
 
-  static Encoding json(JsonFormat json, JavaType type, boolean isInput, String what) {
+  /** Returns JSON that obeys all annotations, also those of the classes in rows. */
+  static Encoding json(
+      JsonFormat json, JavaType type, boolean isInput, String what, Set<Class<?>> inRows) {
     Codec<Object> codec = isInput ? json.inputCodec(type, what) : json.outputCodec(type, what);
     // A timer must hold the same bytes as on a member of an earlier release.
     Codec<Object> unmarked =
@@ -43,8 +49,24 @@ public record Encoding(
         isInput ? unmarked : codec,
         json.legacyCodec(type, isInput, what),
         json.describe(type),
-        isInput ? json.lossesOf(type) : Losses.NONE,
+        isInput ? json.lossesOf(type, inRows) : Losses.NONE,
+        null,
         json::isLarge);
+  }
+
+  /** Returns the JSON of a transactional model. */
+  static Encoding json(StoredJson stored, JavaType type, boolean isInput, String what) {
+    Encoding json = json(stored.format(), type, isInput, what, Set.of());
+    return isInput
+        ? new Encoding(
+            stored.marking(json.codec),
+            stored.marking(json.unmarked),
+            json.legacy,
+            json.description,
+            json.losses,
+            stored,
+            json.isLarge)
+        : json;
   }
 
   Codec<Object> at(int formatVersion) {
@@ -57,7 +79,7 @@ public record Encoding(
   /** Returns the encoding of an {@code Optional} of this type. */
   Encoding optional() {
     return new Encoding(
-        optional(codec), optional(unmarked), optional(legacy), description, losses, isLarge);
+        optional(codec), optional(unmarked), optional(legacy), description, losses, null, isLarge);
   }
 
   /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */

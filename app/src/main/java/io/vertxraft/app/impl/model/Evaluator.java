@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -134,7 +136,6 @@ final class Evaluator<S> {
         run(
             new HandlerCall(fork, at, sessionId, sessionId == 0, out),
             out,
-            Buffer.buffer(timer.payload()),
             call -> {
               out.removeTimer(timer.id());
               if (sessionId != 0) {
@@ -168,7 +169,6 @@ final class Evaluator<S> {
         run(
             new HandlerCall(fork, at, sessionId, false, out),
             out,
-            frame.payload(),
             call -> {
               Registered<S> write = model.tagged(Kind.WRITE, frame.tag());
               Object reply = handle(write, frame.payload(), at, call);
@@ -188,19 +188,26 @@ final class Evaluator<S> {
   }
 
   private Object handle(Registered<S> write, Buffer payload, Moment at, HandlerCall call) {
-    return write.handler().handle(fork.state(), write.decode(payload, at.formatVersion()), call);
+    Object decoded = write.decode(payload, at.formatVersion());
+    StoredJson json = write.encoding().stored();
+    if (json != null && (json.holdsStored() || fork.managed().types().hasUnknown())) {
+      fork.managed().mergeFor(json.callerOf(payload, decoded));
+    }
+    return write.handler().handle(fork.state(), decoded, call);
   }
 
-  private Outcome run(
-      HandlerCall call, EffectsWriter out, Buffer write, Function<HandlerCall, Buffer> handler) {
+  private Outcome run(HandlerCall call, EffectsWriter out, Function<HandlerCall, Buffer> handler) {
     ManagedState<S> rows = fork.managed();
-    rows.begin(out, name -> write.toString().contains('"' + name + "\":"));
+    rows.begin(out);
     Throwable cause = null;
     try {
       Buffer reply = handler.apply(call);
       byte[] effects = out.finish(fork.revisions(), reply);
       if (effects != null) {
-        rows.commit();
+        Set<String> dropped = rows.commit();
+        if (!dropped.isEmpty()) {
+          applied.dropped().add(subject(), dropped);
+        }
         call.commit();
         return new Outcome(ByteBuffer.wrap(effects), null);
       }

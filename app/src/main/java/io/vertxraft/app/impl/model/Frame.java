@@ -10,14 +10,30 @@ import io.vertx.core.buffer.Buffer;
  *
  * <p>The version is outside the payload so that a member which does not know the tag can still tell
  * the caller that it needs an upgrade.
+ *
+ * @param ignored null, or the components with {@code JsonIgnore} whose values release 0.0.7 would
+ *     lose. They follow the tag, so that a member of that release rejects the call and names them
  */
-public record Frame(int since, String tag, Buffer payload) {
+public record Frame(int since, String tag, Buffer payload, String ignored) {
   private static final byte FORMAT = 1;
   private static final int HEAD_BYTES = 4;
+  private static final int LABEL_BYTES_MAX = 255;
+  private static final String BEFORE_IGNORED = " that keeps the ignored ";
+
+  /** Creates a frame that every release decodes alike. */
+  public Frame(int since, String tag, Buffer payload) {
+    this(since, tag, payload, null);
+  }
 
   /** Returns the frame of a value. */
   public static Frame of(Registered<?> registered, Object value) {
-    return new Frame(registered.since(), registered.tag(), registered.encode(value));
+    Buffer payload = registered.encode(value);
+    Encoding encoding = registered.encoding();
+    String ignored =
+        encoding.stored() == null
+            ? null
+            : encoding.stored().lostInOrdinaryFormat(encoding.codec(), payload);
+    return new Frame(registered.since(), registered.tag(), payload, ignored);
   }
 
   /**
@@ -34,19 +50,24 @@ public record Frame(int since, String tag, Buffer payload) {
               + " RaftApp.connect");
     }
     int payloadAt = HEAD_BYTES + bytes.getUnsignedByte(3);
+    String label = new String(bytes.getBytes(HEAD_BYTES, payloadAt), US_ASCII);
+    int end = label.indexOf(BEFORE_IGNORED);
     return new Frame(
         bytes.getUnsignedShort(1),
-        new String(bytes.getBytes(HEAD_BYTES, payloadAt), US_ASCII),
-        bytes.slice(payloadAt, bytes.length()));
+        end < 0 ? label : label.substring(0, end),
+        bytes.slice(payloadAt, bytes.length()),
+        end < 0 ? null : label.substring(end + BEFORE_IGNORED.length()));
   }
 
   /** Returns the encoded frame. */
   public Buffer toBuffer() {
-    return Buffer.buffer(HEAD_BYTES + tag.length() + payload.length())
+    byte[] label = (ignored == null ? tag : tag + BEFORE_IGNORED + ignored).getBytes(US_ASCII);
+    int length = Math.min(label.length, LABEL_BYTES_MAX);
+    return Buffer.buffer(HEAD_BYTES + length + payload.length())
         .appendByte(FORMAT)
         .appendUnsignedShort(since)
-        .appendByte((byte) tag.length())
-        .appendBytes(tag.getBytes(US_ASCII))
+        .appendByte((byte) length)
+        .appendBytes(label, 0, length)
         .appendBuffer(payload);
   }
 }

@@ -20,6 +20,8 @@ import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.Losses;
 import io.vertxraft.app.impl.json.ManagedFormats;
 import io.vertxraft.app.impl.json.StateJson;
+import io.vertxraft.app.impl.json.StoredFormats;
+import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.Schema;
 import io.vertxraft.app.impl.managed.StoredTypes;
@@ -52,6 +54,7 @@ import java.util.stream.Stream;
 public final class Model<S> implements RaftModel<S> {
   private static final Pattern TAG = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
+  private final ModelKind modelKind;
   private final JsonFormat json;
   private final Supplier<S> initial;
 
@@ -67,8 +70,11 @@ public final class Model<S> implements RaftModel<S> {
   /** Derived with the schema. */
   private ManagedFormats formats;
 
-  /** The removed components of each class; null unless the model is transactional. */
-  private Map<Class<?>, Set<String>> discarded;
+  /** Derived with the schema of a transactional model. */
+  private StoredFormats storedFormats;
+
+  /** The removed components of each class. */
+  private Map<Class<?>, Set<String>> discarded = Map.of();
 
   private Conversion<?, S> conversion;
 
@@ -90,7 +96,12 @@ public final class Model<S> implements RaftModel<S> {
   private ToLongFunction<S> checksum;
 
   private Model(
-      JsonFormat json, Supplier<S> initial, StateJson<S> stateJson, Class<S> managedType) {
+      ModelKind modelKind,
+      JsonFormat json,
+      Supplier<S> initial,
+      StateJson<S> stateJson,
+      Class<S> managedType) {
+    this.modelKind = modelKind;
     this.json = json;
     this.initial = initial;
     this.managedType = managedType;
@@ -103,22 +114,27 @@ public final class Model<S> implements RaftModel<S> {
   /** See {@link RaftModel#json(Class, Supplier)}. */
   public static <S> Model<S> json(JsonFormat json, Class<S> type, Supplier<S> initial) {
     return new Model<>(
-        json, initial, json.state(requireNonNull(type, "type"), newState(initial)), null);
+        ModelKind.JSON,
+        json,
+        initial,
+        json.state(requireNonNull(type, "type"), newState(initial)),
+        null);
   }
 
   /** See {@link RaftModel#of}. */
   public static <S> Model<S> custom(Supplier<S> initial) {
-    return new Model<>(JsonFormat.standard(), requireNonNull(initial, "initial"), null, null);
+    return new Model<>(
+        ModelKind.CUSTOM, JsonFormat.standard(), requireNonNull(initial, "initial"), null, null);
   }
 
   /** See {@link RaftModel#managed(Class)}. */
   public static <S> Model<S> managed(JsonFormat json, Class<S> type) {
-    return new Model<>(json, null, null, requireNonNull(type, "type"));
+    return new Model<>(ModelKind.MANAGED, json, null, null, requireNonNull(type, "type"));
   }
 
   /** See {@link RaftModel#transactional(Class)}. */
   public static <S> Model<S> transactional(JsonFormat json, Class<S> type) {
-    return managed(json, type).with(copy -> copy.discarded = Map.of());
+    return new Model<>(ModelKind.TRANSACTIONAL, json, null, null, requireNonNull(type, "type"));
   }
 
   /**
@@ -131,7 +147,7 @@ public final class Model<S> implements RaftModel<S> {
     if (complete.isManaged() && complete.schema == null) {
       return of(complete.with(Model::deriveSchema));
     }
-    if (!complete.isManaged() && complete.stateJson == null && complete.save == null) {
+    if (complete.modelKind == ModelKind.CUSTOM && complete.save == null) {
       throw new IllegalArgumentException(
           "the model has no snapshots, so its log would grow without bound: call snapshots(save,"
               + " load), or create it with RaftModel.transactional");
@@ -188,16 +204,30 @@ public final class Model<S> implements RaftModel<S> {
               ? Schema.evolving(managedType, codecs, discarded)
               : new Schema<>(managedType, codecs);
       formats = new ManagedFormats(json, codecs);
+      storedFormats = isTransactional() ? new StoredFormats(json, codecs, schema.classes()) : null;
+      applyDiscards();
+    }
+  }
+
+  /** Chooses the JSON of earlier registrations again, because {@link #discard} may follow them. */
+  private void applyDiscards() {
+    for (Registered<S> each : List.copyOf(byTag.values())) {
+      StoredJson stored = each.encoding().stored();
+      if (!discarded.isEmpty() && stored != null && stored.holdsStored()) {
+        Encoding encoding = encodingOf(json.typeOf(each.type()), true, each.toString());
+        index(each.withEncoding(encoding));
+      }
     }
   }
 
   private Model<S> with(Consumer<Model<S>> change) {
-    Model<S> copy = new Model<>(json, initial, stateJson, managedType);
+    Model<S> copy = new Model<>(modelKind, json, initial, stateJson, managedType);
     byTag.values().forEach(copy::put);
     copy.codecs.putAll(codecs);
     copy.encoded.addAll(encoded);
     copy.schema = schema;
     copy.formats = formats;
+    copy.storedFormats = storedFormats;
     copy.discarded = discarded;
     copy.conversion = conversion;
     copy.last = last;
@@ -270,9 +300,13 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   private void put(Registered<S> registered) {
+    index(registered);
+    last = registered;
+  }
+
+  private void index(Registered<S> registered) {
     byTag.put(registered.tag(), registered);
     byClass.get(registered.kind()).put(registered.type(), registered);
-    last = registered;
   }
 
   private void requireNew(Kind kind, String tag, Class<?> type) {
@@ -311,9 +345,21 @@ public final class Model<S> implements RaftModel<S> {
     if (own != null) {
       return Encoding.of(own);
     }
-    return type.hasRawClass(Optional.class)
-        ? encodingOf(type.containedTypeOrUnknown(0), isInput, what).optional()
-        : Encoding.json(isManaged() ? formats.of(type, isInput, what) : json, type, isInput, what);
+    if (type.hasRawClass(Optional.class)) {
+      return encodingOf(type.containedTypeOrUnknown(0), isInput, what).optional();
+    }
+    return switch (modelKind) {
+      case CUSTOM, JSON -> Encoding.json(json, type, isInput, what, Set.of());
+      case MANAGED ->
+          Encoding.json(
+              formats.of(type, isInput, what), type, isInput, what, schema.classes().keySet());
+      case TRANSACTIONAL ->
+          Encoding.json(
+              storedFormats.of(formats.of(type, isInput, what), type, isInput, what),
+              type,
+              isInput,
+              what);
+    };
   }
 
   @Override
@@ -363,7 +409,7 @@ public final class Model<S> implements RaftModel<S> {
               "since(%d) follows %s: call it directly after the write that needs the version",
               needed, last == null ? "no write" : last));
     }
-    return with(copy -> copy.put(last.withSince(requireVersion(needed))));
+    return with(copy -> copy.put(byTag.get(last.tag()).withSince(requireVersion(needed))));
   }
 
   private static int requireVersion(int version) {
@@ -443,7 +489,7 @@ public final class Model<S> implements RaftModel<S> {
   @Override
   public RaftModel<S> migrate(Migration newMigration) {
     requireUnmanaged("migrate", "convert it with after");
-    if (stateJson == null) {
+    if (modelKind != ModelKind.JSON) {
       throw new IllegalArgumentException(
           "migrate converts JSON snapshots, which this model does not have: convert older"
               + " snapshots in the load function");
@@ -531,7 +577,7 @@ public final class Model<S> implements RaftModel<S> {
       return write.since();
     }
     try {
-      return conversion.earlier().has(Kind.WRITE, frame.tag())
+      return frame.ignored() == null && conversion.earlier().has(Kind.WRITE, frame.tag())
           ? Math.max(write.since(), conversion.earlier().versionFor(frame))
           : conversion.version();
     } catch (CodecException ofAnotherForm) {
@@ -581,17 +627,17 @@ public final class Model<S> implements RaftModel<S> {
 
   /** Returns whether only the leader runs the handlers of writes. */
   public boolean isTransactional() {
-    return discarded != null;
+    return modelKind == ModelKind.TRANSACTIONAL;
   }
 
   /** Returns whether the state is managed, which a transactional one is too. */
   public boolean isManaged() {
-    return managedType != null;
+    return modelKind == ModelKind.MANAGED || isTransactional();
   }
 
   /** Returns whether the state is saved as JSON. */
   public boolean isJson() {
-    return stateJson != null && save == null;
+    return modelKind == ModelKind.JSON && save == null;
   }
 
   /** Returns the types of a managed state; otherwise null. */

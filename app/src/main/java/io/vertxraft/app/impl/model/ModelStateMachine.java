@@ -124,6 +124,11 @@ public final class ModelStateMachine<S>
   }
 
   @Override
+  public String droppedComponents() {
+    return replica.dropped().text();
+  }
+
+  @Override
   public List<Container> containers() {
     ManagedState<?> rows = replica.managed();
     return rows == null ? List.of() : rows.sizes();

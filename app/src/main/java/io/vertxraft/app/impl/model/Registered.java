@@ -43,6 +43,10 @@ public record Registered<S>(
     return new Registered<>(kind, tag, type, version, encoding, reply, handler);
   }
 
+  Registered<S> withEncoding(Encoding other) {
+    return new Registered<>(kind, tag, type, since, other, reply, handler);
+  }
+
   /**
    * Encodes a value of this class.
    *

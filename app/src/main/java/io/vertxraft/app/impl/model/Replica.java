@@ -40,6 +40,7 @@ final class Replica<S> {
   private final EventLog events;
   private final Revisions revisions;
   private final HandlerFailures failures = new HandlerFailures();
+  private final DroppedComponents dropped = new DroppedComponents();
   private final Timers timers;
   private S state;
   private volatile ManagedState<S> managed;
@@ -218,6 +219,10 @@ final class Replica<S> {
 
   HandlerFailures failures() {
     return failures;
+  }
+
+  DroppedComponents dropped() {
+    return dropped;
   }
 
   Timers timers() {
