@@ -95,7 +95,10 @@ final class ReferenceRows {
           Map<Object, Object> same = new LinkedHashMap<>(replaced);
           same.keySet().removeIf(old -> !decode(old).equals(key));
           Map<Object, Object> kept = equal.getOrDefault(key, same);
-          Object seen = last(kept.size() > 1 ? kept.values() : same.values());
+          Object seen =
+              kept.size() > 1
+                  ? last(kept.values())
+                  : same.getOrDefault(read.get(key), last(same.values()));
           stored.putAll(kept);
           stored.put(kept.isEmpty() ? store(key, null) : last(kept.keySet()), store(value, seen));
         });
