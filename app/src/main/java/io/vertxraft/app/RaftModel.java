@@ -210,10 +210,24 @@ public interface RaftModel<S> {
    * Otherwise rows keep them, so that an earlier release can return. Keep the declaration in later
    * releases.
    *
+   * <p>From the first write that this release leads, it deletes the values in the background, and a
+   * release that has the component again finds it unset. Pending timers and the writes of earlier
+   * releases may still hold a value, which is ignored.
+   *
    * @param owner the record that had the component. For the state's own class, the component is a
-   *     container, whose rows are deleted when this release first leads a write
+   *     container, whose rows are deleted at once
    */
   default RaftModel<S> discard(Class<?> owner, String component) {
+    throw new UnsupportedOperationException("this model does not support discard");
+  }
+
+  /**
+   * Like {@link #discard(Class, String)}, for the last step of a rename. A member refuses to start
+   * with a state that has the component but has never had its replacement, such as an old backup.
+   *
+   * @param replacement the component of the same class to which a backfill has copied the values
+   */
+  default RaftModel<S> discard(Class<?> owner, String component, String replacement) {
     throw new UnsupportedOperationException("this model does not support discard");
   }
 

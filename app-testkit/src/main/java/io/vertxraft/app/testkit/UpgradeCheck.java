@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs an upgrade from a recorded release to a model, and the rollback. A problem is named after
@@ -291,6 +292,9 @@ final class UpgradeCheck {
     if (next.isTransactional()) {
       // A member rejects what it cannot decode, and the load judges the types of the state.
       boolean isLost = type.equals(STATE) && !types.get(STATE).containsKey(path);
+      if (type.equals(STATE) && !recordedTypes.get(STATE).containsKey(path)) {
+        Stream.ofNullable(AddedComponent.notice(path, types.get(STATE))).forEach(changes::add);
+      }
       if (isLost && !next.schema().discards(path)) {
         upgrade.putIfAbsent(
             name,

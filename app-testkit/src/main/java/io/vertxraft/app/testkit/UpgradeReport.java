@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * The result of {@link ModelRelease#check}. Each problem ends with its name in brackets, by which a
  * test can {@link #accept} it.
  *
- * @param changes the differences between the types of the two releases, and the accepted problems
+ * @param changes the differences between the types of the two releases, the accepted problems, and
+ *     a notice for each component that the previous release of a transactional model lacks
  * @param upgradeProblems why a rolling upgrade is not safe
  * @param rollbackProblems why an upgraded member cannot return to the recorded release while the
  *     upgrade is in progress. No rollback is possible after a group has switched to a new version

@@ -36,6 +36,25 @@ public interface EvaluatingState {
   void restart();
 
   /**
+   * Returns whether a leader has work that waits for no command and no timer; any thread may ask.
+   * It must become false once the results of {@link #evaluateBackground} are applied. It must be
+   * false before the first command, or the group could neither take its first format version nor be
+   * discarded as a second group.
+   */
+  default boolean hasBackgroundWork() {
+    return false;
+  }
+
+  /**
+   * Does one short piece of that work on the fork. Commands run between two pieces.
+   *
+   * @return its effects; null if there is none
+   */
+  default Buffer evaluateBackground(Moment at) {
+    return null;
+  }
+
+  /**
    * Does one piece of work that is due without a command, such as a timer, on the fork.
    *
    * @return its effects; null if nothing is due

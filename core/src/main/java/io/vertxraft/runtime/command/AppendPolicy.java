@@ -67,6 +67,11 @@ public final class AppendPolicy {
     };
   }
 
+  /** Returns whether a command could take effect at the end of this leader's log. */
+  boolean acceptsCommands() {
+    return knowsMode() && !readOnly && !applied.isDestroyed();
+  }
+
   private boolean rejectsOverflow() {
     return options.getSessions().getOverflowPolicy() == OverflowPolicy.REJECT;
   }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -84,6 +85,7 @@ public final class Evaluations {
   private AppendWindow window;
   private Transport.Endpoint endpoint;
   private Runnable onProgress;
+  private BooleanSupplier allowsBackground = () -> false;
 
   /** The base of the next entry. */
   private long tip = NO_CHAIN;
@@ -124,8 +126,14 @@ public final class Evaluations {
    * Connects the queue to the router.
    *
    * @param progress is called when {@link #advance} has work to do
+   * @param background whether this member may append entries that no caller has asked for
    */
-  void start(AppendWindow newWindow, Transport.Endpoint newEndpoint, Runnable progress) {
+  void start(
+      AppendWindow newWindow,
+      Transport.Endpoint newEndpoint,
+      Runnable progress,
+      BooleanSupplier background) {
+    allowsBackground = background;
     window = newWindow;
     endpoint = newEndpoint;
     onProgress = progress;
@@ -205,12 +213,21 @@ public final class Evaluations {
       append();
     }
     if (slice == null
-        && (isDue || !queue.isEmpty())
+        && (isDue || !queue.isEmpty() || startsBackgroundWork())
         && window.freeBytes() > 0
         && core.leadership().mayAppend()
         && !core.eligibility().isIsolated()) {
       evaluate();
     }
+  }
+
+  private boolean hasBackgroundWork() {
+    return state.hasBackgroundWork() && allowsBackground.getAsBoolean();
+  }
+
+  /** Without commands, each piece of background work waits until the previous one is applied. */
+  private boolean startsBackgroundWork() {
+    return chain.isEmpty() && hasBackgroundWork();
   }
 
   private void evaluate() {
@@ -234,7 +251,7 @@ public final class Evaluations {
       }
       commands.add(each.isVoid ? null : each.command);
     }
-    Slice started = new Slice(moment, encoder, commands);
+    Slice started = new Slice(moment, encoder, commands, isDue, hasBackgroundWork());
     slice = started;
     isDue = false;
     parts.stateMachineContext().call(() -> run(started, restarts));
@@ -345,7 +362,7 @@ public final class Evaluations {
       parts.probe().reached(Mark.EVALUATION_CHAIN_BROKEN);
       breakChain();
     }
-    if (tip == NO_CHAIN && !isIdle()) {
+    if ((tip == NO_CHAIN && !isIdle()) || startsBackgroundWork()) {
       onProgress.run();
     }
   }
@@ -379,6 +396,6 @@ public final class Evaluations {
 
   /** Returns whether nothing waits for its evaluation. */
   boolean isIdle() {
-    return queue.isEmpty() && slice == null && !isDue;
+    return queue.isEmpty() && slice == null && !isDue && !hasBackgroundWork();
   }
 }

@@ -68,18 +68,23 @@ public final class LogTime {
 
   /** Returns the log time. It advances only while this member can append keep-alives as leader. */
   public long nowMs() {
-    boolean serves =
-        core.isReady()
-            && !core.eligibility().isDiskLow()
-            && !core.eligibility().isIsolated()
-            && !lacksWitness();
     // A quiescent leader reads the clock rarely; its host subtracts the pauses instead.
     long gapMsMax =
         parts.shared().isHosted()
             ? Long.MAX_VALUE
             : Math.max(options.getElectionTimeoutMs() / 2, options.getHeartbeatIntervalMs());
     return clock.nowMs(
-        applied.logTimeMs(), runningNanos(), serves ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+        applied.logTimeMs(),
+        runningNanos(),
+        serves() ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+  }
+
+  /** Returns whether this member leads, and can append entries. */
+  boolean serves() {
+    return core.isReady()
+        && !core.eligibility().isDiskLow()
+        && !core.eligibility().isIsolated()
+        && !lacksWitness();
   }
 
   private boolean lacksWitness() {

@@ -99,8 +99,12 @@ public final class ProposalRouter {
     peerCalls = newPeerCalls;
     EntrySizeCheck.compare(options, endpoint);
     if (evaluations != null) {
-      evaluations.start(window, endpoint, this::release);
+      evaluations.start(window, endpoint, this::release, this::allowsBackgroundWork);
     }
+  }
+
+  private boolean allowsBackgroundWork() {
+    return !stopped && time.serves() && policy.acceptsCommands();
   }
 
   /** Rejects all further commands, which the failed state machine would never apply. */

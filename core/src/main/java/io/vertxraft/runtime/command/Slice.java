@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One task on the state machine's context: evaluates what is due, and then commands, until it has
- * done enough to let other tasks run. Its results are read on the node's context afterwards.
+ * One task on the state machine's context: evaluates a piece of background work, what is due, and
+ * then commands, until it has done enough to let other tasks run. Its results are read on the
+ * node's context afterwards.
  */
 final class Slice {
   static final int CALLS_MAX = 256;
@@ -24,29 +25,44 @@ final class Slice {
 
   private final List<byte[]> due = new ArrayList<>();
   private final List<byte[]> results = new ArrayList<>();
-  private boolean hasMoreDue = true;
+  private final boolean hasBackgroundWork;
+  private boolean hasMoreDue;
   private int calls;
   private long bytes;
 
-  Slice(Moment at, CommandEncoder encoder, List<Envelope> commands) {
+  Slice(
+      Moment at,
+      CommandEncoder encoder,
+      List<Envelope> commands,
+      boolean isDue,
+      boolean hasBackgroundWork) {
     this.at = at;
     this.encoder = encoder;
     this.commands = commands;
+    this.hasMoreDue = isDue || !commands.isEmpty();
+    this.hasBackgroundWork = hasBackgroundWork;
   }
 
   void run(EvaluatingState state) {
+    if (hasBackgroundWork) {
+      addDue(state.evaluateBackground(at));
+    }
     while (hasMoreDue && hasRoom()) {
-      Buffer effects = state.evaluateDue(at);
-      hasMoreDue = effects != null;
-      if (hasMoreDue) {
-        count(effects);
-        due.add(encoder.effects(effects, false, 0, 0, 0));
-      }
+      hasMoreDue = addDue(state.evaluateDue(at));
     }
     while (results.size() < commands.size() && hasRoom()) {
       Envelope next = commands.get(results.size());
       results.add(next == null ? null : evaluate(state, next));
     }
+  }
+
+  /** Returns whether there are effects. */
+  private boolean addDue(Buffer effects) {
+    if (effects != null) {
+      count(effects);
+      due.add(encoder.effects(effects, false, 0, 0, 0));
+    }
+    return effects != null;
   }
 
   private boolean hasRoom() {

@@ -75,9 +75,14 @@ public record RecordedCall(
     if (write != null) {
       effects.add(machine.evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
     }
+    int calls = effects.size();
+    for (Buffer piece; (piece = machine.evaluateBackground(at)) != null; ) {
+      effects.add(piece);
+    }
     machine.restart();
-    for (Buffer each : effects) {
-      reply = apply(machine, command(each));
+    for (int i = 0; i < effects.size(); i++) {
+      Buffer result = apply(machine, command(effects.get(i)));
+      reply = i < calls ? result : reply;
     }
     return reply;
   }

@@ -399,6 +399,19 @@ class EvolutionTest {
   }
 
   @Test
+  void theReleaseCheckSaysWhatThePreviousReleaseDoesToEachAddedComponent() {
+    ModelRelease release = new Release<>(Old.State.class).write(s -> {}).test.release();
+
+    assertThat(release.check(RaftModel.transactional(New.State.class)).assertSafe().changes())
+        .filteredOn(change -> change.startsWith("notice: the previous release keeps"))
+        .hasSize(13)
+        .anyMatch(notice -> notice.matches(".*rows of .byNote, and does not update them"))
+        .anyMatch(notice -> notice.matches(".*others...\\.zip in an unchanged element.*"))
+        .anyMatch(notice -> notice.matches(".*\\.note in a record that it replaces.*another key"))
+        .anyMatch(notice -> notice.matches(".*\\.since in a record.*another subtype"));
+  }
+
+  @Test
   void theReleaseCheckComparesOnlyTypes() {
     ModelRelease release = scored().test.release();
     RaftModel<Second> changed =
@@ -406,7 +419,7 @@ class EvolutionTest {
             .writeVoid("run", Release.Run.class, (s, w, ctx) -> s.scores().clear());
 
     assertThat(release.check(changed).assertSafe().changes())
-        .containsExactly("state gains .scores[*].total");
+        .contains("state gains .scores[*].total");
     assertThat(release.check(RaftModel.transactional(Third.class)).upgradeProblems())
         .anySatisfy(problem -> assertThat(problem).contains("lack .scores[*].points"));
     assertThat(

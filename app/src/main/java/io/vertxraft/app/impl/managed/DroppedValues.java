@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -43,7 +42,7 @@ final class DroppedValues {
 
   /** Returns the components, such as {@code Line.note}, once the handler has returned. */
   @SuppressWarnings({"ReferenceEquality", "ArrayEquals"})
-  SortedSet<String> components() {
+  Set<String> components() {
     Map<Value, Integer> gained = new HashMap<>();
     found.forEach(
         (row, before) -> {
@@ -53,7 +52,7 @@ final class DroppedValues {
             count(row.rows(), after, 1, gained);
           }
         });
-    SortedSet<String> components = new TreeSet<>();
+    Set<String> components = new TreeSet<>();
     gained.forEach(
         (value, count) -> {
           if (count < 0 && built.stream().anyMatch(familyOf(value.owner())::isAssignableFrom)) {

@@ -194,6 +194,13 @@ final class KeyType {
     return names;
   }
 
+  /** Returns the {@link #partNames} that a kind lists. */
+  static List<String> partNamesIn(String kind) {
+    return kind.startsWith("(") && kind.length() > 2
+        ? List.of(kind.substring(1, kind.length() - 1).split(", ", -1))
+        : List.of();
+  }
+
   /** Returns the records within the key. */
   Stream<Components> records() {
     return Stream.concat(

@@ -48,7 +48,7 @@ public final class ManagedState<S> implements RowChanges {
   private volatile TreePMap<String, Table> unknown = TreePMap.empty();
 
   /** Null unless the state is transactional. */
-  private StoredTypes types;
+  private volatile StoredTypes types;
 
   /** Receives the changes of the current write, or is null. */
   private RowChanges recorder;
@@ -122,7 +122,7 @@ public final class ManagedState<S> implements RowChanges {
     types = StoredTypes.inherited(schema, earlier.schema);
   }
 
-  /** Returns the types of a transactional state; otherwise null. */
+  /** Returns the types of a transactional state, otherwise null; may be called on any thread. */
   public StoredTypes types() {
     return types;
   }
@@ -134,16 +134,14 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Notes that the leader has declared all its types, which replace the inherited ones. */
   public void endDeclaration() {
-    types = types.onlyDeclared();
+    if (!types.areDeclared()) {
+      types = types.onlyDeclared();
+    }
   }
 
-  /** Returns the removed containers that still have rows, although the model discards them. */
-  public List<String> discardedContainers() {
-    return unknown.isEmpty()
-        ? List.of()
-        : unknown.keySet().stream()
-            .filter(name -> schema.discardedPaths().contains("." + name))
-            .toList();
+  /** See {@link StoredTypes#misfit}. */
+  public String misfit() {
+    return types.misfit(container -> !table(container).rows().isEmpty());
   }
 
   @Override

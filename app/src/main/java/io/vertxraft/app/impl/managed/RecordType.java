@@ -14,6 +14,8 @@ import java.util.function.IntFunction;
 
 /** A record: an object with the components in the order of their names, without absent ones. */
 final class RecordType implements ValueType {
+  static final String KIND = "record";
+
   private record Component(int position, String label, ValueType type) {}
 
   private final Components components;
@@ -139,7 +141,7 @@ final class RecordType implements ValueType {
 
   @Override
   public String kind() {
-    return "record";
+    return KIND;
   }
 
   @Override

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -65,7 +63,7 @@ final class RowMerge {
    *
    * @throws IllegalStateException if it has kept a value that the caller may mean to unset
    */
-  SortedSet<String> end() {
+  Set<String> end() {
     if (conflict != null) {
       throw new IllegalStateException(conflict);
     }
@@ -98,13 +96,12 @@ final class RowMerge {
     }
   }
 
-  private void writeRecord(
-      RecordType type, Object record, SortedMap<String, Json> source, JsonText out) {
+  private void writeRecord(RecordType type, Object record, Map<String, Json> source, JsonText out) {
     boolean isBuilt = !origins.isRead(record);
     if (isBuilt) {
       dropped.noteBuilt(type);
     }
-    SortedSet<String> names = new TreeSet<>(type.names());
+    Set<String> names = new TreeSet<>(type.names());
     source.keySet().stream().filter(type::isUnknown).forEach(names::add);
     out.open("{");
     for (String name : names) {

@@ -1,6 +1,9 @@
 package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
@@ -10,13 +13,12 @@ import io.vertxraft.app.StateValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The containers of a managed state, and their types. Immutable and thread-safe.
@@ -38,8 +40,14 @@ public final class Schema<S> {
   private final List<Container> containers = new ArrayList<>();
   private final SortedMap<String, String> kinds = new TreeMap<>();
   private final Map<String, Integer> positions = new HashMap<>();
-  private final Set<String> discardedPaths = new TreeSet<>();
-  private final Set<Class<?>> records = new HashSet<>();
+  private final SortedMap<TypePath, String> paths = new TreeMap<>();
+
+  /** The paths of each record in the values, and the empty one of the state. */
+  private final Map<Class<?>, List<String>> records = new HashMap<>();
+
+  /** The path of each discarded component, with that of its replacement or null. */
+  private final Map<TypePath, TypePath> discards = new TreeMap<>();
+
   private final Map<Class<?>, StoredClass> classes = new HashMap<>();
   private final boolean isEvolving;
 
@@ -52,33 +60,50 @@ public final class Schema<S> {
     this(type, codecs, null);
   }
 
-  /**
-   * Derives the schema of a transactional state, whose rows may come from other releases.
-   *
-   * @param discarded the names of the removed components whose values need not be kept
-   */
+  /** Derives the schema of a transactional state, whose rows may come from other releases. */
   public static <S> Schema<S> evolving(
-      Class<S> type, Map<Class<?>, Codec<Object>> codecs, Map<Class<?>, Set<String>> discarded) {
-    Schema<S> schema = new Schema<>(type, codecs, discarded);
-    discarded.getOrDefault(type, Set.of()).forEach(name -> schema.discardedPaths.add("." + name));
-    for (Class<?> owner : discarded.keySet()) {
-      if (owner != type && !schema.records.contains(owner)) {
-        throw new IllegalArgumentException(
-            format(
-                "discard names %s, which is no record in the values of %s: pass the class that had"
-                    + " the component",
-                owner.getName(), type.getSimpleName()));
-      }
+      Class<S> type, Map<Class<?>, Codec<Object>> codecs, List<Discard> removed) {
+    Schema<S> schema =
+        new Schema<>(
+            type,
+            codecs,
+            removed.stream()
+                .collect(groupingBy(Discard::owner, mapping(Discard::component, toSet()))));
+    removed.forEach(schema::add);
+    schema.discards.values().stream().filter(Objects::nonNull).forEach(schema::requireReplacement);
+    return schema;
+  }
+
+  private void add(Discard discard) {
+    if (!records.containsKey(discard.owner())) {
+      throw new IllegalArgumentException(
+          format(
+              "discard names %s, which is no record in the values of %s: pass the class that had"
+                  + " the component",
+              discard.owner().getName(), type.getSimpleName()));
     }
-    for (String path : schema.discardedPaths) {
-      if (schema.kinds.containsKey(path)) {
+    for (String owner : records.get(discard.owner())) {
+      TypePath path = TypePath.parse(owner + "." + discard.component());
+      if (paths.containsKey(path)) {
         throw new IllegalArgumentException(
             format(
-                "discard names %s%s, which still exists: remove the component or the call",
+                "discard names %s%s, which still exists: remove the component, or give a new one"
+                    + " another name",
                 type.getSimpleName(), path));
       }
+      String replacement = discard.replacement();
+      discards.put(path, replacement == null ? null : TypePath.parse(owner + "." + replacement));
     }
-    return schema;
+  }
+
+  private void requireReplacement(TypePath replacement) {
+    if (!paths.containsKey(replacement) && !discards.containsKey(replacement)) {
+      throw new IllegalArgumentException(
+          format(
+              "discard names the replacement %s%s, which does not exist: pass a component of the"
+                  + " same class",
+              type.getSimpleName(), replacement));
+    }
   }
 
   private Schema(
@@ -108,6 +133,8 @@ public final class Schema<S> {
       }
       describe(container.valueType(), path + "[*]", new ArrayList<>());
     }
+    records.put(type, List.of(""));
+    kinds.forEach((path, kind) -> paths.put(TypePath.parse(path), kind));
     values.records().forEach(record -> classes.put(record.type(), record.stored()));
   }
 
@@ -133,8 +160,7 @@ public final class Schema<S> {
     if (!enclosing.contains(value) && kinds.size() < PATHS_MAX) {
       enclosing.add(value);
       if (value.writtenAs() instanceof RecordType record) {
-        records.add(record.type());
-        record.discarded().forEach(name -> discardedPaths.add(path + "." + name));
+        records.computeIfAbsent(record.type(), key -> new ArrayList<>()).add(path);
       }
       new TreeMap<>(value.parts()).forEach((step, part) -> describe(part, path + step, enclosing));
       enclosing.remove(value);
@@ -185,15 +211,26 @@ public final class Schema<S> {
 
   /** Returns whether a path is that of a discarded component, or lies within one. */
   public boolean discards(String path) {
-    return discardedPaths.stream()
-        .anyMatch(
-            each ->
-                path.startsWith(each)
-                    && (path.equals(each) || ".[(=".indexOf(path.charAt(each.length())) >= 0));
+    return !path.isEmpty() && discards(TypePath.parse(path));
   }
 
-  Set<String> discardedPaths() {
-    return discardedPaths;
+  boolean discards(TypePath path) {
+    return discards.keySet().stream().anyMatch(path::isWithin);
+  }
+
+  /** Returns the path of each discarded component, with that of its replacement or null. */
+  Map<TypePath, TypePath> discards() {
+    return discards;
+  }
+
+  /** Like {@link #kinds}, with parsed paths. */
+  SortedMap<TypePath, String> paths() {
+    return paths;
+  }
+
+  /** Returns whether the values have a record at a path, which may be null. */
+  boolean isRecord(String path) {
+    return path != null && RecordType.KIND.equals(kinds.get(path));
   }
 
   List<Container> containers() {

@@ -2,14 +2,12 @@ package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The types that the rows of a transactional state may hold, compared with one release's classes.
@@ -20,82 +18,86 @@ import java.util.TreeSet;
  * until then, and the first leader declares its own.
  */
 public final class StoredTypes {
-  /** The kind of a component that is known only from {@code RaftModel.discard}. */
-  static final String DISCARDED = "discarded";
-
-  /** Precedes an inherited kind in a snapshot. */
-  private static final String INHERITED = "inherited ";
-
   private final Schema<?> schema;
-  private final SortedMap<String, String> saved;
-  private final SortedMap<String, String> kinds = new TreeMap<>();
-  private final Set<String> inherited = new TreeSet<>();
+  private final SortedMap<TypePath, StoredKind> stored;
   private final SortedMap<String, String> undeclared = new TreeMap<>();
-
-  /** The paths of the components that the classes lack and do not discard. */
-  private final List<String> unknown = new ArrayList<>();
-
+  private final boolean hasInherited;
   private final boolean hasUnknown;
-  private final String misfit;
 
   /** Compares the kinds at each path, as in {@link Schema#kinds}, with a schema. */
-  public StoredTypes(Schema<?> schema, Map<String, String> stored) {
+  public StoredTypes(Schema<?> schema, Map<String, String> kinds) {
+    this(schema, parse(kinds));
+  }
+
+  private StoredTypes(Schema<?> schema, SortedMap<TypePath, StoredKind> stored) {
     this.schema = schema;
-    this.saved = Collections.unmodifiableSortedMap(new TreeMap<>(stored));
-    saved.forEach(this::add);
-    schema.discardedPaths().stream()
-        .filter(path -> !kinds.containsKey(path))
-        .forEach(path -> undeclared.put(path, DISCARDED));
-    schema
-        .kinds()
-        .forEach(
-            (path, own) -> {
-              if (!Schema.holds(kinds.getOrDefault(path, DISCARDED), own)) {
-                undeclared.put(path, own);
-              }
-            });
-    kinds.keySet().stream().filter(this::isUnknown).forEach(unknown::add);
-    // Comparing whole paths also finds a name that looks like another kind of step.
+    this.stored = stored;
+    this.hasInherited = stored.values().stream().anyMatch(StoredKind::isInherited);
     this.hasUnknown =
         schema.isTruncated()
-            || kinds.keySet().stream()
-                .filter(path -> !schema.kinds().containsKey(path) && !schema.discards(path))
-                .anyMatch(
-                    path ->
-                        schema.containers().stream()
-                            .anyMatch(each -> Schema.isWithin(path, each.name())));
-    this.misfit = findMisfit();
+            || stored.keySet().stream()
+                .anyMatch(path -> isUnknown(path) && schema.positionOf(path.container()) >= 0);
+    stored.forEach(
+        (path, each) -> {
+          if (each.isInherited()) {
+            undeclared.put(path.text(), each.kind());
+          }
+        });
+    // The release before a discard then does not seem to add the component.
+    schema.discards().keySet().stream()
+        .filter(path -> !stored.containsKey(path))
+        .forEach(path -> undeclared.put(path.text(), StoredKind.DISCARDED.text()));
+    schema
+        .paths()
+        .forEach(
+            (path, own) -> {
+              if (!hasValues(path) || !Schema.holds(stored.get(path).kind(), own)) {
+                undeclared.put(path.text(), own);
+              }
+            });
   }
 
-  private void add(String path, String kind) {
-    if (kind.startsWith(INHERITED)) {
-      kinds.put(path, kind.substring(INHERITED.length()));
-      inherited.add(path);
-      undeclared.put(path, kinds.get(path));
-    } else {
-      kinds.put(path, kind);
-    }
+  private static SortedMap<TypePath, StoredKind> parse(Map<String, String> kinds) {
+    SortedMap<TypePath, StoredKind> parsed = new TreeMap<>();
+    kinds.forEach((path, kind) -> parsed.put(TypePath.parse(path), StoredKind.parse(kind)));
+    return parsed;
   }
 
-  private boolean isUnknown(String path) {
-    String owner = ownerOf(path);
-    return owner != null
-        && (owner.isEmpty() || "record".equals(schema.kinds().get(owner)))
-        && !schema.kinds().containsKey(path)
-        && !schema.discardedPaths().contains(path)
-        && !kinds.get(path).equals(DISCARDED);
+  static StoredTypes inherited(Schema<?> schema, Schema<?> earlier) {
+    SortedMap<TypePath, StoredKind> marked = new TreeMap<>();
+    earlier
+        .paths()
+        .forEach(
+            (path, kind) -> marked.put(path, new StoredKind(StoredKind.Status.INHERITED, kind)));
+    return new StoredTypes(schema, marked);
   }
 
-  /** Returns the path of a component's record, which is empty for the state; otherwise null. */
-  private static String ownerOf(String path) {
-    int dot = path.lastIndexOf('.');
-    return path.substring(dot).chars().anyMatch(c -> "[(=".indexOf(c) >= 0)
-        ? null
-        : path.substring(0, dot);
+  StoredTypes with(Map<String, String> declared) {
+    SortedMap<TypePath, StoredKind> union = new TreeMap<>(stored);
+    union.putAll(parse(declared));
+    return new StoredTypes(schema, union);
+  }
+
+  /** Returns the types without the inherited ones that no leader has declared. */
+  StoredTypes onlyDeclared() {
+    SortedMap<TypePath, StoredKind> declared = new TreeMap<>(stored);
+    declared.values().removeIf(StoredKind::isInherited);
+    return new StoredTypes(schema, declared);
+  }
+
+  private boolean hasValues(TypePath path) {
+    return stored.getOrDefault(path, StoredKind.DISCARDED).hasValues();
+  }
+
+  /** Returns whether rows may have values at a path that the classes lack and do not discard. */
+  private boolean isUnknown(TypePath path) {
+    return hasValues(path) && !schema.paths().containsKey(path) && !schema.discards(path);
   }
 
   /** Returns the kind of value at each path, in the form of a snapshot. */
   SortedMap<String, String> saved() {
+    SortedMap<String, String> saved = new TreeMap<>();
+    stored.forEach((path, each) -> saved.put(path.text(), each.text()));
     return saved;
   }
 
@@ -104,26 +106,9 @@ public final class StoredTypes {
     return Collections.unmodifiableSortedMap(undeclared);
   }
 
-  StoredTypes with(Map<String, String> declared) {
-    Map<String, String> union = new TreeMap<>(saved);
-    union.putAll(declared);
-    return new StoredTypes(schema, union);
-  }
-
-  static StoredTypes inherited(Schema<?> schema, Schema<?> earlier) {
-    Map<String, String> marked = new TreeMap<>();
-    earlier.kinds().forEach((path, kind) -> marked.put(path, INHERITED + kind));
-    return new StoredTypes(schema, marked);
-  }
-
-  /** Returns the types without the inherited ones that no leader has declared. */
-  StoredTypes onlyDeclared() {
-    if (inherited.isEmpty()) {
-      return this;
-    }
-    Map<String, String> declared = new TreeMap<>(saved);
-    declared.keySet().removeAll(inherited);
-    return new StoredTypes(schema, declared);
+  /** Returns whether the types are those of the log, which a new or just switched state lacks. */
+  public boolean areDeclared() {
+    return !stored.isEmpty() && !hasInherited;
   }
 
   /** Returns whether the rows of the schema's containers may have parts that the classes lack. */
@@ -131,47 +116,79 @@ public final class StoredTypes {
     return hasUnknown;
   }
 
+  /** Returns the paths that the classes discard, and at which rows may still have values. */
+  List<TypePath> undeleted() {
+    return schema.discards().isEmpty()
+        ? List.of()
+        : stored.keySet().stream()
+            .filter(path -> hasValues(path) && schema.discards(path))
+            .toList();
+  }
+
   /** Returns the names of the parts of a container's key, as in {@link KeyType#partNames}. */
   List<String> keyParts(String container) {
-    String kind = kinds.getOrDefault("." + container + "[key]", "");
-    return kind.startsWith("(") && kind.length() > 2
-        ? List.of(kind.substring(1, kind.length() - 1).split(", ", -1))
-        : List.of();
+    TypePath key = TypePath.parse("." + container + "[key]");
+    return hasValues(key) ? KeyType.partNamesIn(stored.get(key).kind()) : List.of();
   }
 
   /** Names a stored type that the classes have changed, with the remedy; or returns null. */
   public String conflict() {
-    for (Map.Entry<String, String> own : undeclared.entrySet()) {
-      String stored = kinds.getOrDefault(own.getKey(), DISCARDED);
-      if (!stored.equals(DISCARDED) && !Schema.isSameForm(stored, own.getValue())) {
+    for (Map.Entry<TypePath, String> own : schema.paths().entrySet()) {
+      TypePath path = own.getKey();
+      if (hasValues(path) && !Schema.isSameForm(stored.get(path).kind(), own.getValue())) {
         return format(
             "%s has changed from %s to %s: restore the type, and add a component or container with"
                 + " a new name",
-            own.getKey(), stored, own.getValue());
+            path, stored.get(path).kind(), own.getValue());
       }
     }
     return null;
   }
 
   /**
-   * Like {@link #conflict}, but also names a record that both lacks and adds a component. That is
-   * meaningful only for the current types, because a later leader may have declared the added one.
+   * Names a reason why a release with these classes must not start, or returns null: a rename, a
+   * state from before a replacement, or a {@link #conflict}. That is meaningful only for the
+   * current types, because a later leader may have declared more.
+   *
+   * @param hasRows tests the name of a container; nothing is lost with an empty one
    */
-  public String misfit() {
-    return misfit;
-  }
-
-  private String findMisfit() {
-    for (String lacked : unknown) {
-      for (String added : schema.kinds().keySet()) {
-        if (!kinds.containsKey(added) && ownerOf(lacked).equals(ownerOf(added))) {
-          return format(
-              "the classes lack %s and add %s, so a renamed component would lose its values: keep"
-                  + " both until the rows are converted, or declare the removal with discard",
-              lacked, added);
+  public String misfit(Predicate<String> hasRows) {
+    for (TypePath path : stored.keySet()) {
+      if (hasValues(path) && (!path.isContainer() || hasRows.test(path.container()))) {
+        String problem = isUnknown(path) ? rename(path) : missingReplacement(path);
+        if (problem != null) {
+          return problem;
         }
       }
     }
     return conflict();
+  }
+
+  private String rename(TypePath lacked) {
+    // A changed key is a conflict.
+    if (!lacked.isContainer() && !schema.isRecord(lacked.owner())) {
+      return null;
+    }
+    return schema.paths().keySet().stream()
+        .filter(added -> added.isBeside(lacked) && !stored.containsKey(added))
+        .findFirst()
+        .map(
+            added ->
+                format(
+                    "the classes lack %s and add %s, so a renamed component would lose its values:"
+                        + " keep both until the rows are converted. If %1$s was removed, or comes"
+                        + " from a release that was withdrawn, declare that with discard",
+                    lacked, added))
+        .orElse(null);
+  }
+
+  private String missingReplacement(TypePath discarded) {
+    TypePath replacement = schema.discards().get(discarded);
+    return replacement == null || hasValues(replacement)
+        ? null
+        : format(
+            "the classes discard %s for %s, which the state has never had, as in a backup from"
+                + " before the rename: first run the release that has both, and its backfill",
+            discarded, replacement);
   }
 }

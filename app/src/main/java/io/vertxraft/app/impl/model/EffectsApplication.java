@@ -14,18 +14,18 @@ final class EffectsApplication implements Effects.Sink {
   private final ManagedState<?> rows;
   private final long index;
   private final boolean changesRows;
-  private final boolean isReplayed;
+  private final StartCheck check;
 
   /** Null while nothing is declared. */
   private Map<String, String> declared;
 
   private EffectsApplication(
-      Replica<?> replica, long index, boolean changesRows, boolean isReplayed) {
+      Replica<?> replica, long index, boolean changesRows, StartCheck check) {
     this.replica = replica;
     this.rows = replica.managed();
     this.index = index;
     this.changesRows = changesRows;
-    this.isReplayed = isReplayed;
+    this.check = check;
   }
 
   /**
@@ -33,26 +33,16 @@ final class EffectsApplication implements Effects.Sink {
    *
    * @param evaluated the rows after the call if this member has evaluated it, so that its state and
    *     its fork keep sharing their memory; otherwise null
-   * @param isReplayed whether the member has replayed its log, so that it has the current types
    * @throws ConversionFailure if this member's classes do not fit the types that are declared
    */
   static Buffer apply(
-      Replica<?> replica, Command command, ManagedState.Version evaluated, boolean isReplayed) {
+      Replica<?> replica, Command command, ManagedState.Version evaluated, StartCheck check) {
     if (evaluated != null) {
       replica.managed().adopt(evaluated);
     }
     return Effects.read(
         command.payloadView(),
-        new EffectsApplication(replica, command.index(), evaluated == null, isReplayed));
-  }
-
-  /** Stops a member whose classes do not fit, if there is a problem. */
-  static void requireFit(String problem) {
-    if (problem != null) {
-      throw new ConversionFailure(
-          "the state does not fit this release, because " + problem + "; the data is unchanged",
-          null);
-    }
+        new EffectsApplication(replica, command.index(), evaluated == null, check));
   }
 
   @Override
@@ -95,11 +85,11 @@ final class EffectsApplication implements Effects.Sink {
     replica.revisions().advanceTo(revision, lastCall, lastTimer);
     if (declared != null) {
       rows.declare(declared);
-      requireFit(rows.types().conflict());
+      StartCheck.requireFit(rows.types().conflict());
     } else {
       // A declaration may span several entries, so only the next call shows that it is complete.
       rows.endDeclaration();
-      requireFit(isReplayed ? rows.types().misfit() : null);
+      check.changed(rows);
     }
   }
 }

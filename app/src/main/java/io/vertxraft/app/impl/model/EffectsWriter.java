@@ -30,6 +30,11 @@ final class EffectsWriter implements RowChanges {
     text(tag);
   }
 
+  /** Begins effects whose size the caller limits. */
+  static EffectsWriter unlimited(String tag) {
+    return new EffectsWriter(tag, Integer.MAX_VALUE, Integer.MAX_VALUE);
+  }
+
   @Override
   public void put(String container, byte[] key, byte[] value) {
     begin(Operation.PUT).text(container).array(key).array(value).requireRoom();

@@ -13,10 +13,7 @@ import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -28,9 +25,6 @@ import java.util.function.Function;
 final class Evaluator<S> {
   /** How long a timer waits after its handler has failed, for example for a corrected release. */
   static final long POSTPONED_MS = 60_000;
-
-  /** Every transport carries such an entry. */
-  private static final int DECLARATION_BYTES = 16 * 1024;
 
   private static final Buffer NO_REPLY = Buffer.buffer(0);
 
@@ -49,6 +43,7 @@ final class Evaluator<S> {
   private final Replica<S> applied;
   private final Replica<S> fork;
   private final Model<S> model;
+  private final Declarations declarations;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
   /** The rows after the last pending call. */
@@ -60,6 +55,7 @@ final class Evaluator<S> {
     this.applied = applied;
     this.fork = applied.fork();
     this.model = applied.model();
+    this.declarations = new Declarations(fork);
     this.latest = fork.managed().version();
   }
 
@@ -96,36 +92,27 @@ final class Evaluator<S> {
     fork.revisions().formatVersion(at.formatVersion());
   }
 
-  private static EffectsWriter unlimited(String tag) {
-    return new EffectsWriter(tag, Integer.MAX_VALUE, Integer.MAX_VALUE);
+  /** Returns whether discarded values remain to be deleted; may be called on any thread. */
+  boolean isDeleting() {
+    return declarations.isDeleting();
   }
 
-  /** Declares this release's types, or else fires a timer; returns null if neither is due. */
+  /** Returns the next of the {@link Declarations}, or null. */
+  Buffer evaluateBackground(Moment at) {
+    enter(at);
+    byte[] effects = declarations.next(at.entryBytesMax());
+    return effects == null ? null : pending(effects);
+  }
+
+  /** Returns a declaration that must precede a call, or else fires a timer; or returns null. */
   Buffer evaluateDue(Moment at) {
     enter(at);
-    List<String> discarded = fork.managed().discardedContainers();
-    if (!discarded.isEmpty() || !fork.managed().types().undeclared().isEmpty()) {
-      return pending(declare(discarded));
+    byte[] declaration = declarations.beforeCall(at.entryBytesMax());
+    if (declaration != null) {
+      return pending(declaration);
     }
     Timer timer = fork.timers().pollDue(at.timeMs());
     return timer == null ? null : pending(fire(timer, at));
-  }
-
-  private byte[] declare(List<String> discarded) {
-    EffectsWriter out = unlimited("(types)");
-    Map<String, String> declared = new TreeMap<>();
-    for (Map.Entry<String, String> each : fork.managed().types().undeclared().entrySet()) {
-      if (out.length() < DECLARATION_BYTES) {
-        out.declare(each.getKey(), each.getValue());
-        declared.put(each.getKey(), each.getValue());
-      }
-    }
-    fork.managed().declare(declared);
-    for (String container : discarded) {
-      out.clear(container, null, null);
-      fork.managed().clear(container, null, null);
-    }
-    return out.finish(fork.revisions(), NO_REPLY);
   }
 
   private byte[] fire(Timer timer, Moment at) {
@@ -148,7 +135,7 @@ final class Evaluator<S> {
     if (outcome.effects() != null) {
       return outcome.effects().array();
     }
-    EffectsWriter undone = unlimited(tag);
+    EffectsWriter undone = EffectsWriter.unlimited(tag);
     undone.removeTimer(timer.id());
     if (!(outcome.cause() instanceof CommandRefusedException)) {
       report(outcome, at, "it runs again in a minute");

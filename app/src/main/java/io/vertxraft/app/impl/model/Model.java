@@ -22,6 +22,7 @@ import io.vertxraft.app.impl.json.ManagedFormats;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.StoredFormats;
 import io.vertxraft.app.impl.json.StoredJson;
+import io.vertxraft.app.impl.managed.Discard;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.Schema;
 import io.vertxraft.app.impl.managed.StoredTypes;
@@ -30,7 +31,6 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +73,7 @@ public final class Model<S> implements RaftModel<S> {
   /** Derived with the schema of a transactional model. */
   private StoredFormats storedFormats;
 
-  /** The removed components of each class. */
-  private Map<Class<?>, Set<String>> discarded = Map.of();
+  private List<Discard> discarded = List.of();
 
   private Conversion<?, S> conversion;
 
@@ -181,7 +180,7 @@ public final class Model<S> implements RaftModel<S> {
     }
     String misfit =
         isTransactional()
-            ? new StoredTypes(schema, conversion.earlier().schema.kinds()).misfit()
+            ? new StoredTypes(schema, conversion.earlier().schema.kinds()).misfit(container -> true)
             : null;
     if (misfit != null) {
       throw new IllegalArgumentException("this model cannot take over the rows, because " + misfit);
@@ -459,22 +458,22 @@ public final class Model<S> implements RaftModel<S> {
 
   @Override
   public RaftModel<S> discard(Class<?> owner, String component) {
+    return discard(new Discard(owner, component, null));
+  }
+
+  @Override
+  public RaftModel<S> discard(Class<?> owner, String component, String replacement) {
+    return discard(new Discard(owner, component, requireNonNull(replacement, "replacement")));
+  }
+
+  private Model<S> discard(Discard discard) {
     if (!isTransactional()) {
       throw new IllegalArgumentException(
           "discard applies only to a transactional model: convert any other state with after");
     }
-    Map<Class<?>, Set<String>> all = new HashMap<>(discarded);
-    Set<String> names = new HashSet<>(all.getOrDefault(requireNonNull(owner, "owner"), Set.of()));
-    if (!requireNonNull(component, "component").matches("[^.\\[(=]+")) {
-      throw new IllegalArgumentException(
-          format(
-              "discard names '%s': pass the name of one component, and its own class", component));
-    }
-    names.add(component);
-    all.put(owner, names);
     return with(
         copy -> {
-          copy.discarded = all;
+          copy.discarded = Stream.concat(discarded.stream(), Stream.of(discard)).toList();
           copy.schema = null;
         });
   }

@@ -43,6 +43,7 @@ public final class ModelStateMachine<S>
 
   private final Model<S> model;
   private final Worker worker;
+  private final StartCheck startCheck = new StartCheck();
   private volatile Replica<?> replica;
 
   /** Null unless the running model is transactional. */
@@ -61,9 +62,6 @@ public final class ModelStateMachine<S>
   private Future<?> converting = Future.succeededFuture();
 
   private boolean checksMutations;
-
-  /** Whether the replay has ended. The classes must fit the stored types from then on. */
-  private boolean isReplayed;
 
   /** Creates a state machine in the model's initial state. */
   public ModelStateMachine(Model<S> model, Worker worker) {
@@ -189,25 +187,20 @@ public final class ModelStateMachine<S>
   /** A state in the model's own format cannot be copied, so only its snapshots are rehearsed. */
   @Override
   public Future<Void> rehearse(int formatVersion) {
-    isReplayed = true;
-    Model<?> running = running();
-    if (running.isTransactional()) {
-      return Worker.INLINE.run(
-          () -> {
-            requireFit();
-            return null;
-          });
+    try {
+      startCheck.replayed(transactionalRows());
+    } catch (ConversionFailure misfit) {
+      return Future.failedFuture(misfit);
     }
+    Model<?> running = running();
     if (running == model || !(running.isManaged() || running.isJson())) {
       return Future.succeededFuture();
     }
     return read(() -> convertCopy(formatVersion)).recover(ModelStateMachine::failedConversion);
   }
 
-  private void requireFit() {
-    if (isReplayed && running().isTransactional()) {
-      EffectsApplication.requireFit(replica.managed().types().misfit());
-    }
+  private ManagedState<?> transactionalRows() {
+    return running().isTransactional() ? replica.managed() : null;
   }
 
   /** The conversion may drain a JSON state, but cannot change a managed one. */
@@ -234,7 +227,7 @@ public final class ModelStateMachine<S>
   private Reply apply(Command command) {
     replica.enter(command.term());
     if (transactions != null) {
-      return Reply.encoded(transactions.apply(command, isReplayed));
+      return Reply.encoded(transactions.apply(command, startCheck));
     } else if (Effects.isIn(command.payloadView())) {
       throw new ConversionFailure(
           "the group runs a transactional model, but this member does not: start it with the"
@@ -264,6 +257,18 @@ public final class ModelStateMachine<S>
   @Override
   public void restart() {
     transactions.restart();
+  }
+
+  /** A declaration before the check would hide a rename from it. */
+  @Override
+  public boolean hasBackgroundWork() {
+    Transactions current = transactions;
+    return current != null && startCheck.isDone() && current.hasDeclarations();
+  }
+
+  @Override
+  public Buffer evaluateBackground(Moment at) {
+    return transactions.evaluator().evaluateBackground(at);
   }
 
   @Override
@@ -451,7 +456,7 @@ public final class ModelStateMachine<S>
             loaded -> {
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
               use(loaded);
-              requireFit();
+              startCheck.changed(transactionalRows());
               return null;
             });
   }

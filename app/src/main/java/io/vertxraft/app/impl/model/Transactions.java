@@ -31,12 +31,20 @@ final class Transactions {
     return evaluator;
   }
 
+  /** Returns whether a leader has {@link Declarations} to make; may be called on any thread. */
+  boolean hasDeclarations() {
+    Evaluator<?> current = evaluator;
+    ManagedState<?> rows = replica.managed();
+    return (current != null && current.isDeleting())
+        || (rows != null && !rows.types().undeclared().isEmpty());
+  }
+
   /**
    * Applies a command and returns its reply.
    *
    * @throws ConversionFailure if this release cannot run the group
    */
-  Buffer apply(Command command, boolean isReplayed) {
+  Buffer apply(Command command, StartCheck check) {
     replica.revisions().formatVersion(command.formatVersion());
     if (command.isSessionEnd()) {
       Timer end = Timer.ofSessionEnd(command.sessionId(), command.timeMs(), command.index());
@@ -59,6 +67,6 @@ final class Transactions {
       // Another member leads, and the fork would keep old rows on the heap.
       evaluator = null;
     }
-    return EffectsApplication.apply(replica, command, rows, isReplayed);
+    return EffectsApplication.apply(replica, command, rows, check);
   }
 }

@@ -1,0 +1,148 @@
+package io.vertxraft.app.scenarios.transactional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertxraft.RaftNode;
+import io.vertxraft.app.Query;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateMap;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Payloads;
+import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.examples.harness.Await;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What the leaders of several releases declare, and which members that stops. */
+@Tag("integration")
+class DeclarationsTest {
+  record Fill(int rows) implements Write<Void> {}
+
+  record Distinct() implements Query<List<String>> {}
+
+  record Plain(long balance) {}
+
+  record Noted(long balance, String note) {}
+
+  record Commented(long balance, String comment) {}
+
+  interface Accounts<A> {
+    StateMap<Long, A> accounts();
+  }
+
+  record First(StateMap<Long, Plain> accounts) implements Accounts<Plain> {}
+
+  record Second(StateMap<Long, Noted> accounts) implements Accounts<Noted> {}
+
+  record Mistaken(StateMap<Long, Commented> accounts) implements Accounts<Commented> {}
+
+  private static <A, S extends Accounts<A>> RaftModel<S> release(
+      Class<S> type, LongFunction<A> account) {
+    return RaftModel.transactional(type)
+        .writeVoid(
+            "fill",
+            Fill.class,
+            (s, w, ctx) ->
+                LongStream.range(0, w.rows()).forEach(id -> s.accounts().put(id, account.apply(1))))
+        .query(
+            "distinct",
+            Distinct.class,
+            (s, q) -> s.accounts().values().map(Object::toString).distinct().toList());
+  }
+
+  private static final RaftModel<First> FIRST = release(First.class, Plain::new);
+  private static final RaftModel<Second> SECOND = release(Second.class, n -> new Noted(n, "note"));
+  private static final RaftModel<Mistaken> MISTAKEN =
+      release(Mistaken.class, n -> new Commented(n, "comment"));
+
+  @RegisterExtension final TestCluster cluster = TestCluster.of(3, FIRST);
+
+  private void lead(String id) {
+    Await.until(
+        id + " leads",
+        () -> {
+          RaftNode leader = cluster.leader().node();
+          return leader.nodeId().equals(id)
+              || leader.transferLeadership(id).map(false).otherwise(false).await();
+        });
+  }
+
+  private long declarations(String id, String text) {
+    return cluster.member(id).node().readLog(1, 10_000, 1 << 24).await().stream()
+        .flatMap(entry -> entry.commands().stream())
+        .filter(command -> Payloads.describe(command).toString().contains(text))
+        .count();
+  }
+
+  private void awaitDeclaration(String text) {
+    for (String id : cluster.nodeIds()) {
+      Await.until(id + " has " + text, () -> declarations(id, text) > 0);
+      cluster.member(id).read(new Distinct()).await();
+    }
+  }
+
+  @Test
+  void aLeaderDeclaresNewTypesWithoutAWriteSoThatALaterRenameDoesNotStart() {
+    cluster.client().apply(new Fill(1)).await();
+    cluster.restart("n1", SECOND).whenReady().await();
+    lead("n1");
+    awaitDeclaration("\"declare\":\".accounts[*].note\"");
+    lead("n2");
+    lead("n1");
+
+    assertThatThrownBy(() -> cluster.restart("n3", MISTAKEN).whenReady().await())
+        .hasMessageContaining("lack .accounts[*].note and add .accounts[*].comment");
+    cluster.member("n1").apply(new Fill(1)).await();
+    assertThat(declarations("n1", "(types)")).isEqualTo(2);
+  }
+
+  @Test
+  void aWrongReleaseThatLeadsStopsNoRunningMember() {
+    lead("n1");
+    cluster.client().apply(new Fill(1)).await();
+    cluster.restart("n2", SECOND).whenReady().await();
+    cluster.restart("n3", MISTAKEN).whenReady().await();
+
+    lead("n3");
+    cluster.member("n3").apply(new Fill(1)).await();
+    cluster.kill("n3");
+
+    cluster.member("n2").apply(new Fill(1)).await();
+    assertThat(cluster.member("n2").read(new Distinct()).await()).hasSize(1);
+    assertThat(cluster.member("n2").node().status().await().getFailure()).isNull();
+  }
+
+  /** Such a group can still be discarded if it turns out to be a second one. */
+  @Test
+  void aGroupWithoutWritesDeclaresNothing() {
+    lead("n1");
+    lead("n2");
+    cluster.member("n2").read(new Distinct()).await();
+
+    assertThat(declarations("n2", "(types)")).isZero();
+  }
+
+  @Test
+  void aLeaderDeletesDiscardedValuesFromItsFirstWriteOnWithoutFurtherOnes() {
+    cluster.restart("n1", SECOND).whenReady().await();
+    cluster.restart("n2", SECOND).whenReady().await();
+    lead("n1");
+    cluster.member("n1").apply(new Fill(2_000)).await();
+    cluster.restart("n3", FIRST.discard(Plain.class, "note")).whenReady().await();
+    lead("n3");
+    assertThat(cluster.member("n2").read(new Distinct()).await())
+        .containsExactly("Noted[balance=1, note=note]");
+
+    cluster.member("n3").apply(new Fill(0)).await();
+
+    awaitDeclaration("\"kind\":\"discarded\"");
+    assertThat(cluster.member("n2").read(new Distinct()).await())
+        .containsExactly("Noted[balance=1, note=null]");
+    assertThat(declarations("n2", "(types)")).isBetween(8L, 20L);
+  }
+}

@@ -1,0 +1,150 @@
+package io.vertxraft.app.scenarios.transactional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateMap;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.testkit.TestModel;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Removed components and maps, and the releases that come after them. */
+class DiscardTest {
+  record Line(String sku, int bonusPoints) {}
+
+  record Both(String sku, int bonusPoints, int credit) {}
+
+  record Last(String sku, int credit) {}
+
+  record Lines(StateMap<Long, List<Line>> orders) {}
+
+  record BothLines(StateMap<Long, List<Both>> orders) {}
+
+  record LastLines(StateMap<Long, List<Last>> orders) {}
+
+  private static final RaftModel<LastLines> LAST =
+      RaftModel.transactional(LastLines.class).discard(Last.class, "bonusPoints", "credit");
+
+  private static Release<Lines> first() {
+    return new Release<>(Lines.class).write(s -> s.orders().put(1L, List.of(new Line("tea", 5))));
+  }
+
+  private static Release<BothLines> backfilled(int rows) {
+    return first()
+        .then(BothLines.class)
+        .write(
+            s ->
+                LongStream.range(0, rows)
+                    .forEach(id -> s.orders().put(id, List.of(new Both("tea", 5, 5)))));
+  }
+
+  @Test
+  void aStateThatHasNeverHadTheReplacementIsRefused() {
+    assertThatThrownBy(() -> first().then(LAST))
+        .hasMessageContaining("discard .orders[*][*].bonusPoints for .orders[*][*].credit");
+
+    assertThat(backfilled(2).then(LAST).state().orders().get(1L))
+        .containsExactly(new Last("tea", 5));
+    new Release<>(LAST).write(s -> {}).then(LAST);
+  }
+
+  @Test
+  void soIsOneThatHasNeverHadTheReplacingMap() {
+    record Renamed(StateMap<Long, List<Line>> carts) {}
+    RaftModel<Renamed> renamed =
+        RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders", "carts");
+
+    assertThatThrownBy(() -> first().then(renamed)).hasMessageContaining("has never had");
+    first().write(s -> s.orders().clear()).then(renamed);
+  }
+
+  @Test
+  void theReplacementMustBeAComponentOrBeDiscardedItself() {
+    RaftModel<LastLines> model = RaftModel.transactional(LastLines.class);
+
+    assertThatThrownBy(() -> TestModel.of(model.discard(Last.class, "points", "credits")))
+        .hasMessageContaining("replacement LastLines.orders[*][*].credits, which does not exist");
+    assertThatThrownBy(() -> model.discard(Last.class, "points", "points"))
+        .hasMessageContaining("by itself");
+    backfilled(1).then(LAST.discard(Last.class, "points", "bonusPoints")).write(s -> {});
+  }
+
+  @Test
+  void aDiscardedNameThatIsAddedAgainStartsUnset() {
+    record Text(String sku, String bonusPoints, int credit) {}
+    record TextLines(StateMap<Long, List<Text>> orders) {}
+    Release<LastLines> last = backfilled(600).then(LAST);
+    assertThat(last.then(BothLines.class).state().orders().values())
+        .containsOnly(List.of(new Both("tea", 5, 5)));
+
+    last.write(s -> {});
+
+    assertThat(last.then(BothLines.class).state().orders().values())
+        .hasSize(600)
+        .containsOnly(List.of(new Both("tea", 0, 5)));
+    assertThat(last.then(TextLines.class).state().orders().values())
+        .containsOnly(List.of(new Text("tea", null, 5)));
+  }
+
+  @Test
+  void valuesThatARollbackHasStoredAreDeletedAgain() {
+    Release<BothLines> returned =
+        backfilled(1)
+            .then(LAST)
+            .write(s -> {})
+            .then(BothLines.class)
+            .write(s -> s.orders().put(0L, List.of(new Both("tea", 7, 7))));
+
+    assertThat(returned.then(LAST).write(s -> {}).then(BothLines.class).state().orders().get(0L))
+        .containsExactly(new Both("tea", 0, 7));
+  }
+
+  @Test
+  void aPendingTimerWithADiscardedValueFires() {
+    record Place() implements Write<Void> {}
+    record Expire(Both line) implements Write<Void> {}
+    record LastExpire(Last line) implements Write<Void> {}
+    ObjectMapper mapper =
+        new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+    TestModel<BothLines> before =
+        TestModel.of(
+            RaftModel.transactional(mapper, BothLines.class)
+                .writeVoid("expire", Expire.class, (s, w, ctx) -> {})
+                .writeVoid(
+                    "place",
+                    Place.class,
+                    (s, w, ctx) ->
+                        ctx.schedule(Duration.ofDays(1), new Expire(new Both("tea", 5, 6)))));
+    before.apply(new Place());
+    RaftModel<LastLines> removing =
+        RaftModel.transactional(mapper, LastLines.class)
+            .writeVoid(
+                "expire", LastExpire.class, (s, w, ctx) -> s.orders().put(1L, List.of(w.line())));
+
+    assertThatThrownBy(() -> before.upgradeTo(removing).advance(Duration.ofDays(1)))
+        .hasMessageContaining("cannot be decoded");
+    TestModel<LastLines> after = before.upgradeTo(removing.discard(Last.class, "bonusPoints"));
+    assertThat(after.advance(Duration.ofDays(1)).state().orders().get(1L))
+        .containsExactly(new Last("tea", 6));
+  }
+
+  @Test
+  void aMapOfAWithdrawnReleaseNeedsDiscardOnlyIfItHasRows() {
+    record Withdrawn(StateMap<Long, List<Line>> orders, StateMap<String, Long> coupons) {}
+    record Fixed(StateMap<Long, List<Line>> orders, StateMap<String, Long> audit) {}
+    Release<Withdrawn> withdrawn = first().then(Withdrawn.class).write(s -> {});
+    withdrawn.then(Fixed.class);
+
+    withdrawn.write(s -> s.coupons().put("free", 1L));
+
+    assertThatThrownBy(() -> withdrawn.then(Fixed.class))
+        .hasMessageContaining("a release that was withdrawn, declare that with discard");
+    withdrawn.then(RaftModel.transactional(Fixed.class).discard(Fixed.class, "coupons"));
+  }
+}

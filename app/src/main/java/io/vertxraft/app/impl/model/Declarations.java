@@ -1,0 +1,82 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.app.impl.managed.DiscardedValues;
+import io.vertxraft.app.impl.managed.ManagedState;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The entries with which a leader adapts the state to its release: it declares its types, and from
+ * its first call on deletes the values that it discards. Confined to the state machine's context.
+ */
+final class Declarations {
+  /** Every transport carries such an entry. */
+  private static final int DECLARATION_BYTES = 16 * 1024;
+
+  private final Replica<?> fork;
+  private final ManagedState<?> rows;
+
+  /** Null until the first call. */
+  private DiscardedValues discarded;
+
+  /** The paths whose values are deleted, and which are not declared as discarded yet. */
+  private SortedMap<String, String> deleted = new TreeMap<>();
+
+  private volatile boolean isDeleting;
+
+  Declarations(Replica<?> fork) {
+    this.fork = fork;
+    this.rows = fork.managed();
+  }
+
+  /** Returns whether {@link #next} has values to delete; may be called on any thread. */
+  boolean isDeleting() {
+    return isDeleting;
+  }
+
+  /** Returns the effects of the next entry that must precede a call, or null. */
+  byte[] beforeCall(int entryBytesMax) {
+    if (discarded != null) {
+      return null;
+    }
+    if (rows.types().undeclared().isEmpty()) {
+      discarded = new DiscardedValues(rows);
+    }
+    return next(entryBytesMax);
+  }
+
+  /** Returns the effects of the next entry, or null if there is nothing to do. */
+  byte[] next(int entryBytesMax) {
+    boolean deletes = discarded != null && !(discarded.isDone() && deleted.isEmpty());
+    if (!deletes && rows.types().undeclared().isEmpty()) {
+      return null;
+    }
+    EffectsWriter out = EffectsWriter.unlimited("(types)");
+    if (!deletes) {
+      declareSome(new TreeMap<>(rows.types().undeclared()), out);
+    } else if (discarded.isDone()) {
+      declareSome(deleted, out);
+    } else {
+      discarded.deleteSome(out, entryBytesMax);
+      deleted = discarded.isDone() ? discarded.deleted() : deleted;
+    }
+    isDeleting = deletes && !(discarded.isDone() && deleted.isEmpty());
+    return out.finish(fork.revisions(), Buffer.buffer(0));
+  }
+
+  /** Removes as many kinds as fit into an entry, and declares them. */
+  private void declareSome(Map<String, String> kinds, EffectsWriter out) {
+    Map<String, String> declared = new TreeMap<>();
+    Iterator<Map.Entry<String, String>> rest = kinds.entrySet().iterator();
+    while (rest.hasNext() && out.length() < DECLARATION_BYTES) {
+      Map.Entry<String, String> each = rest.next();
+      out.declare(each.getKey(), each.getValue());
+      declared.put(each.getKey(), each.getValue());
+      rest.remove();
+    }
+    rows.declare(declared);
+  }
+}

@@ -1,0 +1,48 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
+
+/**
+ * Checks once that a member's classes fit a transactional state: when it has replayed its log, or,
+ * if no leader has declared types by then, at the first call. A wrong release that leads later
+ * therefore stops no running member. Confined to the state machine's context.
+ */
+final class StartCheck {
+  private boolean isReplayed;
+  private volatile boolean isDone;
+
+  /** Stops a member whose classes do not fit, if there is a problem. */
+  static void requireFit(String problem) {
+    if (problem != null) {
+      throw new ConversionFailure(
+          "the state does not fit this release, because " + problem + "; the data is unchanged",
+          null);
+    }
+  }
+
+  /** Notes the end of the replay; {@code rows} is null unless the state is transactional. */
+  void replayed(ManagedState<?> rows) {
+    run(rows);
+    isReplayed = true;
+  }
+
+  /** Notes that a call has been applied, or a snapshot loaded. */
+  void changed(ManagedState<?> rows) {
+    if (isReplayed && !isDone) {
+      run(rows);
+    }
+  }
+
+  private void run(ManagedState<?> rows) {
+    if (rows != null) {
+      requireFit(rows.misfit());
+      isDone = rows.types().areDeclared();
+    }
+  }
+
+  /** Returns whether the classes have passed against declared types; any thread may ask. */
+  boolean isDone() {
+    return isDone;
+  }
+}
