@@ -60,7 +60,8 @@ public interface RaftModel<S> {
    * Queue}, {@code Deque}, {@code JsonObject} or {@code JsonArray}, or a class with a {@linkplain
    * #codec codec}. Kotlin's data and value classes count as records, as does a class whose
    * constructor only assigns its final fields. Every component is stored, by its name, whatever its
-   * annotations. Any other type fails the registration of the first write or query.
+   * annotations, and arrives in writes, queries, replies and events too. Any other type fails the
+   * registration of the first write or query.
    *
    * @param type a record whose components are each a {@link StateMap} or a {@link StateValue}
    */

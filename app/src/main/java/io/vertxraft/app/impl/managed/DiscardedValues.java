@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -96,8 +95,8 @@ public final class DiscardedValues {
   }
 
   /** Returns the declaration that no row has the values any longer; call when it is done. */
-  public SortedMap<String, String> deleted() {
-    SortedMap<String, String> kinds = new TreeMap<>();
+  public Map<String, String> deleted() {
+    Map<String, String> kinds = new TreeMap<>();
     paths.forEach(path -> kinds.put(path.text(), StoredKind.DISCARDED.text()));
     return kinds;
   }

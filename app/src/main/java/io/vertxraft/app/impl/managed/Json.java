@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
@@ -22,8 +22,8 @@ record Json(String text) {
   }
 
   /** Returns the properties of an object; otherwise none. */
-  SortedMap<String, Json> properties() {
-    SortedMap<String, Json> properties = new TreeMap<>();
+  Map<String, Json> properties() {
+    Map<String, Json> properties = new TreeMap<>();
     split('{', properties::put);
     return properties;
   }

@@ -5,7 +5,6 @@ import io.vertxraft.app.impl.managed.DiscardedValues;
 import io.vertxraft.app.impl.managed.ManagedState;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -23,7 +22,7 @@ final class Declarations {
   private DiscardedValues discarded;
 
   /** The paths whose values are deleted, and which are not declared as discarded yet. */
-  private SortedMap<String, String> deleted = new TreeMap<>();
+  private Map<String, String> deleted = new TreeMap<>();
 
   private volatile boolean isDeleting;
 

@@ -44,6 +44,36 @@ class ApplicationGuideTest {
       import org.junit.jupiter.api.extension.RegisterExtension;
       """;
 
+  /** Takes 250 rows through the rename of {@code app-releases.md}. */
+  private static final String RENAME_TEST =
+      """
+      class RenameTest {
+        record Account(long points) {}
+        record State(StateMap<String, Account> accounts) {}
+
+        @Test
+        void theRenameKeepsEveryValue() {
+          var before = TestModel.of(RaftModel.transactional(State.class)
+              .write("earn", Credit1.Earn.class, (s, w, ctx) ->
+                  s.accounts().update(w.id(), old -> new Account(w.amount())).points()));
+          for (int i = 0; i < 250; i++) {
+            before.apply(new Credit1.Earn("a" + i, 7));
+          }
+          assertThatThrownBy(() -> before.upgradeTo(Credit3.MODEL)).hasMessageContaining("never had");
+
+          var both = before.upgradeTo(Credit1.MODEL);
+          assertThat(both.apply(new Credit1.Earn("a0", 1))).isEqualTo(8);
+          assertThat(both.read(new Credit1.Backlog())).isEqualTo(249);
+          both.apply(new Credit1.Backfill(null));
+          assertThat(both.advance(Duration.ofSeconds(1)).read(new Credit1.Backlog())).isZero();
+
+          var last = both.upgradeTo(Credit3.MODEL);
+          assertThat(last.apply(new Credit1.Earn("a0", 1))).isEqualTo(9);
+          assertThat(last.state().accounts().values().mapToLong(a -> a.credit()).sum()).isEqualTo(1752);
+        }
+      }
+      """;
+
   @TempDir private Path directory;
 
   private static List<String> blocks(String page, String language) throws IOException {
@@ -68,7 +98,8 @@ class ApplicationGuideTest {
     List<String> arguments =
         new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
     arguments.addAll(List.of("-d", directory.toString()));
-    for (String page : List.of("application", "app-events", "app-state", "app-versions")) {
+    for (String page :
+        List.of("application", "app-events", "app-state", "app-versions", "app-releases")) {
       for (String block : blocks(page + ".md", "java")) {
         arguments.add(source(block, arguments.size()));
       }
@@ -84,12 +115,19 @@ class ApplicationGuideTest {
         arguments.add(source(block.replace("seeds(1, 50)", "seeds(1, 1)"), arguments.size()));
       }
     }
+    arguments.add(source(RENAME_TEST, arguments.size()));
     String[] line = arguments.toArray(String[]::new);
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, line)).isZero();
 
     URL[] classes = {directory.toUri().toURL()};
     try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
-      for (String name : List.of("SeatsTest", "SeatsClusterTest", "SeatsSimulationTest")) {
+      for (String name :
+          List.of(
+              "SeatsTest",
+              "SeatsClusterTest",
+              "SeatsSimulationTest",
+              "RollbackTest",
+              "RenameTest")) {
         run(loader.loadClass("guide." + name));
       }
     }
