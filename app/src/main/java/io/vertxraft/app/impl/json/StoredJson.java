@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
+import io.vertxraft.app.impl.compat.CallMarks;
 import io.vertxraft.app.impl.managed.CallerClasses;
 import io.vertxraft.app.impl.managed.Components;
 import io.vertxraft.app.impl.managed.StoredClass;
@@ -16,16 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The JSON of one type of a transactional model; see {@link StoredFormats}. Thread-safe.
- *
- * <p>A write that can hold a stored class ends with a line feed. That records that the caller has
- * written every component, so an absent one is missing from its class. Release 0.0.7 reads the line
- * feed as white space, and writes none.
- */
+/** The JSON of one type of a transactional model; see {@link StoredFormats}. Thread-safe. */
 public final class StoredJson {
-  private static final byte ALL_WRITTEN = '\n';
-
   private final StoredFormats formats;
   private final JavaType type;
   private final String what;
@@ -72,13 +65,13 @@ public final class StoredJson {
   /** Returns the codec of a write or query, given that of the {@link #format}. */
   public Codec<Object> marking(Codec<Object> codec) {
     return holdsStored
-        ? Codec.of(value -> codec.encode(value).appendByte(ALL_WRITTEN), codec::decode)
+        ? Codec.of(value -> codec.encode(value).appendByte(CallMarks.ALL_WRITTEN), codec::decode)
         : codec;
   }
 
   /**
-   * Names the ignored components of a write or query if release 0.0.7 would decode it as another
-   * value; otherwise returns null.
+   * Names the ignored components of a write or query if the ordinary format would decode it as
+   * another value; otherwise returns null.
    *
    * @param codec has encoded it
    */
@@ -98,7 +91,7 @@ public final class StoredJson {
 
   /** Returns how the classes that have encoded a write differ from those that have decoded it. */
   public CallerClasses callerOf(Buffer json, Object write) {
-    Differences found = new Differences(json.getByte(json.length() - 1) == ALL_WRITTEN);
+    Differences found = new Differences(json.getByte(json.length() - 1) == CallMarks.ALL_WRITTEN);
     try {
       formats.readerOf(format).read(type, json.getBytes(), found);
     } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.model;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.app.impl.compat.CallMarks;
 
 /**
  * A tagged value in the log or on the network: the format (1 byte), the version that it needs (2),
@@ -11,14 +12,13 @@ import io.vertx.core.buffer.Buffer;
  * <p>The version is outside the payload so that a member which does not know the tag can still tell
  * the caller that it needs an upgrade.
  *
- * @param ignored null, or the components with {@code JsonIgnore} whose values release 0.0.7 would
- *     lose. They follow the tag, so that a member of that release rejects the call and names them
+ * @param ignored null, or the components whose values an earlier release would lose; see {@link
+ *     CallMarks#BEFORE_IGNORED}
  */
 public record Frame(int since, String tag, Buffer payload, String ignored) {
   private static final byte FORMAT = 1;
   private static final int HEAD_BYTES = 4;
   private static final int LABEL_BYTES_MAX = 255;
-  private static final String BEFORE_IGNORED = " that keeps the ignored ";
 
   /** Creates a frame that every release decodes alike. */
   public Frame(int since, String tag, Buffer payload) {
@@ -51,17 +51,18 @@ public record Frame(int since, String tag, Buffer payload, String ignored) {
     }
     int payloadAt = HEAD_BYTES + bytes.getUnsignedByte(3);
     String label = new String(bytes.getBytes(HEAD_BYTES, payloadAt), US_ASCII);
-    int end = label.indexOf(BEFORE_IGNORED);
+    int end = label.indexOf(CallMarks.BEFORE_IGNORED);
     return new Frame(
         bytes.getUnsignedShort(1),
         end < 0 ? label : label.substring(0, end),
         bytes.slice(payloadAt, bytes.length()),
-        end < 0 ? null : label.substring(end + BEFORE_IGNORED.length()));
+        end < 0 ? null : label.substring(end + CallMarks.BEFORE_IGNORED.length()));
   }
 
   /** Returns the encoded frame. */
   public Buffer toBuffer() {
-    byte[] label = (ignored == null ? tag : tag + BEFORE_IGNORED + ignored).getBytes(US_ASCII);
+    byte[] label =
+        (ignored == null ? tag : tag + CallMarks.BEFORE_IGNORED + ignored).getBytes(US_ASCII);
     int length = Math.min(label.length, LABEL_BYTES_MAX);
     return Buffer.buffer(HEAD_BYTES + length + payload.length())
         .appendByte(FORMAT)
