@@ -8,6 +8,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaResult;
 import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.scenarios.releases.ProcessGroup.Form;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.LineProcess;
@@ -28,9 +29,19 @@ final class MemberProcess implements AutoCloseable {
     lines.onEnd(() -> answers.add("the process has ended"));
   }
 
-  void deploy(Release release, RaftAppOptions options) throws Exception {
-    JsonObject answer = ask("deploy " + release + " " + options.toJson().encode());
+  void deploy(Form form, ServiceRelease release, RaftAppOptions options) throws Exception {
+    String command = form == Form.PLAIN ? "deploy " : "host ";
+    JsonObject answer = ask(command + release.name() + " " + options.toJson().encode());
     assertThat(answer.getString("failure")).as(this::log).isNull();
+  }
+
+  void createHostedGroup() {
+    Await.value("the creation", () -> ask("create"), answer -> !answer.containsKey("failure"));
+  }
+
+  /** Waits until the process has a member, which a host starts in the background. */
+  void awaitMember() {
+    Await.until("the member", () -> ask("exists").getBoolean("result"));
   }
 
   /** Returns the status, and fails if the member has stopped. */

@@ -24,6 +24,12 @@ import java.util.stream.Collectors;
 final class ProcessGroup implements AutoCloseable {
   static final List<String> IDS = List.of("n1", "n2", "n3");
 
+  /** Whether a process is a {@code RaftApp}, or a host of {@code AppGroups} with one group. */
+  enum Form {
+    PLAIN,
+    HOSTED
+  }
+
   /** How a member ends before its next release starts. */
   enum Stop {
     GRACEFUL,
@@ -34,23 +40,28 @@ final class ProcessGroup implements AutoCloseable {
   private static final long ELECTION_TIMEOUT_MS = 250;
 
   private final Path directory;
+  private final Form form;
   private final MemberLauncher launcher;
   private final List<Member> members =
       IDS.stream().map(id -> new Member(id, "127.0.0.1", FreePorts.next())).toList();
   private final Map<String, MemberProcess> processes = new TreeMap<>();
   private int restarts;
 
-  ProcessGroup(Path directory) throws IOException {
+  ProcessGroup(Path directory, Form form) throws IOException {
     this.directory = directory;
+    this.form = form;
     this.launcher = new MemberLauncher(directory);
   }
 
-  void start(Release release) throws Exception {
+  void start(ServiceRelease release) throws Exception {
     for (String id : IDS) {
       processes.put(id, launcher.take());
     }
     for (String id : IDS) {
-      processes.get(id).deploy(release, options(id));
+      processes.get(id).deploy(form, release, options(id));
+    }
+    if (form == Form.HOSTED) {
+      processes.get("n1").createHostedGroup();
     }
     IDS.forEach(this::awaitCaughtUp);
   }
@@ -70,7 +81,7 @@ final class ProcessGroup implements AutoCloseable {
   }
 
   /** Replaces a member's process, and waits until the next one may be stopped. */
-  void restart(String id, Release release, Stop stop) throws Exception {
+  void restart(String id, ServiceRelease release, Stop stop) throws Exception {
     assertThat(status(id).getState()).isEqualTo(NodeState.RUNNING);
     if (stop == Stop.GRACEFUL) {
       processes.get(id).stop();
@@ -81,7 +92,7 @@ final class ProcessGroup implements AutoCloseable {
       Files.move(directory.resolve(id), directory.resolve("lost-" + restarts));
     }
     processes.put(id, launcher.take());
-    processes.get(id).deploy(release, options(id));
+    processes.get(id).deploy(form, release, options(id));
     launcher.prepare();
     restarts++;
     awaitCaughtUp(id);
@@ -91,6 +102,7 @@ final class ProcessGroup implements AutoCloseable {
   }
 
   private void awaitCaughtUp(String id) {
+    processes.values().forEach(MemberProcess::awaitMember);
     long committed = leader().getCommitIndex();
     Await.value(
         id + " at index " + committed,

@@ -3,7 +3,7 @@ package io.vertxraft.app.scenarios.releases;
 import io.vertxraft.app.RaftModel;
 
 /** The releases of the order service, oldest first. */
-enum Release {
+enum Release implements ServiceRelease {
   MANAGED,
   TRANSACTIONAL,
   CORRECTED_EXCEPTION,
@@ -12,7 +12,8 @@ enum Release {
   RENAMED_COMPONENT,
   REMOVED_WRITE;
 
-  RaftModel<?> model() {
+  @Override
+  public RaftModel<?> model() {
     return switch (this) {
       case MANAGED -> Release0.managed();
       case TRANSACTIONAL -> Release0.transactional();

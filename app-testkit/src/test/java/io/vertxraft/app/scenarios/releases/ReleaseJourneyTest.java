@@ -12,6 +12,7 @@ import io.vertxraft.app.scenarios.releases.Calls.Backlog;
 import io.vertxraft.app.scenarios.releases.Calls.InRegion;
 import io.vertxraft.app.scenarios.releases.Calls.Page;
 import io.vertxraft.app.scenarios.releases.Calls.Row;
+import io.vertxraft.app.scenarios.releases.ProcessGroup.Form;
 import io.vertxraft.app.scenarios.releases.ProcessGroup.Stop;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
@@ -57,7 +58,7 @@ class ReleaseJourneyTest {
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void eachReleaseRollsOutBackAndOutAgainWithoutLosingAWrite(@TempDir Path directory)
       throws Exception {
-    group = new ProcessGroup(directory);
+    group = new ProcessGroup(directory, Form.PLAIN);
     group.start(Release.MANAGED);
     client = connect(Release.RENAMED_COMPONENT);
     load = new OrderLoad(client);
