@@ -6,6 +6,7 @@ import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.FailureText;
 import io.vertxraft.cli.impl.output.StandardStreams;
+import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.options.OutsideOptions;
 import java.io.PrintWriter;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The main class of {@code raftctl}. */
@@ -162,8 +164,17 @@ public final class RaftCtl implements Runnable {
     for (String name : names) {
       raftctl.addSubcommand(name, Commands.type(name));
     }
+    raftctl.registerConverter(Path.class, RaftCtl::path);
     explainFailures(raftctl, message -> "");
     return raftctl;
+  }
+
+  private static Path path(String text) {
+    try {
+      return ConfiguredPath.resolveUrl("the path", text);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
   }
 
   /**

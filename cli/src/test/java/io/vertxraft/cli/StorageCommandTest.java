@@ -75,6 +75,13 @@ class StorageCommandTest {
   }
 
   @Test
+  void theDirectoryMayBeAUrl() {
+    assertThat(run("storage", "verify", directory.toUri().toString())).as("%s", err).isZero();
+    assertThat(run("storage", "verify", "file:/100%")).isEqualTo(2);
+    assertThat(err.toString()).contains("'file:/100%'", "write %25").doesNotContain("Exception");
+  }
+
+  @Test
   void verifyReportsTheContentAndChangesNothing() throws Exception {
     List<String> before = listing();
     assertThat(storage("verify")).isZero();

@@ -18,7 +18,8 @@ public final class ConfiguredPath {
   private ConfiguredPath() {}
 
   /**
-   * Returns the path, with a leading {@code ~} replaced by the home directory.
+   * Returns the path, with a leading {@code ~} replaced by the home directory. The text may be a
+   * {@code file:} URL. Blocks.
    *
    * @param option the option's name, for messages
    * @param earlierText the same setting as earlier releases parsed it
@@ -28,6 +29,11 @@ public final class ConfiguredPath {
    */
   public static Path resolve(
       String option, String text, String earlierText, Consumer<String> warnings) {
+    if (FileUrl.isUrl(text)) {
+      Path path = resolveUrl(option, text);
+      EarlierPath.requireUnused(option, text, path, earlierText);
+      return path;
+    }
     String expanded = expandHome(text);
     String mistake = mistake(expanded);
     boolean isEarlierInUse = EarlierPath.holdsData(earlierText);
@@ -41,6 +47,37 @@ public final class ConfiguredPath {
     }
     Path path = path(option, expanded);
     return isEarlierInUse ? EarlierPath.choose(option, path, Path.of(earlierText), warnings) : path;
+  }
+
+  /**
+   * Returns the path of a {@code file:} URL, and takes any other text literally. Does not block, so
+   * call {@link #resolveUrl} too before data is written there.
+   *
+   * @throws IllegalArgumentException if the text is no path
+   */
+  public static Path parse(String option, String text) {
+    if (!FileUrl.isUrl(text)) {
+      return path(option, text);
+    }
+    String expanded = expandHome(FileUrl.toPath(option, text, File.separatorChar == '\\'));
+    String mistake = mistake(expanded);
+    if (mistake != null) {
+      throw new IllegalArgumentException(format("%s is '%s': %s", option, text, mistake));
+    }
+    return path(option, expanded);
+  }
+
+  /**
+   * Like {@link #parse}, but blocks.
+   *
+   * @throws IllegalArgumentException also if a URL, read as a relative path, holds data
+   */
+  public static Path resolveUrl(String option, String text) {
+    Path path = parse(option, text);
+    if (FileUrl.isUrl(text)) {
+      EarlierPath.requireUnused(option, text, path, text);
+    }
+    return path;
   }
 
   private static String expandHome(String text) {

@@ -409,6 +409,11 @@ public final class OptionLoader {
     return known == null ? null : given.get(known.path());
   }
 
+  /** Returns whether an option has this name, in any spelling. */
+  public boolean isOption(String name) {
+    return schema.find(name) != null;
+  }
+
   /** Returns the source of an option, such as {@code the environment variable X}, or null. */
   public String origin(String name) {
     Given value = given(name);

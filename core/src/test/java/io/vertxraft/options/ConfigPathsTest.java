@@ -61,6 +61,9 @@ class ConfigPathsTest {
         arguments("data = '/srv/raft #1'", "/srv/raft #1"),
         arguments("data = /srv/\\\n  raft", "/srv/raft"),
         arguments("export X_DATA=/srv/raft", "/srv/raft"),
+        arguments("data = file:///srv/my%20raft // the SSD", "/srv/my raft"),
+        arguments("data: file:/srv/raft", "/srv/raft"),
+        arguments("data = file:~/raft", System.getProperty("user.home") + "/raft"),
         arguments("data = ~/raft", System.getProperty("user.home") + "/raft"));
   }
 

@@ -1,17 +1,14 @@
 package io.vertxraft.leveldb;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
 import io.vertxraft.leveldb.impl.log.Journal;
 import io.vertxraft.leveldb.impl.log.JournalSegment;
 import io.vertxraft.leveldb.impl.log.JournaledDatabase;
+import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.options.NumericOption;
 import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionTable;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -134,9 +131,9 @@ public class LevelDbOptions {
       throw new IllegalArgumentException(
           "directory is missing: name the directory that holds this node's log");
     }
-    requirePath("directory", directory);
+    ConfiguredPath.parse("directory", directory);
     if (nativeLibraryDirectory != null) {
-      requirePath("nativeLibraryDirectory", nativeLibraryDirectory);
+      ConfiguredPath.parse("nativeLibraryDirectory", nativeLibraryDirectory);
     }
     if (engine == null) {
       throw new IllegalArgumentException("engine is null: use AUTO, NATIVE or JAVA");
@@ -145,20 +142,10 @@ public class LevelDbOptions {
     return this;
   }
 
-  private static void requirePath(String option, String path) {
-    try {
-      Path unused = Path.of(path);
-    } catch (InvalidPathException e) {
-      throw new IllegalArgumentException(
-          format(
-              "%s is '%s', which is not a valid path here (%s): use other characters, or start Java"
-                  + " in a UTF-8 locale such as LC_ALL=C.UTF-8",
-              option, path, e.getReason()),
-          e);
-    }
-  }
-
-  /** Returns the storage directory. It is created if it does not exist. */
+  /**
+   * Returns the storage directory, as a path or a {@code file:} URL. It is created if it does not
+   * exist.
+   */
   public String getDirectory() {
     return directory;
   }

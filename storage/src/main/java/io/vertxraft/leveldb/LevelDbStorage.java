@@ -24,6 +24,7 @@ import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotSpaceGuard;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
@@ -92,7 +93,8 @@ public final class LevelDbStorage implements RaftStorage {
     this.options = options;
     this.freeSpace = freeSpace;
     this.snapshotFiles = snapshotFiles;
-    this.home = Path.of(options.getDirectory()).toAbsolutePath().normalize();
+    this.home =
+        ConfiguredPath.parse("directory", options.getDirectory()).toAbsolutePath().normalize();
     this.committer = new Committer(new WriterHost(), options);
     this.writer = new WriterThread("raft-log-writer " + home, options, committer);
     this.reader = Threads.single("raft-log-reader " + home);
@@ -176,6 +178,7 @@ public final class LevelDbStorage implements RaftStorage {
   /** Opens the directory unless it is open, and checks its owner. Runs on the writer thread. */
   private void openDirectory(String clusterId, String nodeId) {
     if (opened == null) {
+      ConfiguredPath.resolveUrl("directory", options.getDirectory());
       opened = OpenStorage.open(home, options, freeSpace, events, clusterId, nodeId, () -> closing);
       durableFormat = opened.directory().formatVersion();
       opened.checkDiskSpace();

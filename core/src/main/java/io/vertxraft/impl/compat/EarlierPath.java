@@ -42,6 +42,20 @@ public final class EarlierPath {
     return earlier;
   }
 
+  /**
+   * Refuses a {@code file:} URL whose data is below the working directory, where releases up to
+   * 0.0.7 put it. That path does not stay in use, because a container discards it.
+   */
+  public static void requireUnused(String option, String url, Path path, String earlierText) {
+    if (holdsData(earlierText)) {
+      throw new IllegalArgumentException(
+          format(
+              "%s is '%s', which means '%s', but an earlier release read it as '%s', which holds"
+                  + " data: move the data to the first path, or give the second path instead",
+              option, url, path.toAbsolutePath(), Path.of(earlierText).toAbsolutePath()));
+    }
+  }
+
   /** Anything that exists counts, except a directory that is known to be empty. */
   public static boolean holdsData(String text) {
     try {

@@ -2,12 +2,14 @@ package io.vertxraft.examples.demo;
 
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.options.ConfiguredPath;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -82,6 +84,7 @@ final class DemoOptions {
 
   @Option(
       names = "--data",
+      converter = DataConverter.class,
       paramLabel = "DIR",
       description = "where the members keep their data (default: a directory deleted at exit)")
   private Path data;
@@ -234,6 +237,13 @@ final class DemoOptions {
   /** Returns the number of groups on hosts, or 0 for one plain group. */
   int groups() {
     return groups;
+  }
+
+  static final class DataConverter implements ITypeConverter<Path> {
+    @Override
+    public Path convert(String text) {
+      return ConfiguredPath.resolveUrl("--data", text);
+    }
   }
 
   /** Parent of the members' data directories, or null for a temporary one. */

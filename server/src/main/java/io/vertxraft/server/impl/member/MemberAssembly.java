@@ -22,6 +22,7 @@ import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
@@ -96,7 +97,7 @@ public final class MemberAssembly {
   /** Creates LevelDB storage and the gRPC transport, which open when the member starts. */
   public MemberAssembly open(LevelDbOptions storageOptions, GrpcTransportOptions peers) {
     storage = LevelDbStorage.create(storageOptions);
-    directory = storageOptions.getDirectory();
+    directory = ConfiguredPath.parse("directory", storageOptions.getDirectory()).toString();
     add("the storage", storage::close);
     GrpcTransport grpc = GrpcTransport.create(vertx, peers);
     grpc.overload().changeHandler(() -> publishWarnings("peers", grpc.overload().warnings()));

@@ -1,6 +1,7 @@
 package io.vertxraft.leveldb.impl.directory;
 
 import io.vertxraft.logging.Logs;
+import io.vertxraft.options.ConfiguredPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -82,7 +83,9 @@ public final class NativeLibrary {
     }
     String option = settings.nativeLibraryDirectory();
     Path directory =
-        option == null ? home.resolve("native") : Path.of(option).toAbsolutePath().normalize();
+        option == null
+            ? home.resolve("native")
+            : ConfiguredPath.parse("nativeLibraryDirectory", option).toAbsolutePath().normalize();
     prepare(directory);
     System.setProperty(PATH_PROPERTY, directory.toString());
     try {
