@@ -4,7 +4,6 @@ import bank.BankApplication.Accounts;
 import bank.BankApplication.Balance;
 import bank.BankApplication.Deposit;
 import io.vertxraft.app.RaftApp;
-import java.util.concurrent.CompletionStage;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -19,12 +18,12 @@ class BankController {
   }
 
   @PostMapping("/accounts/{id}/{amount}")
-  CompletionStage<Long> deposit(@PathVariable String id, @PathVariable long amount) {
-    return bank.apply(new Deposit(id, amount)).toCompletionStage();
+  long deposit(@PathVariable String id, @PathVariable long amount) {
+    return bank.apply(new Deposit(id, amount)).await();
   }
 
   @GetMapping("/accounts/{id}")
-  CompletionStage<Long> balance(@PathVariable String id) {
-    return bank.read(new Balance(id)).toCompletionStage();
+  long balance(@PathVariable String id) {
+    return bank.read(new Balance(id)).await();
   }
 }

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** Without options, the test runs one member in a temporary directory. */
+/** Runs one member in a temporary directory, whatever the configuration files say. */
 @SpringBootTest(
     webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-    properties = "management.endpoint.health.show-details=always")
+    properties = {"raft.temporary=true", "management.endpoint.health.show-details=always"})
 class BankTest {
   @Value("${local.server.port}")
   private int port;

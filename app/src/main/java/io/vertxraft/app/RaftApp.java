@@ -172,6 +172,9 @@ public final class RaftApp<S> implements Deployable, AppClient {
       return Future.succeededFuture(options);
     }
     JsonObject config = Objects.requireNonNullElseGet(context.config(), JsonObject::new);
+    if (config.containsKey(AppMember.TEMPORARY)) {
+      return Future.succeededFuture();
+    }
     return context.executeBlocking(
         () -> {
           RaftAppOptions given = RaftAppOptions.ofDeployment(config, System.getenv());

@@ -4,9 +4,12 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.CoordinationMode;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
-import java.util.Optional;
+import org.springframework.aot.AotDetector;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -14,6 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -21,53 +25,90 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Provides a {@link Coordination} bean with the properties under {@code raft.coordination}, or else
- * with the options that {@link CoordinationOptions#load()} finds.
+ * with the options that {@link CoordinationOptions#load()} finds. With {@code raft.temporary}, it
+ * runs in development mode instead.
  */
 @AutoConfiguration(after = RaftAutoConfiguration.class)
 @ConditionalOnClass(Coordination.class)
-@Conditional(CoordinationAutoConfiguration.Configured.class)
-@Import(VertxConfiguration.class)
 public final class CoordinationAutoConfiguration {
+  private static final String READING = "Reading the options under 'raft.coordination'";
+
   CoordinationAutoConfiguration() {}
 
   static final class Configured implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return options((ConfigurableEnvironment) context.getEnvironment()).isPresent();
+      return isConfigured((ConfigurableEnvironment) context.getEnvironment());
     }
   }
 
-  private static Optional<CoordinationOptions> options(ConfigurableEnvironment environment) {
-    return RaftStartException.during(
-        "Reading the options under 'raft.coordination'",
-        () -> {
-          JsonObject json = RaftProperties.coordination(environment);
-          return json.isEmpty()
-              ? CoordinationOptions.load()
-              : Optional.of(new CoordinationOptions(json));
-        });
+  /**
+   * Invalid options count too, because a temporary node ignores them and any other reports them.
+   */
+  private static boolean isConfigured(ConfigurableEnvironment environment) {
+    try {
+      return RaftProperties.hasCoordination(environment) || CoordinationOptions.load().isPresent();
+    } catch (IllegalArgumentException invalid) {
+      return true;
+    }
   }
 
-  /** Takes the lifecycle, so that it exists if the start fails. */
-  @Bean(destroyMethod = "")
+  private static CoordinationOptions options(ConfigurableEnvironment environment) {
+    JsonObject json = RaftProperties.coordination(environment);
+    return json.isEmpty()
+        ? CoordinationOptions.load()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "none is set, but the application was built with one: set members"))
+        : new CoordinationOptions(json);
+  }
+
+  /** AOT processing evaluates the conditions of beans only once, during the build. */
+  @Bean
   @Lazy(false)
-  @ConditionalOnMissingBean
-  Coordination coordination(
-      Vertx vertx, RaftLifecycle lifecycle, ConfigurableEnvironment environment) {
-    VertxConfiguration.requireNetty();
-    CoordinationOptions options = options(environment).orElseThrow();
-    return RaftStartException.during(
-        "Starting coordination", () -> Coordination.create(vertx, options));
+  SmartInitializingSingleton raftCoordinationCheck(
+      ListableBeanFactory beans, ConfigurableEnvironment environment) {
+    return () -> {
+      if (AotDetector.useGeneratedArtifacts()
+          && beans.getBeanNamesForType(Coordination.class).length == 0
+          && isConfigured(environment)) {
+        throw new RaftStartException(
+            "Coordination is configured, but was not during AOT processing, so it has no bean.",
+            "Build again with a property under 'raft.coordination', or remove its options.",
+            null);
+      }
+    };
   }
 
-  @Bean
-  HealthCheck coordinationReadiness(Coordination node) {
-    return new HealthCheck("coordination", CoordinationMonitoring.readiness(node));
-  }
+  @Configuration(proxyBeanMethods = false)
+  @Conditional(Configured.class)
+  @Import(VertxConfiguration.class)
+  static class Node {
+    /** Takes the lifecycle, so that it exists if the start fails. */
+    @Bean(destroyMethod = "")
+    @Lazy(false)
+    @ConditionalOnMissingBean
+    Coordination coordination(
+        Vertx vertx, RaftLifecycle lifecycle, ConfigurableEnvironment environment) {
+      VertxConfiguration.requireNetty();
+      CoordinationOptions options =
+          RaftProperties.isTemporary(environment)
+              ? new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT)
+              : RaftStartException.during(READING, () -> options(environment));
+      return RaftStartException.during(
+          "Starting coordination", () -> Coordination.create(vertx, options));
+    }
 
-  @Bean
-  @ConditionalOnMissingBean(name = "coordinationMetrics")
-  MeterBinder coordinationMetrics(Coordination node) {
-    return registry -> CoordinationMonitoring.bind(node, registry);
+    @Bean
+    HealthCheck coordinationReadiness(Coordination node) {
+      return new HealthCheck("coordination", CoordinationMonitoring.readiness(node));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(name = "coordinationMetrics")
+    MeterBinder coordinationMetrics(Coordination node) {
+      return registry -> CoordinationMonitoring.bind(node, registry);
+    }
   }
 }

@@ -16,14 +16,18 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Adds the meters, and the health indicators {@code raft} and {@code raftLiveness}. They join the
@@ -32,7 +36,6 @@ import org.springframework.core.env.MapPropertySource;
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnBean(RaftLifecycle.class)
 public final class RaftActuatorAutoConfiguration {
-  private static final String ENABLED = "management.health.raft.enabled";
   private static final String INDICATOR = "raftHealthIndicator";
   private static final String LIVENESS_INDICATOR = "raftLivenessHealthIndicator";
   private static final String GROUPS = "management.endpoint.health.group.";
@@ -45,6 +48,18 @@ public final class RaftActuatorAutoConfiguration {
     @Override
     public void initialize(ConfigurableApplicationContext context) {
       addDefault(context.getEnvironment(), "management.endpoint.health.probes.enabled", "true");
+    }
+  }
+
+  /** Boot's {@code ConditionalOnEnabledHealthIndicator}, whose package differs in Boot 3 and 4. */
+  static final class Enabled implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      Environment environment = context.getEnvironment();
+      return environment.getProperty(
+          "management.health.raft.enabled",
+          Boolean.class,
+          environment.getProperty("management.health.defaults.enabled", Boolean.class, true));
     }
   }
 
@@ -88,7 +103,7 @@ public final class RaftActuatorAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-  @ConditionalOnProperty(name = ENABLED, matchIfMissing = true)
+  @Conditional(Enabled.class)
   static class Boot3 {
     @Bean
     @ConditionalOnMissingBean(name = INDICATOR)
@@ -118,7 +133,7 @@ public final class RaftActuatorAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
-  @ConditionalOnProperty(name = ENABLED, matchIfMissing = true)
+  @Conditional(Enabled.class)
   static class Boot4 {
     @Bean
     @ConditionalOnMissingBean(name = INDICATOR)

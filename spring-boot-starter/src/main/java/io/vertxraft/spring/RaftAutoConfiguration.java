@@ -2,10 +2,14 @@ package io.vertxraft.spring;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.impl.member.AppMember;
+import org.springframework.aot.generate.AccessControl;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -18,6 +22,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -43,12 +48,14 @@ public final class RaftAutoConfiguration {
     interface App {}
   }
 
-  /** There is no such bean without a configuration. */
+  /** There is no such bean for a temporary member. */
   @Bean
   @ConditionalOnMissingBean
   RaftAppOptions raftAppOptions(ConfigurableEnvironment environment) {
-    return RaftStartException.during(
-        "Reading the Raft options", () -> RaftProperties.app(environment));
+    return RaftProperties.isTemporary(environment)
+        ? null
+        : RaftStartException.during(
+            "Reading the Raft options", () -> RaftProperties.app(environment));
   }
 
   /**
@@ -67,7 +74,10 @@ public final class RaftAutoConfiguration {
           && RaftAutoConfiguration.class.getName().equals(app.getFactoryBeanName())) {
         ResolvableType state =
             beans.getMergedBeanDefinition(models[0]).getResolvableType().getGeneric();
-        if (state.resolve() != null) {
+        // The code that AOT processing generates in this package can name only public types.
+        if (state.resolve() != null
+            && (!Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
+                || AccessControl.forResolvableType(state).isPublic())) {
           app.setTargetType(ResolvableType.forClassWithGenerics(RaftApp.class, state));
           beans.clearMetadataCache();
         }
@@ -86,28 +96,38 @@ public final class RaftAutoConfiguration {
       RaftLifecycle lifecycle,
       ConfigurableEnvironment environment) {
     VertxConfiguration.requireNetty();
-    RaftAppOptions options = configured.getIfAvailable();
+    boolean isTemporary = RaftProperties.isTemporary(environment);
+    RaftAppOptions options = isTemporary ? null : configured.getIfAvailable();
+    DeploymentOptions deployment = new DeploymentOptions();
+    if (isTemporary) {
+      deployment.setConfig(JsonObject.of(AppMember.TEMPORARY, RaftProperties.TEMPORARY));
+    } else if (options == null) {
+      requireNoProduction(environment);
+    }
+    return RaftStartException.during(
+        "Starting the Raft member",
+        () -> {
+          RaftApp<S> app = options == null ? new RaftApp<>(model) : new RaftApp<>(model, options);
+          vertx.deployVerticle(app, deployment).await();
+          return app;
+        });
+  }
+
+  private static void requireNoProduction(ConfigurableEnvironment environment) {
     String[] active = environment.getActiveProfiles();
     // Boot forgets the default profiles when it converts the environment to another web type.
     String[] defaults =
         environment.getProperty(
             "spring.profiles.default", String[].class, environment.getDefaultProfiles());
     for (String profile : active.length > 0 ? active : defaults) {
-      if (options == null && profile.matches(PRODUCTION)) {
+      if (profile.matches(PRODUCTION)) {
         throw new RaftStartException(
             format(
                 "The profile '%s' is active, but no Raft option is set, so the data would be deleted at every stop.",
                 profile),
-            "Set raft.node-id, raft.members and raft.data.",
+            "Set raft.node-id, raft.members and raft.data, or raft.temporary=true for a test or a training run.",
             null);
       }
     }
-    return RaftStartException.during(
-        "Starting the Raft member",
-        () -> {
-          RaftApp<S> app = options == null ? new RaftApp<>(model) : new RaftApp<>(model, options);
-          vertx.deployVerticle(app).await();
-          return app;
-        });
   }
 }

@@ -19,7 +19,7 @@ final class RaftFailureAnalyzer implements FailureAnalyzer {
         return new FailureAnalysis(
             "Vert.x needs a newer Netty than Spring Boot has selected: " + cause,
             format(
-                "Set the property netty.version to %s or later: <netty.version> in the pom's properties, or extra[\"netty.version\"] with Gradle.",
+                "Use Netty %s or later. If Boot is the pom's parent, set <netty.version> in its properties. If the pom imports spring-boot-dependencies, import io.netty:netty-bom before it. With Gradle, set extra[\"netty.version\"].",
                 NETTY_VERSION),
             cause);
       }

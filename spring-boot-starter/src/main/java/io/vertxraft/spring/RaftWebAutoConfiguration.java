@@ -1,12 +1,14 @@
 package io.vertxraft.spring;
 
-import io.vertxraft.CommandRefusedException;
-import io.vertxraft.RaftException;
+import io.vertx.core.Future;
 import io.vertxraft.app.RaftApp;
-import io.vertxraft.app.impl.member.HttpOutcome;
+import io.vertxraft.spring.RaftProblems.UnknownOutcome;
 import jakarta.servlet.ServletResponse;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,103 +16,94 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ReactiveTypeDescriptor;
+import org.springframework.core.env.Environment;
 import org.springframework.http.ProblemDetail;
-import org.springframework.web.ErrorResponse;
-import org.springframework.web.bind.annotation.ExceptionHandler;
-import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.context.request.NativeWebRequest;
-import org.springframework.web.context.request.async.AsyncRequestTimeoutException;
 import org.springframework.web.context.request.async.CallableProcessingInterceptor;
 import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.context.request.async.DeferredResultProcessingInterceptor;
+import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
 import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Answers the failures of calls with the statuses of {@link io.vertxraft.app.HttpFailures}, as
- * problem details whose property {@code error} has the code. The application's own exception
- * handlers take precedence.
+ * Lets controllers return a Vert.x {@link Future}, and answers the failures of calls with the
+ * statuses of {@link io.vertxraft.app.HttpFailures}, as problem details whose property {@code
+ * error} has the code. The application's own exception handlers take precedence. Neither needs a
+ * member, which {@code @WebMvcTest} and {@code @WebFluxTest} do not have.
  */
 @AutoConfiguration(after = RaftAutoConfiguration.class)
 @ConditionalOnWebApplication
 @ConditionalOnClass(ProblemDetail.class)
-@ConditionalOnBean(RaftApp.class)
 public final class RaftWebAutoConfiguration {
   RaftWebAutoConfiguration() {}
 
-  private static ProblemDetail problem(int status, String code, String message) {
-    ProblemDetail problem =
-        ProblemDetail.forStatusAndDetail(HttpStatusCode.valueOf(status), message);
-    problem.setProperty("error", code);
-    return problem;
-  }
-
   @Bean
   @ConditionalOnMissingBean(name = "raftProblems")
-  Problems raftProblems() {
-    return new Problems();
-  }
-
-  @RestControllerAdvice
-  static final class Problems {
-    @ExceptionHandler(RaftException.class)
-    ProblemDetail failed(Exception thrown, RaftException failure) throws Exception {
-      return of(thrown, failure);
-    }
-
-    @ExceptionHandler(CommandRefusedException.class)
-    ProblemDetail refused(Exception thrown, CommandRefusedException refusal) throws Exception {
-      return of(thrown, refusal);
-    }
-
-    @ExceptionHandler(UnknownOutcome.class)
-    ProblemDetail timedOut(UnknownOutcome timeout) {
-      return timeout.getBody();
-    }
-
-    /**
-     * A handler also matches a cause, which the application may have wrapped to choose a status.
-     */
-    private static ProblemDetail of(Exception thrown, Throwable failure) throws Exception {
-      if (thrown instanceof ErrorResponse
-          || AnnotatedElementUtils.hasAnnotation(thrown.getClass(), ResponseStatus.class)) {
-        throw thrown;
-      }
-      HttpOutcome outcome = HttpOutcome.of(failure);
-      return problem(outcome.status(), outcome.code(), failure.getMessage());
-    }
+  RaftProblems raftProblems(Environment environment) {
+    return new RaftProblems(environment);
   }
 
   /**
-   * Spring answers its own timeout with 503, which invites a retry of a write that may be applied.
+   * Spring MVC would find an adapter only in the shared {@link ReactiveAdapterRegistry}, which
+   * would also change how {@code @Scheduled} and {@code @Cacheable} treat a future.
    */
-  static final class UnknownOutcome extends AsyncRequestTimeoutException {
-    private static final long serialVersionUID = 1L;
-
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(WebMvcConfigurer.class)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  static class MvcFutures implements WebMvcConfigurer {
     @Override
-    public HttpStatusCode getStatusCode() {
-      return HttpStatus.INTERNAL_SERVER_ERROR;
+    public void addReturnValueHandlers(List<HandlerMethodReturnValueHandler> handlers) {
+      handlers.add(new FutureReturnValueHandler());
+    }
+  }
+
+  /** WebFlux has a registry of its own. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+  static class WebFluxFutures {
+    @Bean
+    static BeanPostProcessor raftFutureAdapter() {
+      return new BeanPostProcessor() {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+          if (bean instanceof ReactiveAdapterRegistry registry) {
+            register(registry);
+          }
+          return bean;
+        }
+      };
     }
 
-    @Override
-    public ProblemDetail getBody() {
-      return problem(
-          getStatusCode().value(),
-          "DEADLINE",
-          "the request has timed out, and may still take effect");
+    private static void register(ReactiveAdapterRegistry registry) {
+      ReactiveAdapter stage = Objects.requireNonNull(registry.getAdapter(CompletionStage.class));
+      registry.registerReactiveType(
+          ReactiveTypeDescriptor.nonDeferredAsyncValue(Future.class, Future::succeededFuture),
+          future -> stage.toPublisher(((Future<?>) future).toCompletionStage()),
+          publisher ->
+              Future.fromCompletionStage((CompletionStage<?>) stage.fromPublisher(publisher)));
     }
   }
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(WebMvcConfigurer.class)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  @ConditionalOnBean(RaftApp.class)
   static class Timeouts implements WebMvcConfigurer {
+    private final boolean isOn;
+
+    Timeouts(Environment environment) {
+      isOn = RaftProperties.mapsTimeouts(environment);
+    }
+
     @Override
     public void configureAsyncSupport(AsyncSupportConfigurer async) {
+      if (!isOn) {
+        return;
+      }
       async.registerDeferredResultInterceptors(
           new DeferredResultProcessingInterceptor() {
             @Override

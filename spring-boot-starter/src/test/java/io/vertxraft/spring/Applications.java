@@ -39,7 +39,7 @@ final class Applications implements AutoCloseable {
                 if (deposit.amount() < 0) {
                   throw new CommandRefusedException("NEGATIVE", "the amount is negative");
                 }
-                return state.balances().merge("ada", deposit.amount(), Long::sum);
+                return state.balances().merge("ada", deposit.amount(), Math::addExact);
               });
     }
   }

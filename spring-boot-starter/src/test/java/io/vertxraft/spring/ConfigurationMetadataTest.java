@@ -48,12 +48,21 @@ class ConfigurationMetadataTest {
     readDescriptions();
     describe("raft.", new RaftAppOptions());
     describe("raft.coordination.", new CoordinationOptions());
+    addSwitch(
+        RaftProperties.TEMPORARY,
+        false,
+        "Whether to ignore all options and run one temporary member, for tests and training runs.");
+    addSwitch(
+        RaftProperties.MAP_TIMEOUTS,
+        true,
+        "Whether asynchronous timeouts of Spring MVC get status 500 instead of 503.");
     String lines =
         properties.values().stream().map(JsonObject::encode).collect(Collectors.joining(",\n"));
     Files.writeString(GENERATED, "{\"properties\": [\n" + lines + "\n]}\n");
 
     assertThat(properties.get("raft.election-timeout-ms").fieldNames())
         .contains("description", "defaultValue");
+    assertThat(properties.get("raft.data").fieldNames()).contains("description");
     assertThat(PUBLISHED).as("copy %s here", GENERATED).hasSameTextualContentAs(GENERATED);
   }
 
@@ -74,8 +83,15 @@ class ConfigurationMetadataTest {
     }
   }
 
+  private void addSwitch(String name, boolean byDefault, String description) {
+    properties.put(
+        name,
+        JsonObject.of("name", name, "type", Boolean.class.getName(), "description", description)
+            .put("defaultValue", byDefault));
+  }
+
   private void readDescriptions() throws IOException {
-    Pattern row = Pattern.compile("\\| `(\\w+)` \\|.*\\| ([^|]+) \\|");
+    Pattern row = Pattern.compile("\\| `(\\w+)` (?:\\|.*)?\\| ([^|]+) \\|");
     String section = "";
     for (String line : Files.readAllLines(Path.of("../docs/guide/options.md"))) {
       section = line.startsWith("#") ? line.replaceFirst("#+ ", "") : section;

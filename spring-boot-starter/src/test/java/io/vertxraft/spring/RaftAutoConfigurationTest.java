@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.vertx.core.Vertx;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.examples.harness.FreePorts;
@@ -24,6 +25,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -33,6 +37,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.SpringProperties;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 
 @Tag("integration")
 class RaftAutoConfigurationTest {
@@ -71,6 +78,75 @@ class RaftAutoConfigurationTest {
         assertThat(deposit(kept)).isEqualTo(expected);
         assertThat(deposit(temporary)).isEqualTo(5);
       }
+    }
+  }
+
+  @Import(Teller.class)
+  static class OwnOptions {
+    @Bean
+    RaftAppOptions incomplete() {
+      return new RaftAppOptions();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Teller.class, OwnOptions.class})
+  void onePropertySelectsATemporaryMemberWhateverElseIsConfigured(Class<?> source) {
+    ApplicationContext context =
+        applications.start(
+            source,
+            "--raft.temporary=true",
+            "--spring.profiles.active=prod",
+            "--raft.node-id=${POD_NAME}",
+            "--raft.data=" + directory,
+            "--raft.coordination.node-id=${POD_NAME}",
+            "--raft.coordination.data=" + directory);
+
+    context.getBean(Coordination.class).whenReady().await();
+    assertThat(deposit(context)).isEqualTo(5);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void dataDirectoriesMayBeUrls() {
+    Path data = directory.resolve("my data");
+    Path voter = directory.resolve("my voter");
+    ApplicationContext context =
+        applications.start(
+            Teller.class,
+            "--raft.node-id=n1",
+            "--raft.members=n1=127.0.0.1:" + FreePorts.next(),
+            "--raft.data=" + data.toUri(),
+            "--raft.coordination.node-id=v1",
+            "--raft.coordination.members=v1=127.0.0.1:" + FreePorts.next(),
+            "--raft.coordination.data=" + voter.toUri());
+
+    context.getBean(Coordination.class).whenReady().await();
+    assertThat(data).isNotEmptyDirectory();
+    assertThat(voter).isNotEmptyDirectory();
+  }
+
+  /** Configures coordination after the conditions were evaluated, as happens with AOT. */
+  @Import(Applications.Empty.class)
+  static class ConfiguredAfterTheBuild {
+    @Bean
+    static BeanFactoryPostProcessor late(ConfigurableEnvironment environment) {
+      return beans -> {
+        SpringProperties.setFlag(AotDetector.AOT_ENABLED);
+        environment
+            .getPropertySources()
+            .addFirst(new MapPropertySource("late", Map.of("raft.coordination.members", "v1=a:1")));
+      };
+    }
+  }
+
+  @Test
+  void coordinationThatWasAbsentDuringAotProcessingFailsTheStart() {
+    try {
+      assertThat(catchThrowable(() -> applications.start(ConfiguredAfterTheBuild.class)))
+          .hasMessageContaining("was not during AOT processing");
+    } finally {
+      SpringProperties.setProperty(AotDetector.AOT_ENABLED, null);
     }
   }
 
@@ -181,7 +257,8 @@ class RaftAutoConfigurationTest {
             new NoClassDefFoundError("io/netty/channel/MultiThreadIoEventLoopGroup"));
 
     assertThat(new RaftFailureAnalyzer().analyze(failure).getAction())
-        .contains(io.netty.util.Version.identify().get("netty-common").artifactVersion());
+        .contains(
+            io.netty.util.Version.identify().get("netty-common").artifactVersion(), "netty-bom");
     assertThat(new RaftFailureAnalyzer().analyze(new NoClassDefFoundError("a/B"))).isNull();
   }
 

@@ -8,6 +8,8 @@ import io.vertxraft.coordination.CoordinationOptions;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -26,7 +28,7 @@ class RaftPropertiesTest {
   private void variables(Map<String, Object> values) {
     environment
         .getPropertySources()
-        .addFirst(new SystemEnvironmentPropertySource("variables", values));
+        .addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", values));
   }
 
   @Test
@@ -60,6 +62,60 @@ class RaftPropertiesTest {
     properties(Map.of("raft.members[0]", "n3=c:1"));
 
     assertThat(RaftProperties.app(environment).getRaft().getMembers()).hasToString("[n3=c:1]");
+  }
+
+  @Test
+  void variablesMayNameTheElementsOfAList() {
+    properties(Map.of("raft.members", "n7=x:1,n8=y:1,n9=z:1"));
+    variables(
+        Map.of(
+            "RAFT_MEMBERS_1", "n2=b:1",
+            "RAFT_MEMBERS_0", "n1=a:1",
+            "RAFT_TRANSPORT_TRUSTOPTIONS_CERTPATHS_0_", "ca.crt",
+            "RAFT_PEER_1", "a variable of the application",
+            "RAFT_COORDINATION_MEMBERS_0_NODE_ID", "v1",
+            "RAFT_COORDINATION_MEMBERS_0_HOST", "c",
+            "RAFT_COORDINATION_MEMBERS_0_PORT", "1"));
+
+    RaftAppOptions options = RaftProperties.app(environment);
+
+    assertThat(options.getRaft().getMembers()).hasToString("[n1=a:1, n2=b:1]");
+    assertThat(options.getTransport().toJson().encode()).contains("[\"ca.crt\"]");
+    assertThat(new CoordinationOptions(RaftProperties.coordination(environment)).getMembers())
+        .hasToString("[v1=c:1]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft.nodeId", "raft-node-id", "RAFT_NODE_ID", "Raft.node.id"})
+  void namesKeepTheirSpellingsAndIdsTheirCharacters(String name) {
+    properties(
+        Map.of(
+            name,
+            "N_1",
+            "raft.members.N_1",
+            "a:1",
+            "raft.members[n-1]",
+            "b:1",
+            "raft.$schema",
+            "a comment"));
+
+    RaftAppOptions options = RaftProperties.app(environment);
+
+    assertThat(options.getRaft().getNodeId()).isEqualTo("N_1");
+    assertThat(options.getRaft().getMembers())
+        .map(Object::toString)
+        .containsExactlyInAnyOrder("N_1=a:1", "n-1=b:1");
+  }
+
+  @Test
+  void theStartersSwitchesAreNoOptionsOfTheMember() {
+    properties(Map.of("raft.temporary", "false", "raft.web.mapTimeouts", "maybe"));
+    variables(Map.of("RAFT_TEMPORARY", "true"));
+
+    assertThat(RaftProperties.app(environment)).isNull();
+    assertThat(RaftProperties.isTemporary(environment)).isTrue();
+    assertThatThrownBy(() -> RaftProperties.mapsTimeouts(environment))
+        .hasMessageContaining("raft.web.map-timeouts is 'maybe': use true or false");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.vertxraft.spring.Applications.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.RaftApp;
@@ -13,6 +14,7 @@ import io.vertxraft.spring.Applications.Bank;
 import io.vertxraft.spring.Applications.Deposit;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +54,26 @@ class RaftWebTest {
       return app.apply(new Deposit(amount)).toCompletionStage();
     }
 
+    @GetMapping("/future/{amount}")
+    Future<Long> future(@PathVariable("amount") long amount) {
+      return app.apply(new Deposit(amount));
+    }
+
+    @GetMapping("/created/{amount}")
+    ResponseEntity<Future<List<Long>>> created(@PathVariable("amount") long amount) {
+      return ResponseEntity.status(201).header("Location", "/a").body(future(amount).map(List::of));
+    }
+
+    @GetMapping("/empty/{amount}")
+    Future<Void> empty(@PathVariable("amount") long amount) {
+      return future(amount).mapEmpty();
+    }
+
+    @GetMapping("/await/{amount}")
+    long await(@PathVariable("amount") long amount) {
+      return future(amount).await();
+    }
+
     @GetMapping("/own")
     String own() {
       throw new ResponseStatusException(
@@ -84,6 +106,50 @@ class RaftWebTest {
         .isNotNegative();
     context.getBean(Api.class).app().node().setReadOnly(true).await();
     assertProblem(call(context, "/deposit/1"), 503, "READ_ONLY");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"servlet", "reactive"})
+  void aControllerMayReturnAFuture(String type) {
+    ApplicationContext context =
+        applications.start(Api.class, "--spring.main.web-application-type=" + type);
+
+    assertThat(call(context, "/future/5").body()).isEqualTo("5");
+    HttpResponse<String> created = call(context, "/created/1");
+    assertThat(created.statusCode()).isEqualTo(201);
+    assertThat(created.headers().firstValue("Location")).contains("/a");
+    assertThat(created.body()).isEqualTo("[6]");
+    assertThat(call(context, "/empty/1").statusCode()).isEqualTo(200);
+    assertThat(call(context, "/empty/1").body()).isEmpty();
+    for (String path : List.of("/future/-1", "/created/-1", "/empty/-1")) {
+      assertProblem(call(context, path), 422, "NEGATIVE");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"never", "always"})
+  void aHandlersExceptionIsShownOnlyIfBootShowsMessages(String setting) {
+    ApplicationContext context =
+        applications.start(Api.class, SERVLET, "--server.error.include-message=" + setting);
+    call(context, "/await/1");
+
+    HttpResponse<String> failure = call(context, "/await/" + Long.MAX_VALUE);
+
+    assertProblem(failure, 500, "HANDLER_FAILED");
+    assertThat(failure.body().contains("long overflow")).isEqualTo(setting.equals("always"));
+    assertThat(call(context, "/await/-1").body()).contains("the amount is negative");
+  }
+
+  @Test
+  void springsTimeoutCanKeepItsStatus() {
+    ApplicationContext context =
+        applications.start(
+            Api.class,
+            SERVLET,
+            "--spring.mvc.async.request-timeout=1ms",
+            "--raft.web.map-timeouts=false");
+
+    assertThat(call(context, "/never").statusCode()).isEqualTo(503);
   }
 
   @ParameterizedTest
@@ -144,9 +210,21 @@ class RaftWebTest {
   }
 
   @Test
-  void aDisabledIndicatorLeavesTheReadinessGroup() {
+  void theIndicatorsOwnSettingOverridesTheDefaultOfAll() {
     ApplicationContext context =
-        applications.start(Api.class, SERVLET, "--management.health.raft.enabled=false");
+        applications.start(
+            Api.class,
+            "--management.health.defaults.enabled=false",
+            "--management.health.raft.enabled=true");
+
+    assertThat(context.containsBean("raftHealthIndicator")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "defaults"})
+  void aDisabledIndicatorLeavesTheReadinessGroup(String name) {
+    ApplicationContext context =
+        applications.start(Api.class, SERVLET, "--management.health." + name + ".enabled=false");
 
     assertThat(context.containsBean("raftHealthIndicator")).isFalse();
     assertThat(call(context, "/actuator/health/readiness").statusCode()).isEqualTo(200);

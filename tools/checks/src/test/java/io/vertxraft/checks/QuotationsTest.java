@@ -56,7 +56,8 @@ class QuotationsTest {
           "podManagementPolicy",
           "rebatchRequests",
           "rxNode",
-          "serialFilter");
+          "serialFilter",
+          "thenApply");
 
   @Test
   void every_quoted_message_exists_in_the_source() {

@@ -50,6 +50,12 @@ import java.util.function.Supplier;
  * verticle's context.
  */
 public final class AppMember {
+  /**
+   * The key of a deployment's configuration with which a framework selects a temporary member,
+   * whatever the environment says. Its value is the name of the framework's setting.
+   */
+  public static final String TEMPORARY = AppMember.class.getName() + ".temporary";
+
   private static final Logger LOG = Logs.of(RaftApp.class);
   private static final AtomicLong WORKERS = new AtomicLong();
 
@@ -76,6 +82,7 @@ public final class AppMember {
     RaftAppOptions temporary = new RaftAppOptions();
     temporary.getRaft().setNodeId("n1").addMember(new Member("n1", "localhost", 1));
     configure(temporary);
+    String setting = context.config() == null ? null : context.config().getString(TEMPORARY);
     return vertx
         .executeBlocking(() -> Files.createTempDirectory("vertx-raft-").toString(), false)
         .compose(
@@ -83,9 +90,11 @@ public final class AppMember {
               member.add("its directory", () -> vertx.fileSystem().deleteRecursive(directory));
               LOG.log(
                   Logger.Level.WARNING,
-                  "RaftApp has no configuration, so it runs one member whose data in {0} is"
-                      + " deleted when it stops: set nodeId, members and data to keep it",
-                  directory);
+                  "RaftApp has {0}, so it runs one member whose data in {1} is"
+                      + " deleted when it stops: {2} to keep it",
+                  setting == null ? "no configuration" : "the setting " + setting,
+                  directory,
+                  setting == null ? "set nodeId, members and data" : "remove the setting");
               RaftStorage storage =
                   LevelDbStorage.create(new LevelDbOptions().setDirectory(directory));
               member.add("the storage", storage::close);

@@ -54,7 +54,20 @@ class FrameworksGuideTest {
     Path pom = copy(root().resolve("examples/spring-bank"), project).resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replaceFirst("<version>.*<", "<version>" + version + "<"));
+    // Boot has moved the slice for controllers, which the example does not use itself.
+    boolean isBoot3 = version.startsWith("3.");
+    String slice = isBoot3 ? "test.autoconfigure.web.servlet" : "webmvc.test.autoconfigure";
+    Files.writeString(
+        project.resolve("src/test/java/bank/SliceTest.java"),
+        Files.readString(Path.of("src/test/projects/spring/SliceTest.java"))
+            .replace("test.autoconfigure.web.servlet", slice)
+            .replace("server.error", isBoot3 ? "server.error" : "spring.web.error"));
+    if (!isBoot3) {
+      Files.writeString(
+          pom, Files.readString(pom).replace("-starter-test", "-starter-webmvc-test"));
+    }
     pasteAndTest();
+    library.maven(project, "-q", "compile", "spring-boot:process-aot");
   }
 
   @Test
