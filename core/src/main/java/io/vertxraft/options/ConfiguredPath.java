@@ -109,13 +109,11 @@ public final class ConfiguredPath {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      String remedy =
-          text.chars().allMatch(c -> c < 0x80)
-              ? ""
-              : "; use a UTF-8 locale, such as LC_ALL=C.UTF-8";
       throw new IllegalArgumentException(
           format(
-              "%s is '%s', which is not a valid path: %s%s", option, text, e.getMessage(), remedy),
+              "%s is '%s', which is not a valid path: %s; use other characters, or use a UTF-8"
+                  + " locale, such as LC_ALL=C.UTF-8",
+              option, text, e.getMessage()),
           e);
     }
   }
