@@ -7,6 +7,8 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.spi.RaftScheduler;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +31,19 @@ public final class Contexts {
   /** Creates a context on the next event loop. */
   public static Context newEventLoop(Vertx vertx) {
     return ((VertxInternal) vertx).createEventLoopContext();
+  }
+
+  /**
+   * Runs a task on a context's event loop once that has polled its sockets; here if it is closed.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  public static void afterIo(Context context, Runnable task) {
+    try {
+      // Netty takes scheduled tasks only after a poll, even if they have no delay.
+      ((ContextInternal) context).nettyEventLoop().schedule(task, 0, TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException closed) {
+      task.run();
+    }
   }
 
   /** Finds a file as Vert.x does, which also searches the class path. Blocks. */

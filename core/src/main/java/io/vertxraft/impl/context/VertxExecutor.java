@@ -17,4 +17,12 @@ public interface VertxExecutor extends Executor {
   default boolean executeAfterTurn(Runnable task) {
     return false;
   }
+
+  /**
+   * Submits a task behind the event loop's pending I/O and timers. Tasks that only {@link #execute}
+   * each other keep Netty from both for up to a second.
+   */
+  default void executeAfterIo(Runnable task) {
+    execute(task);
+  }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.command;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.EntryCodec;
@@ -272,9 +273,13 @@ public final class Evaluations {
                 if (restarts) {
                   state.restart();
                 }
-                started.run(state);
+                started.run(state, parts.scheduler()::nanoTime);
               });
-      parts.scheduler().execute(() -> evaluated(started));
+      if (started.isOverdue() && parts.scheduler() instanceof VertxExecutor eventLoop) {
+        eventLoop.executeAfterIo(() -> evaluated(started));
+      } else {
+        parts.scheduler().execute(() -> evaluated(started));
+      }
     } catch (Throwable t) {
       parts.scheduler().execute(() -> failed(started, t));
     }

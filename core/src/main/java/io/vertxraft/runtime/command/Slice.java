@@ -7,6 +7,8 @@ import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.Envelope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * One task on the state machine's context: evaluates a piece of background work, what is due, and
@@ -16,6 +18,9 @@ import java.util.List;
 final class Slice {
   static final int CALLS_MAX = 256;
   private static final int BYTES_MAX = 1024 * 1024;
+
+  /** The context may share its event loop with members, whose heartbeats wait meanwhile. */
+  static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Moment at;
   private final CommandEncoder encoder;
@@ -29,6 +34,7 @@ final class Slice {
   private boolean hasMoreDue;
   private int calls;
   private long bytes;
+  private boolean isOverdue;
 
   Slice(
       Moment at,
@@ -43,16 +49,20 @@ final class Slice {
     this.hasBackgroundWork = hasBackgroundWork;
   }
 
-  void run(EvaluatingState state) {
+  /** Runs at least one timer or command, however long it and the background work take. */
+  void run(EvaluatingState state, LongSupplier nanoTime) {
+    long start = nanoTime.getAsLong();
     if (hasBackgroundWork) {
       addDue(state.evaluateBackground(at));
     }
     while (hasMoreDue && hasRoom()) {
       hasMoreDue = addDue(state.evaluateDue(at));
+      isOverdue = hasMoreDue && nanoTime.getAsLong() - start >= NANOS_MAX;
     }
     while (results.size() < commands.size() && hasRoom()) {
       Envelope next = commands.get(results.size());
       results.add(next == null ? null : evaluate(state, next));
+      isOverdue = nanoTime.getAsLong() - start >= NANOS_MAX;
     }
   }
 
@@ -66,7 +76,7 @@ final class Slice {
   }
 
   private boolean hasRoom() {
-    return calls < CALLS_MAX && bytes < BYTES_MAX;
+    return calls < CALLS_MAX && bytes < BYTES_MAX && !isOverdue;
   }
 
   private void count(Buffer effects) {
@@ -107,6 +117,11 @@ final class Slice {
   /** Returns the entries of the first commands, without their bases; null where there was none. */
   List<byte[]> results() {
     return results;
+  }
+
+  /** Returns whether it has ended for its time. */
+  boolean isOverdue() {
+    return isOverdue;
   }
 
   boolean hasMoreDue() {

@@ -77,6 +77,11 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   }
 
   @Override
+  public void executeAfterIo(Runnable task) {
+    Contexts.afterIo(context(), () -> execute(task));
+  }
+
+  @Override
   public boolean inContext() {
     return Vertx.currentContext() == context.context();
   }

@@ -25,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class EvaluationsTest {
@@ -183,6 +184,102 @@ class EvaluationsTest {
 
     assertThat(late.result().getLong(0) - scheduled.result().getLong(0))
         .isGreaterThanOrEqualTo(2_000);
+  }
+
+  @Test
+  void aSliceEndsAfterAFewMillisecondsButRunsAtLeastOneCall() {
+    long[] now = {0};
+    Handlers slow =
+        new Handlers(StateMachine.witness(), 0, () -> now[0] += Slice.NANOS_MAX / 2) {
+          int due = 3;
+
+          @Override
+          public Buffer evaluateBackground(Moment at) {
+            now[0] += 2 * Slice.NANOS_MAX;
+            return Buffer.buffer("background");
+          }
+
+          @Override
+          public Buffer evaluateDue(Moment at) {
+            now[0] += due > 0 ? Slice.NANOS_MAX / 2 : 0;
+            return due-- > 0 ? Buffer.buffer("timer") : null;
+          }
+        };
+    Envelope command =
+        Envelope.ofUnsealed(Envelope.allocate(Envelope.Kind.COMMAND, false, false, 1, 1, 1, 4));
+    List<String> done = new ArrayList<>();
+
+    for (boolean hasBackgroundWork : List.of(false, false, false, true)) {
+      Slice slice =
+          new Slice(
+              new EvaluatingState.Moment(1, 0, 0, 0, 1_000),
+              new CommandEncoder(NodeFixture.options(1)),
+              List.of(command, command, command),
+              false,
+              hasBackgroundWork);
+      slice.run(slow, () -> now[0]);
+      done.add(slice.due().size() + " due, " + slice.results().size() + " commands");
+    }
+
+    assertThat(done)
+        .containsExactly(
+            "2 due, 0 commands", "1 due, 1 commands", "0 due, 2 commands", "1 due, 1 commands");
+  }
+
+  @Test
+  void aWriteWaitsOnlyForTheTimersThatWereDueWhenItArrived() {
+    List<Long> fired = new ArrayList<>();
+    fixture.evaluating =
+        applier ->
+            new Handlers(applier, 0, () -> {}) {
+              long dueMs = Long.MAX_VALUE;
+
+              @Override
+              public long wakeAtMs() {
+                return dueMs;
+              }
+
+              /** A timer is due every 5 ms, and takes 10 ms. */
+              @Override
+              public Buffer evaluateDue(Moment at) {
+                if (dueMs > at.timeMs()) {
+                  return null;
+                }
+                fired.add(dueMs);
+                dueMs += 5;
+                fixture.scheduler.advance(SECOND / 100);
+                return Buffer.buffer("timer");
+              }
+
+              @Override
+              public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
+                dueMs = Math.min(dueMs, at.timeMs() + 5);
+                return Buffer.buffer().appendLong(at.timeMs()).appendLong(dueMs);
+              }
+            };
+    NodeRuntime node = fixture.lead(NodeFixture.options(1));
+    fixture.stateMachineContext = tasks::add;
+    fixture.apply(node, "schedule");
+    runTasksUntil(() -> fired.size() >= 100);
+    long sentMs = fired.get(0) + 10L * fired.size();
+
+    Future<Buffer> write = fixture.apply(node, "write");
+    runTasksUntil(write::isComplete);
+
+    assertThat(write.result().getLong(0)).isBetween(sentMs - 20, sentMs + 200);
+    assertThat(write.result().getLong(8) - write.result().getLong(0)).isBetween(1L, 5L);
+  }
+
+  private void runTasksUntil(BooleanSupplier condition) {
+    for (int steps = 0; !condition.getAsBoolean(); steps++) {
+      assertThat(steps).isLessThan(5_000);
+      if (tasks.isEmpty()) {
+        fixture.scheduler.advance(SECOND / 1_000);
+      } else {
+        tasks.remove().run();
+        fixture.scheduler.run();
+      }
+    }
   }
 
   @Test
