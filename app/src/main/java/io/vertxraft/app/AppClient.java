@@ -15,7 +15,9 @@ import java.util.List;
  * RemoteApp}).
  *
  * <p>All methods are thread-safe. Futures complete, and stream handlers run, on the caller's Vert.x
- * context if there is one. A call with a class that the model does not register fails at once with
+ * context. For a caller without one, they run on threads of the library and may block, also on
+ * another call; the handlers of one stream keep their order, but the callbacks of different futures
+ * may run at the same time. A call with a class that the model does not register fails at once with
  * an {@link IllegalArgumentException}, and nothing is sent.
  */
 public interface AppClient {

@@ -18,6 +18,7 @@ import io.vertxraft.app.impl.member.HostedModels;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
+import io.vertxraft.impl.context.CallbackThreads;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -92,9 +93,10 @@ public final class AppGroups {
   private static Future<AppGroups> start(
       Vertx vertx, Model<?> model, Callable<RaftAppOptions> options) {
     HostVerticle host = new HostVerticle(model, options);
-    return vertx
-        .deployVerticle(host)
-        .map(id -> new AppGroups(vertx, model, host.member.hostClient(), host.member, id));
+    return CallbackThreads.forCaller(
+        vertx
+            .deployVerticle(host)
+            .map(id -> new AppGroups(vertx, model, host.member.hostClient(), host.member, id)));
   }
 
   private static final class HostVerticle implements Deployable {
@@ -178,12 +180,13 @@ public final class AppGroups {
    */
   public Future<RemoteApp> session(String groupId, SessionOptions options) {
     RaftClient group = client.group(groupId);
-    return group
-        .session(options)
-        .map(
-            session ->
-                new ModelClient(
-                    vertx, model, group, session, session::close, subscriptions.of(groupId)));
+    return CallbackThreads.forCaller(
+        group
+            .session(options)
+            .map(
+                session ->
+                    new ModelClient(
+                        vertx, model, group, session, session::close, subscriptions.of(groupId))));
   }
 
   /**
@@ -210,13 +213,13 @@ public final class AppGroups {
    */
   public Future<Void> close() {
     if (member == null) {
-      return subscriptions.closeAfterWrites(client::close);
+      return CallbackThreads.forCaller(subscriptions.closeAfterWrites(client::close));
     }
     // Undeploying fails if an earlier call, the parent verticle or Vert.x has already begun it.
     Future<Void> undeployed =
         vertx.deploymentIDs().contains(deployment)
             ? vertx.undeploy(deployment)
             : Future.succeededFuture();
-    return undeployed.transform(done -> member.close());
+    return CallbackThreads.forCaller(undeployed.transform(done -> member.close()));
   }
 }

@@ -19,6 +19,7 @@ import io.vertxraft.app.impl.member.AppMember;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
+import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
@@ -308,6 +309,8 @@ public final class RaftApp<S> implements Deployable, AppClient {
   @Override
   public Future<Void> whenReady() {
     AppMember current = member;
-    return current == null ? call(AppClient::whenReady) : current.node().whenReady();
+    return current == null
+        ? call(AppClient::whenReady)
+        : CallbackThreads.forCaller(current.node().whenReady());
   }
 }

@@ -25,9 +25,11 @@ import java.util.function.Supplier;
  * at {@link #close()}, or after {@linkplain CoordinationOptions#getSessionTimeoutMs() the session
  * timeout} without contact. A lost session is replaced automatically.
  *
- * <p>All methods are thread-safe. Futures complete on the caller's context and fail with a {@link
- * CoordinationException}. Calls may be made at once; they wait for the connection. An instance,
- * election, singleton, job or watch that a verticle creates is closed with that verticle.
+ * <p>All methods are thread-safe. Futures complete on the caller's context; for a caller without
+ * one, its callbacks, watches, jobs and election handlers run on threads of the library, and may
+ * block. Futures fail with a {@link CoordinationException}. Calls may be made at once; they wait
+ * for the connection. An instance, election, singleton, job or watch that a verticle creates is
+ * closed with that verticle.
  */
 @VertxGen
 public interface Coordination {

@@ -26,9 +26,11 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
+import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.stream.RelayedStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -89,8 +91,9 @@ public final class ModelClient implements RemoteApp {
     } catch (RuntimeException e) {
       return failed(e);
     }
-    return afterSubscriptions(options, rest -> writer.apply(command, rest))
-        .compose(reply -> decoded(reply, () -> Replies.<R>decode(registered, reply)));
+    return CallbackThreads.forCaller(
+        afterSubscriptions(options, rest -> writer.apply(command, rest))
+            .compose(reply -> decoded(reply, () -> Replies.<R>decode(registered, reply))));
   }
 
   @Override
@@ -110,8 +113,9 @@ public final class ModelClient implements RemoteApp {
     } catch (RuntimeException e) {
       return failed(e);
     }
-    return afterSubscriptions(options, rest -> writer.applyAll(commands, rest))
-        .map(replies -> results(types, replies));
+    return CallbackThreads.forCaller(
+        afterSubscriptions(options, rest -> writer.applyAll(commands, rest))
+            .map(replies -> results(types, replies)));
   }
 
   private static <R> List<AsyncResult<R>> results(List<Registered<?>> types, List<Buffer> replies) {
@@ -164,12 +168,12 @@ public final class ModelClient implements RemoteApp {
 
   @Override
   public <R> Future<R> read(Query<R> query, Consistency consistency) {
-    return readRevised(query, consistency).map(Revised::value);
+    return CallbackThreads.forCaller(readRevised(query, consistency).map(Revised::value));
   }
 
   @Override
   public <R> Future<Revised<R>> readWithRevision(Query<R> query) {
-    return readRevised(query, Consistency.LINEARIZABLE);
+    return CallbackThreads.forCaller(readRevised(query, Consistency.LINEARIZABLE));
   }
 
   private <R> Future<Revised<R>> readRevised(Query<R> query, Consistency consistency) {
@@ -210,21 +214,25 @@ public final class ModelClient implements RemoteApp {
 
   private <E> ReadStream<Event<E>> stream(Class<E> type, List<String> tags, Future<Long> start) {
     Context context = vertx.getOrCreateContext();
-    return new EventStream<>(
-        task -> context.runOnContext(now -> task.run()),
-        start,
-        after -> client.watch(new EventQuery(after, tags).toBuffer(), 1),
-        data -> EventLog.decode(model, type, data));
+    ReadStream<Event<E>> events =
+        new EventStream<>(
+            task -> context.runOnContext(now -> task.run()),
+            start,
+            after -> client.watch(new EventQuery(after, tags).toBuffer(), 1),
+            data -> EventLog.decode(model, type, data));
+    return Vertx.currentContext() == null
+        ? new RelayedStream<>(events, CallbackThreads.executor())
+        : events;
   }
 
   @Override
   public Future<Void> whenReady() {
-    return client.whenReady();
+    return CallbackThreads.forCaller(client.whenReady());
   }
 
   @Override
   public Future<Void> close() {
-    return subscriptions.closeAfterWrites(closer);
+    return CallbackThreads.forCaller(subscriptions.closeAfterWrites(closer));
   }
 
   private static <T> Future<T> failed(Throwable cause) {

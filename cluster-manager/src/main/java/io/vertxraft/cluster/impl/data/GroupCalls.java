@@ -68,7 +68,7 @@ public final class GroupCalls implements ClientListener {
 
   /** Runs an action on the client's context, and completes on the caller's. */
   public <T> Future<T> call(long bytes, Function<CoordinationClient, Future<T>> action) {
-    return refusal == null ? host.call(vertx, bytes, action) : failed(refusal);
+    return refusal == null ? host.call(vertx.getOrCreateContext(), bytes, action) : failed(refusal);
   }
 
   <T> Future<T> failed(Throwable cause) {

@@ -292,7 +292,7 @@ public final class ClusterNode {
   }
 
   public void lock(String name, long timeoutMs, Completable<Lock> promise) {
-    LockCall.acquire(host, vertx, name, timeoutMs, 0, null)
+    LockCall.acquire(host, vertx.getOrCreateContext(), name, timeoutMs, 0, null)
         .<Lock>map(grant -> () -> release(grant))
         .onComplete(promise);
   }

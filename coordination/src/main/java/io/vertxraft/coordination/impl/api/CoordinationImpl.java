@@ -2,6 +2,7 @@ package io.vertxraft.coordination.impl.api;
 
 import static java.util.Objects.requireNonNull;
 
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -32,10 +33,9 @@ import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.coordination.impl.host.LockCall;
+import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
-import io.vertxraft.impl.context.ContextExecutor;
-import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.Deployments;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
@@ -43,6 +43,7 @@ import io.vertxraft.logging.Logs;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -205,14 +206,18 @@ public final class CoordinationImpl implements Coordination {
     return Callers.bind(vertx, host.run(action));
   }
 
+  /** Like {@link #run}, for a call that {@link CoordinationHost#call} may refuse. */
+  <T> Future<T> call(long bytes, Function<CoordinationClient, Future<T>> action) {
+    return CallbackThreads.forCaller(host.call(Callers.contextOrNull(vertx), bytes, action));
+  }
+
   Future<Reply> submit(Op op, long bytes) {
-    return host.call(vertx, bytes, client -> client.submit(op));
+    return call(bytes, client -> client.submit(op));
   }
 
   /** Reads all pages of a query; {@code check} throws if its arguments are invalid. */
   <T> Future<Page<T>> read(Query<T> query, long bytes, Runnable check) {
-    return host.call(
-        vertx,
+    return call(
         bytes,
         client -> {
           check.run();
@@ -227,7 +232,7 @@ public final class CoordinationImpl implements Coordination {
 
   @Override
   public Future<Void> whenReady() {
-    return host.call(vertx, 0, CoordinationClient::whenReady);
+    return call(0, CoordinationClient::whenReady);
   }
 
   @Override
@@ -243,7 +248,7 @@ public final class CoordinationImpl implements Coordination {
   @Override
   public Coordination addStateListener(Handler<ConnectionState> listener) {
     requireNonNull(listener, "listener");
-    ContextExecutor caller = new ContextExecutor(Contexts.longLived(vertx));
+    Executor caller = CallbackThreads.inOrder(vertx);
     Future<Void> end = CloseHook.endOfCaller(vertx);
     host.run(
         client -> {
@@ -271,8 +276,10 @@ public final class CoordinationImpl implements Coordination {
   private Future<LockImpl> acquire(
       String name, long timeoutMs, long lockDelayMs, Future<?> action) {
     requireNonNull(name, "name");
-    return LockCall.acquire(host, vertx, name, timeoutMs, lockDelayMs, action)
-        .map(grant -> new LockImpl(this, name, grant));
+    Context caller = Callers.contextOrNull(vertx);
+    return CallbackThreads.forCaller(
+        LockCall.acquire(host, caller, name, timeoutMs, lockDelayMs, action)
+            .map(grant -> new LockImpl(this, name, grant)));
   }
 
   @Override
@@ -286,24 +293,26 @@ public final class CoordinationImpl implements Coordination {
       String name, LockOptions options, Function<CoordinationLock, Future<T>> action) {
     requireNonNull(action, "action");
     Promise<Void> ended = Promise.promise();
-    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), ended.future())
-        .compose(
-            lock -> {
-              Promise<Void> unwatched = Promise.promise();
-              CloseHook.addToCallingVerticle(
-                  () -> {
-                    lock.releaseAfterStopTimeout();
-                    unwatched.tryComplete();
-                  },
-                  unwatched.future());
-              return LockCall.runAction(host, vertx, () -> action.apply(lock))
-                  .eventually(
+    Future<T> result =
+        acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), ended.future())
+            .compose(
+                lock -> {
+                  Promise<Void> unwatched = Promise.promise();
+                  CloseHook.addToCallingVerticle(
                       () -> {
+                        lock.releaseAfterStopTimeout();
                         unwatched.tryComplete();
-                        return lock.release(RELEASE_WAIT_MS).otherwiseEmpty();
-                      });
-            })
-        .onComplete(done -> ended.complete());
+                      },
+                      unwatched.future());
+                  return LockCall.runAction(host, vertx, () -> action.apply(lock))
+                      .eventually(
+                          () -> {
+                            unwatched.tryComplete();
+                            return lock.release(RELEASE_WAIT_MS).otherwiseEmpty();
+                          });
+                });
+    // The action's future may complete on an event loop.
+    return CallbackThreads.forCaller(result).onComplete(done -> ended.complete());
   }
 
   @Override

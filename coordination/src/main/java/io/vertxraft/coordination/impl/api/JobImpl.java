@@ -26,7 +26,6 @@ import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.coordination.impl.host.Callers;
-import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import java.time.Instant;
 import java.util.List;
@@ -171,7 +170,7 @@ final class JobImpl implements ScheduledJob {
       throw new IllegalStateException(format("job '%s' has no schedule: call cron first", name));
     }
     handle.claim(format("job '%s'", name));
-    Context context = Contexts.longLived(owner.vertx());
+    Context context = Callers.forHandlers(owner.vertx());
     StopSequence stop = StopSequence.of(owner.vertx());
     JobRunner.Task onContext =
         new JobRunner.Task() {
@@ -249,14 +248,11 @@ final class JobImpl implements ScheduledJob {
 
   /** A node with a session knows the format version, and has sent the first claims of its jobs. */
   private <T> Future<T> whenReady(Function<CoordinationClient, Future<T>> call) {
-    return owner
-        .host()
-        .call(
-            owner.vertx(),
-            name.length(),
-            client ->
-                client.sessionId() != 0
-                    ? call.apply(client)
-                    : client.whenReady().compose(ready -> call.apply(client)));
+    return owner.call(
+        name.length(),
+        client ->
+            client.sessionId() != 0
+                ? call.apply(client)
+                : client.whenReady().compose(ready -> call.apply(client)));
   }
 }

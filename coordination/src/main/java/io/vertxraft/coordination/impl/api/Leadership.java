@@ -11,7 +11,6 @@ import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.host.Callers;
-import io.vertxraft.impl.context.Contexts;
 
 /** Runs the terms of a campaign on a context of the application. */
 abstract class Leadership implements Campaign.Candidate {
@@ -81,7 +80,7 @@ abstract class Leadership implements Campaign.Candidate {
   /** Starts the campaign, for the caller's context. */
   final Future<Void> offer() {
     handle.claim(format("%s '%s'", kind.word(), name));
-    context = Contexts.longLived(owner.vertx());
+    context = Callers.forHandlers(owner.vertx());
     return Callers.bind(
         owner.vertx(),
         handle.start(

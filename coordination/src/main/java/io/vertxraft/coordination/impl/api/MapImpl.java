@@ -245,6 +245,6 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
   private Future<Reply> submit(Op.Data op, boolean ephemeral, long bytes) {
     return guard == null
         ? owner.submit(WriteGuard.unguarded(op, ephemeral), bytes)
-        : owner.host().call(owner.vertx(), bytes, client -> guard.submit(client, op, ephemeral));
+        : owner.call(bytes, client -> guard.submit(client, op, ephemeral));
   }
 }

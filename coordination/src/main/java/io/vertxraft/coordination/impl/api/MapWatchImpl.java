@@ -16,8 +16,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.coordination.impl.host.Callers;
-import io.vertxraft.impl.context.ContextExecutor;
-import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.context.ReadStreamHandlers;
 import io.vertxraft.runtime.context.SerialLoop;
@@ -60,8 +59,7 @@ final class MapWatchImpl<K, V> implements MapWatch<K, V>, MapWatcher.Sink {
     this.map = map;
     this.name = name;
     this.prefix = prefix;
-    this.loop =
-        new SerialLoop(new ContextExecutor(Contexts.longLived(owner.vertx())), this::deliver);
+    this.loop = new SerialLoop(CallbackThreads.inOrder(owner.vertx()), this::deliver);
     this.handlers = new ReadStreamHandlers<>(loop::request);
     this.handle = new ActivityHandle(owner);
     handle.claim("the watch");

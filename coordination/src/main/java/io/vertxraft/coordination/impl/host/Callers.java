@@ -6,40 +6,71 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.Deployments;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Runs application code, and completes the application's futures, on its own contexts. */
 public final class Callers {
+  private static final Object THREADS_KEY = new Object();
+
   private Callers() {}
 
-  /** Returns a promise whose listeners run on a context. */
-  public static <T> Promise<T> promise(Context context) {
-    return ((ContextInternal) context).promise();
+  /** Returns the caller's context, as one of {@code vertx}; null if it has none. */
+  public static Context contextOrNull(Vertx vertx) {
+    return Vertx.currentContext() == null ? null : vertx.getOrCreateContext();
   }
 
-  /** Returns the outcome of a future on the caller's context, or on a new one of {@code vertx}. */
+  /** Returns a promise whose listeners run on a context, or anywhere for null. */
+  static <T> Promise<T> promise(Context context) {
+    return context == null ? Promise.promise() : ((ContextInternal) context).promise();
+  }
+
+  /** Returns the outcome of a future on the caller's context, or on the {@link CallbackThreads}. */
   public static <T> Future<T> bind(Vertx vertx, Future<T> future) {
-    Promise<T> bound = promise(vertx.getOrCreateContext());
+    Context caller = contextOrNull(vertx);
+    if (caller == null) {
+      return CallbackThreads.forCaller(future);
+    }
+    Promise<T> bound = promise(caller);
     future.onComplete((result, cause) -> CallerFutures.complete(bound, result, cause));
     return bound.future();
   }
 
-  /** Runs an action on a context. The result is bound to no context, and fails if it throws. */
+  /**
+   * Returns the context for the caller's jobs and election handlers. A caller without one gets a
+   * new context, for which {@link #run} uses the {@link CallbackThreads}.
+   */
+  public static Context forHandlers(Vertx vertx) {
+    Context context = Contexts.longLived(vertx);
+    if (Vertx.currentContext() == null) {
+      context.put(THREADS_KEY, CallbackThreads.executor());
+    }
+    return context;
+  }
+
+  /** Runs an action with a context. The result is bound to no context, and fails if it throws. */
   public static <T> Future<Void> run(Context context, Callable<Future<T>> action) {
     Promise<Void> done = Promise.promise();
+    Executor threads = context.get(THREADS_KEY);
     try {
-      context.runOnContext(
-          ignored -> CallerFutures.guarded(action).<Void>mapEmpty().onComplete(done));
+      if (threads != null) {
+        threads.execute(() -> call(context, action).<Void>mapEmpty().onComplete(done));
+      } else {
+        context.runOnContext(
+            ignored -> CallerFutures.guarded(action).<Void>mapEmpty().onComplete(done));
+      }
     } catch (RejectedExecutionException e) {
       done.fail(e);
     }
     return done.future();
   }
 
-  /** Calls an action at once, on a context {@linkplain #forTask for a task} of the caller's. */
+  /** Calls an action at once, on this thread, with a context as the current one. */
   static <T> Future<T> call(Context task, Callable<Future<T>> action) {
     ContextInternal previous = ((ContextInternal) task).beginDispatch();
     try {

@@ -240,14 +240,10 @@ public final class CoordinationHost {
    * Runs an application's call on the client's context, unless too many are pending.
    *
    * @param bytes the size of the call's keys and values
-   * @return completes on the caller's context, or on a context of {@code application}
+   * @param caller the context on which the result completes; null for the client's
    */
   public <T> Future<T> call(
-      Vertx application, long bytes, Function<CoordinationClient, Future<T>> action) {
-    return call(application.getOrCreateContext(), bytes, action);
-  }
-
-  <T> Future<T> call(Context caller, long bytes, Function<CoordinationClient, Future<T>> action) {
+      Context caller, long bytes, Function<CoordinationClient, Future<T>> action) {
     Promise<T> promise = Callers.promise(caller);
     int others = calls.getAndIncrement();
     long otherBytes = callBytes.getAndAdd(bytes);

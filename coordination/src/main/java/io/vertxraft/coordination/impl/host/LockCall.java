@@ -27,7 +27,10 @@ public final class LockCall implements LockHolder {
   private static final Set<Context> LATE_ACTIONS = ConcurrentHashMap.newKeySet();
 
   private final CoordinationHost host;
+
+  /** Null for a caller without a context. */
   private final Context caller;
+
   private final String name;
 
   /** Completes with the call of {@code withLock}; null for a lock without an action. */
@@ -39,9 +42,9 @@ public final class LockCall implements LockHolder {
   /** Confined to the client's context. */
   private LockRequest request;
 
-  private LockCall(CoordinationHost host, Vertx application, String name, Future<?> action) {
+  private LockCall(CoordinationHost host, Context caller, String name, Future<?> action) {
     this.host = host;
-    this.caller = application.getOrCreateContext();
+    this.caller = caller;
     this.name = name;
     this.action = action;
   }
@@ -53,12 +56,12 @@ public final class LockCall implements LockHolder {
    */
   public static Future<Grant> acquire(
       CoordinationHost host,
-      Vertx application,
+      Context caller,
       String name,
       long timeoutMs,
       long lockDelayMs,
       Future<?> action) {
-    return new LockCall(host, application, name, action).start(timeoutMs, lockDelayMs);
+    return new LockCall(host, caller, name, action).start(timeoutMs, lockDelayMs);
   }
 
   /**
@@ -77,7 +80,7 @@ public final class LockCall implements LockHolder {
 
   @Override
   public boolean isNested() {
-    return LATE_ACTIONS.contains(caller);
+    return caller != null && LATE_ACTIONS.contains(caller);
   }
 
   @Override
@@ -87,19 +90,22 @@ public final class LockCall implements LockHolder {
 
   @Override
   public Future<?> delivered() {
-    return action == null
-        ? Future.succeededFuture()
+    if (action == null) {
+      return Future.succeededFuture();
+    }
+    return caller == null
+        ? host.adopt(action)
         : host.adopt(action.compose(ended -> Callers.run(caller, Future::<Void>succeededFuture)));
   }
 
   @Override
   public String deploymentId() {
-    return caller.deploymentID();
+    return caller == null ? null : caller.deploymentID();
   }
 
   @Override
   public boolean isDeployed() {
-    return caller.deploymentID() != null && !Deployments.isUndeploying(caller);
+    return deploymentId() != null && !Deployments.isUndeploying(caller);
   }
 
   private Future<Grant> start(long timeoutMs, long lockDelayMs) {
