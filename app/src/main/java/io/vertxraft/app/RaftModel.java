@@ -211,9 +211,9 @@ public interface RaftModel<S> {
    * Otherwise rows keep them, so that an earlier release can return. Keep the declaration in later
    * releases.
    *
-   * <p>From the first write that this release leads, it deletes the values in the background, and a
-   * release that has the component again finds it unset. Pending timers and the writes of earlier
-   * releases may still hold a value, which is ignored.
+   * <p>From the first write that this release leads, it deletes the values in the background. Once
+   * that has ended, a release that has the component again finds it unset. Pending timers and the
+   * writes of earlier releases may still hold a value, which is ignored.
    *
    * @param owner the record that had the component. For the state's own class, the component is a
    *     container, whose rows are deleted at once

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.Registered.Kind;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -136,6 +141,83 @@ class CallersTest {
 
     assertThat(leader.state().users().get("ada")).isEqualTo(new New.User("Bergen", true, "set"));
     assertThat(leader.dropped()).isNull();
+  }
+
+  @Test
+  void aHandlerThatHasReadTheRowCanUnsetAMissingComponent() {
+    RaftModel<New.State> demoting =
+        RaftModel.transactional(New.State.class)
+            .writeVoid(
+                "save",
+                New.Save.class,
+                (s, w, ctx) -> {
+                  s.users()
+                      .update("ada", old -> new New.User(w.user().city(), false, old.nickName()));
+                  s.users().get("bob");
+                  s.users().put("bob", w.user());
+                });
+    Leader<New.State> before = withAda(New.model(STANDARD));
+    before.apply(New.model(STANDARD), new New.Save("bob", ADA));
+    Leader<New.State> leader = before.then(demoting);
+
+    leader.apply(Old.model(STANDARD), MOVE);
+
+    assertThat(leader.state().users().values())
+        .containsExactly(new New.User("Bergen", false, "ada"), new New.User("Bergen", true, "ada"));
+    assertThat(leader.dropped()).contains("User.isAdmin in 1 call");
+  }
+
+  @JsonDeserialize(builder = Built.Builder.class)
+  record Built(String city, String nick, @JsonIgnore String hash) {
+    static final class Builder {
+      private String city;
+      private String nick;
+      private String hash;
+
+      Builder withCity(String value) {
+        city = value;
+        return this;
+      }
+
+      Builder withNick(String value) {
+        nick = value;
+        return this;
+      }
+
+      @JsonIgnore
+      Builder withHash(String value) {
+        hash = value;
+        return this;
+      }
+
+      Built build() {
+        return new Built(city, nick, hash);
+      }
+    }
+  }
+
+  @Test
+  void aClassWithABuilderKeepsThemToo() {
+    record State(StateMap<String, Built> users) {}
+    record Save(String id, Built user) implements Write<Void> {}
+    RaftModel<State> model =
+        RaftModel.transactional(State.class)
+            .writeVoid("save", Save.class, (s, w, ctx) -> s.users().put(w.id(), w.user()));
+    Leader<State> leader = new Leader<>(model);
+    leader.apply(model, new Save("ada", new Built("Oslo", "ada", "hash")));
+
+    leader.apply(Old.model(STANDARD), MOVE);
+
+    assertThat(leader.state().users().get("ada")).isEqualTo(new Built("Bergen", "ada", "hash"));
+  }
+
+  @Test
+  void anEventThatOmitsANullIsReadByAReleaseThatLacksAnotherComponent() {
+    RaftModel<New.State> reader =
+        New.model(including(JsonInclude.Include.NON_NULL)).event("user", New.User.class);
+    Buffer stored = Buffer.buffer("{\"city\":\"Bergen\",\"isAdmin\":false,\"legacy\":\"set\"}");
+
+    assertThat(Model.of(reader).tagged(Kind.EVENT, "user").decode(stored)).isEqualTo(UNSET);
   }
 
   @Test

@@ -55,7 +55,20 @@ class DiscardTest {
   }
 
   @Test
-  void soIsOneThatHasNeverHadTheReplacingMap() {
+  void aReleaseFromBeforeAFinishedRenameDoesNotStart() {
+    Release<LastLines> last = backfilled(1).then(LAST).write(s -> {});
+
+    assertThatThrownBy(() -> last.then(Lines.class))
+        .hasMessageContaining("lack .orders[*][*].credit and add .orders[*][*].bonusPoints");
+    // Without a replacement, one component was removed and another added.
+    first()
+        .then(RaftModel.transactional(LastLines.class).discard(Last.class, "bonusPoints"))
+        .write(s -> {})
+        .then(Lines.class);
+  }
+
+  @Test
+  void aStateThatHasNeverHadTheReplacingMapIsRefused() {
     record Renamed(StateMap<Long, List<Line>> carts) {}
     RaftModel<Renamed> renamed =
         RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders", "carts");

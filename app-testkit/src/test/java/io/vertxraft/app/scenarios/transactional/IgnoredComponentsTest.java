@@ -165,6 +165,22 @@ class IgnoredComponentsTest {
   }
 
   @Test
+  void itsHandlerCanStillUnsetTheValue() {
+    record Revoke(User user) implements Write<Void> {}
+    RaftModel<Users> model =
+        MODEL.writeVoid(
+            "revoke",
+            Revoke.class,
+            (s, w, ctx) -> s.users().put(w.user().name(), new User(w.user().name(), null)));
+    Leader<Users> leader = new Leader<>(model);
+    leader.apply(model, new Save(ADA));
+
+    leader.apply("revoke", "{\"user\":{\"name\":\"ada\"}}");
+
+    assertThat(leader.state().users().get("ada").passwordHash()).isNull();
+  }
+
+  @Test
   void theCallWaitsForTheSwitchFromAManagedModel() {
     TestModel<Users> test =
         TestModel.of(MODEL.version(1).after(saving(RaftModel.managed(Users.class)))).version(0);

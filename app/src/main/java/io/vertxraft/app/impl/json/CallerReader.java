@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.BuilderBasedDeserializer;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
@@ -28,7 +29,7 @@ import java.util.Map;
 final class CallerReader {
   /** Receives the differences. */
   interface Listener {
-    /** Reports a decoded record of a stored class, with its absent components by property name. */
+    /** Reports a record that may be of a stored class, with its absent fields by property name. */
     void absent(Object record, Map<String, String> components);
 
     /** Reports a property that a class lacks. */
@@ -84,8 +85,10 @@ final class CallerReader {
     @Override
     public JsonDeserializer<?> modifyDeserializer(
         DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> standard) {
-      StoredClass stored = classes.get(bean.getBeanClass());
-      if (stored == null || !(standard instanceof BeanDeserializerBase)) {
+      // A builder's description does not name the class that it builds.
+      if (!(standard instanceof BuilderBasedDeserializer
+          || (standard instanceof BeanDeserializerBase
+              && classes.containsKey(bean.getBeanClass())))) {
         return standard;
       }
       Map<String, String> components = new HashMap<>();
@@ -93,7 +96,6 @@ final class CallerReader {
         components.put(
             each.getName(), each.hasField() ? each.getField().getName() : each.getInternalName());
       }
-      components.values().retainAll(stored.components().names());
       return new AbsentComponents(standard, components);
     }
   }

@@ -109,7 +109,8 @@ public final class JsonFormat {
     this.base = byFields(mapper);
     this.inputs =
         mapping(
-            strict(current(base.copy())).addHandler(new UnsetProperties(stored)),
+            strict(current(StoredAnnotations.writingUnset(base.copy(), stored)))
+                .addHandler(new UnsetProperties(stored)),
             new Containers(Use.INPUT));
     this.outputs = mapping(current(base.copy()).registerModule(sortedProperties()), orderedSets());
     this.inputShapes = new Shapes(inputs);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.introspect.Annotated;
@@ -14,7 +15,9 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import io.vertxraft.app.impl.managed.StoredClass;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -24,11 +27,19 @@ import java.util.stream.Collectors;
  */
 @SuppressWarnings("serial")
 final class StoredAnnotations extends AnnotationIntrospectorPair {
+  /** Also has the builder of each class that names one. */
   private final Map<Class<?>, StoredClass> classes;
 
   private StoredAnnotations(AnnotationIntrospector others, Map<Class<?>, StoredClass> classes) {
     super(others, nopInstance());
-    this.classes = classes;
+    this.classes = new HashMap<>(classes);
+    classes.forEach(
+        (type, stored) -> {
+          JsonDeserialize declared = type.getAnnotation(JsonDeserialize.class);
+          if (declared != null && declared.builder() != Void.class) {
+            this.classes.put(declared.builder(), stored);
+          }
+        });
   }
 
   /** Changes a mapper that has not been used yet, and returns it. */
@@ -63,11 +74,12 @@ final class StoredAnnotations extends AnnotationIntrospectorPair {
     if (stored == null) {
       return false;
     }
+    // Kotlin appends "-hash" for a value class, and "$module" to an internal method.
     String name = annotated.getName();
     return annotated instanceof AnnotatedParameter
         || stored.components().names().contains(name)
         || (annotated instanceof AnnotatedMethod
-            && stored.has(name.replaceFirst("^(get|set|is)", "")));
+            && stored.has(name.replaceAll("^(get|set|is|with)|[-$].*", "")));
   }
 
   @Override
@@ -88,10 +100,24 @@ final class StoredAnnotations extends AnnotationIntrospectorPair {
         annotated instanceof AnnotatedClass ? classes.get(annotated.getRawType()) : null);
   }
 
-  /** An omitted null could not be told from a component that the caller's class lacks. */
-  @Override
-  public JsonInclude.Value findPropertyInclusion(Annotated member) {
-    JsonInclude.Value declared = super.findPropertyInclusion(member);
-    return isComponent(member) ? declared.withValueInclusion(JsonInclude.Include.ALWAYS) : declared;
+  /**
+   * Makes a mapper of writes include unset components too, and returns it. An omitted one could not
+   * be told from a component that the caller's class lacks.
+   */
+  static ObjectMapper writingUnset(ObjectMapper mapper, Map<Class<?>, StoredClass> classes) {
+    StoredAnnotations stored = new StoredAnnotations(nopInstance(), classes);
+    AnnotationIntrospector always =
+        new NopAnnotationIntrospector() {
+          @Override
+          public JsonInclude.Value findPropertyInclusion(Annotated member) {
+            return stored.isComponent(member)
+                ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.ALWAYS)
+                : JsonInclude.Value.empty();
+          }
+        };
+    return classes.isEmpty()
+        ? mapper
+        : mapper.setConfig(
+            mapper.getSerializationConfig().withInsertedAnnotationIntrospector(always));
   }
 }

@@ -107,25 +107,29 @@ public final class StoredJson {
   private final class Differences implements CallerReader.Listener {
     final CallerClasses caller = new CallerClasses();
     final Map<Class<?>, Set<String>> missing = new HashMap<>();
-    private final boolean areAllWritten;
+    private final Map<Class<?>, Set<String>> ignoredByCaller = new HashMap<>();
+    private final JsonFormat ofCaller;
 
     Differences(boolean areAllWritten) {
-      this.areAllWritten = areAllWritten;
+      this.ofCaller = areAllWritten ? format : ordinary;
     }
 
     /** A property that the caller's mapper would omit for its value is no sign of another class. */
     @Override
     public void absent(Object record, Map<String, String> components) {
-      Set<String> known = missing.getOrDefault(record.getClass(), Set.of());
-      if (known.containsAll(components.values())) {
+      StoredClass stored = formats.stored(record.getClass());
+      if (stored == null) {
         return;
       }
-      JsonFormat ofCaller = areAllWritten ? format : ordinary;
+      components.values().retainAll(stored.components().names());
+      components.values().removeAll(missing.getOrDefault(record.getClass(), Set.of()));
+      if (components.isEmpty()) {
+        return;
+      }
       JsonNode expected = ofCaller.mapper(true).valueToTree(record);
-      Set<String> neverWritten = formats.ignored(ofCaller, record.getClass());
       components.forEach(
           (property, component) -> {
-            if (expected.has(property) || neverWritten.contains(component)) {
+            if (expected.has(property) || neverWritten(record).contains(component)) {
               missing.computeIfAbsent(record.getClass(), key -> new HashSet<>()).add(component);
             }
           });
@@ -139,11 +143,17 @@ public final class StoredJson {
       }
     }
 
+    private Set<String> neverWritten(Object record) {
+      return ignoredByCaller.computeIfAbsent(
+          record.getClass(), type -> formats.ignored(ofCaller, type));
+    }
+
     void addMissing(Object record) {
       for (String name : missing.getOrDefault(record.getClass(), Set.of())) {
         Components components = formats.stored(record.getClass()).components();
-        caller.addMissing(
-            record.getClass(), name, components.get(record, components.names().indexOf(name)));
+        Object value = components.get(record, components.names().indexOf(name));
+        boolean isInClass = !neverWritten(record).contains(name);
+        caller.addMissing(record, name, value, isInClass);
       }
     }
   }

@@ -1,7 +1,9 @@
 package io.vertxraft.app.impl.managed;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -16,12 +18,23 @@ public final class CallerClasses {
   /** The values that the decoded records have received in place of each missing component. */
   private final Map<Component, Set<Object>> missing = new HashMap<>();
 
+  private final Set<Component> missingInClass = new HashSet<>();
+  private final Set<Object> records = Collections.newSetFromMap(new IdentityHashMap<>(2));
   private final Set<Class<?>> withFurther = new HashSet<>();
   private final Set<String> furtherNames = new HashSet<>();
 
-  /** Records that the caller's class lacks a component, which was decoded as the given value. */
-  public void addMissing(Class<?> owner, String component, Object decoded) {
-    missing.computeIfAbsent(new Component(owner, component), key -> new HashSet<>()).add(decoded);
+  /**
+   * Records that a record of the write lacks a component, which was decoded as the given value.
+   *
+   * @param isInClass whether the caller's class lacks it, instead of only never sending it
+   */
+  public void addMissing(Object record, String component, Object decoded, boolean isInClass) {
+    Component key = new Component(record.getClass(), component);
+    missing.computeIfAbsent(key, first -> new HashSet<>()).add(decoded);
+    records.add(record);
+    if (isInClass) {
+      missingInClass.add(key);
+    }
   }
 
   /** Records that the caller's class has a property that the decoder has ignored. */
@@ -44,9 +57,17 @@ public final class CallerClasses {
     return lacksAny() && missing.containsKey(new Component(owner.type(), component));
   }
 
-  /** Returns whether a value is the default that a constructor has given a missing component. */
-  boolean isDefault(RecordType owner, String component, Object value) {
-    return missing.get(new Component(owner.type(), component)).contains(value);
+  /**
+   * Returns whether a component of a built record is unset only because the caller lacks it. That
+   * holds for a record of the write. Any other may be a copy of one, unless the handler has read
+   * the row: it has then seen the stored value, and decides on it.
+   */
+  boolean leavesUnset(RecordType owner, Object record, String component, boolean isRowRead) {
+    Component key = new Component(owner.type(), component);
+    Object value = owner.get(record, component);
+    return missing.containsKey(key)
+        && (records.contains(record) || (!isRowRead && missingInClass.contains(key)))
+        && (owner.typeOf(component).isAbsent(value) || missing.get(key).contains(value));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
 import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
 import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
 import io.vertxraft.app.impl.managed.CollectionTypes.Written;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -35,6 +36,11 @@ final class RowMerge {
   private final ReplacedEntries replacedEntries;
   private final DroppedValues dropped;
 
+  private final Set<Map.Entry<Rows, ByteBuffer>> readRows = new HashSet<>();
+
+  /** Whether the handler has read the row that is being stored. */
+  private boolean isRowRead;
+
   /** Fails the call when it ends, because a handler might catch an exception. */
   private String conflict;
 
@@ -47,12 +53,14 @@ final class RowMerge {
   /** Decodes a row for the handler. */
   Object read(Rows rows, byte[] key, byte[] row) {
     dropped.noteRow(rows, key, row);
+    readRows.add(Map.entry(rows, ByteBuffer.wrap(key)));
     return origins.decode(rows.container().valueType(), row);
   }
 
   /** Returns the bytes of a valid value; {@code current} is the row that it replaces, or null. */
   byte[] store(Rows rows, byte[] key, byte[] current, Object value) {
     dropped.noteRow(rows, key, current);
+    isRowRead = readRows.contains(Map.entry(rows, ByteBuffer.wrap(key)));
     JsonText out = new JsonText();
     write(rows.container().valueType(), value, Json.of(current), out);
     return out.toBytes();
@@ -115,7 +123,7 @@ final class RowMerge {
         continue;
       }
       Object value = type.get(record, name);
-      if (isBuilt && stored != null && isLeftUnset(type, name, value)) {
+      if (isBuilt && stored != null && caller.leavesUnset(type, record, name, isRowRead)) {
         String kept = ComponentFilter.WITHOUT_DISCARDED.apply(known, stored).text();
         out.next().quote(name).append(":").append(kept);
       } else if (!known.isAbsent(value)) {
@@ -124,12 +132,6 @@ final class RowMerge {
       }
     }
     out.close("}");
-  }
-
-  /** Returns whether the caller lacks a component, and the handler has not set it either. */
-  private boolean isLeftUnset(RecordType type, String name, Object value) {
-    return caller.lacks(type, name)
-        && (type.typeOf(name).isAbsent(value) || caller.isDefault(type, name, value));
   }
 
   private static String mayUnset(RecordType type, String component) {

@@ -43,10 +43,16 @@ public final class StoredTypes {
             undeclared.put(path.text(), each.kind());
           }
         });
-    // The release before a discard then does not seem to add the component.
-    schema.discards().keySet().stream()
-        .filter(path -> !stored.containsKey(path))
-        .forEach(path -> undeclared.put(path.text(), StoredKind.DISCARDED.text()));
+    schema
+        .discards()
+        .forEach(
+            (path, replacement) -> {
+              // The release before a discard then does not seem to add the component.
+              declareDiscarded(path);
+              if (replacement != null) {
+                declareDiscarded(path.replacedBy(replacement));
+              }
+            });
     schema
         .paths()
         .forEach(
@@ -55,6 +61,12 @@ public final class StoredTypes {
                 undeclared.put(path.text(), own);
               }
             });
+  }
+
+  private void declareDiscarded(TypePath path) {
+    if (!stored.containsKey(path)) {
+      undeclared.put(path.text(), StoredKind.DISCARDED.text());
+    }
   }
 
   private static SortedMap<TypePath, StoredKind> parse(Map<String, String> kinds) {
@@ -170,7 +182,8 @@ public final class StoredTypes {
       return null;
     }
     return schema.paths().keySet().stream()
-        .filter(added -> added.isBeside(lacked) && !stored.containsKey(added))
+        .filter(added -> added.isBeside(lacked))
+        .filter(added -> !stored.containsKey(added) || stored.containsKey(added.replacedBy(lacked)))
         .findFirst()
         .map(
             added ->

@@ -39,6 +39,11 @@ record TypePath(String text, String container, String owner) implements Comparab
     return owner != null && owner.equals(other.owner);
   }
 
+  /** Returns the path whose presence records that a component beside this one has replaced it. */
+  TypePath replacedBy(TypePath other) {
+    return parse(text + "=(" + other.text.substring(other.owner.length() + 1) + ")");
+  }
+
   /** Returns whether this is the other path, or continues it. */
   boolean isWithin(TypePath other) {
     return text.startsWith(other.text) && (equals(other) || beginsStep(text, other.text.length()));

@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.model;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.managed.DiscardedValues;
 import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.logging.Logs;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,6 +13,8 @@ import java.util.TreeMap;
  * its first call on deletes the values that it discards. Confined to the state machine's context.
  */
 final class Declarations {
+  private static final System.Logger LOG = Logs.of(Declarations.class);
+
   /** Every transport carries such an entry. */
   private static final int DECLARATION_BYTES = 16 * 1024;
 
@@ -57,6 +60,10 @@ final class Declarations {
     if (!deletes) {
       declareSome(new TreeMap<>(rows.types().undeclared()), out);
     } else if (discarded.isDone()) {
+      LOG.log(
+          System.Logger.Level.INFO,
+          "the discarded values are deleted: {0}",
+          deleted.keySet().toString());
       declareSome(deleted, out);
     } else {
       discarded.deleteSome(out, entryBytesMax);
