@@ -30,7 +30,6 @@ import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
-import io.vertxraft.impl.stream.RelayedStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -221,7 +220,7 @@ public final class ModelClient implements RemoteApp {
             after -> client.watch(new EventQuery(after, tags).toBuffer(), 1),
             data -> EventLog.decode(model, type, data));
     return Vertx.currentContext() == null
-        ? new RelayedStream<>(events, CallbackThreads.executor())
+        ? new RelayedStream<>(events, CallbackThreads.inOrder(vertx))
         : events;
   }
 
