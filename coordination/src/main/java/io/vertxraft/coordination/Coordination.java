@@ -26,8 +26,9 @@ import java.util.function.Supplier;
  * timeout} without contact. A lost session is replaced automatically.
  *
  * <p>All methods are thread-safe. Futures complete on the caller's context; for a caller without
- * one, its callbacks, watches, jobs and election handlers run on threads of the library, and may
- * block. Futures fail with a {@link CoordinationException}. Calls may be made at once; they wait
+ * one, its callbacks and watches run on threads of the library, and may block. Each of its jobs and
+ * elections gets a context on those threads, whose handlers run one at a time and may call {@code
+ * await}. Futures fail with a {@link CoordinationException}. Calls may be made at once; they wait
  * for the connection. An instance, election, singleton, job or watch that a verticle creates is
  * closed with that verticle.
  */

@@ -2,6 +2,7 @@ package io.vertxraft.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -10,6 +11,7 @@ import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -71,13 +73,50 @@ class CallbackThreadsTest {
   }
 
   @Test
+  void aRevocationWaitsForATimerThatTheElectedHandlerHasStarted() {
+    Promise<Void> ticking = Promise.promise();
+    Semaphore mayEnd = new Semaphore(0);
+    List<String> steps = new CopyOnWriteArrayList<>();
+    Election election =
+        coordination
+            .election("e")
+            .onElected(
+                term ->
+                    vertx.setTimer(
+                        1,
+                        timer -> {
+                          ticking.complete();
+                          mayEnd.acquireUninterruptibly();
+                          steps.add("tick on an event loop: " + Context.isOnEventLoopThread());
+                        }))
+            .onRevoked(() -> steps.add("revoked"));
+    result(election.campaign());
+    result(ticking.future());
+
+    Future<Void> resigned = election.resign();
+    block();
+    block();
+    mayEnd.release();
+
+    result(resigned);
+    assertThat(steps).containsExactly("tick on an event loop: false", "revoked");
+  }
+
+  @Test
   void aJobWhichCanStillCancelItselfAndAnElectionHandler() {
     Promise<Long> elected = Promise.promise();
     Promise<Void> cancelled = Promise.promise();
     ScheduledJob job = coordination.job("j").cron("0 0 1 1 *", "UTC");
 
     result(coordination.election("e").onElected(term -> elected.tryComplete(block())).campaign());
-    result(job.run(run -> vertx.timer(block()).compose(t -> job.cancel()).andThen(cancelled)));
+    result(
+        job.run(
+            run ->
+                vertx
+                    .timer(block())
+                    .map(t -> block())
+                    .compose(n -> job.cancel())
+                    .andThen(cancelled)));
     result(job.runNow());
 
     assertThat(result(elected.future())).isPositive();

@@ -48,11 +48,15 @@ public final class EarlierPath {
    */
   public static void requireUnused(String option, String url, Path path, String earlierText) {
     if (holdsData(earlierText)) {
+      String remedy =
+          holdsData(path.toString())
+              ? "both hold data: give the one to use as a plain path, and move the other away"
+              : "move the data to the first path, or give the second path instead";
       throw new IllegalArgumentException(
           format(
               "%s is '%s', which means '%s', but an earlier release read it as '%s', which holds"
-                  + " data: move the data to the first path, or give the second path instead",
-              option, url, path.toAbsolutePath(), Path.of(earlierText).toAbsolutePath()));
+                  + " data: %s",
+              option, url, path.toAbsolutePath(), Path.of(earlierText).toAbsolutePath(), remedy));
     }
   }
 

@@ -9,11 +9,13 @@ import java.lang.System.Logger;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs the callbacks of callers without a Vert.x context, which would otherwise run on an event
@@ -21,15 +23,23 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>Invariant: while a task waits, one thread is on its way to the queue. A callback may therefore
  * block on another one, while a burst of short ones needs only a few threads.
+ *
+ * <p>The threads are no daemons, so that the JVM does not exit within a callback.
  */
 public final class CallbackThreads {
   private static final Logger LOG = Logs.of(CallbackThreads.class);
-  private static final long IDLE_SECONDS = 5;
+  private static final long IDLE_SECONDS = 1;
+
+  /** Beyond so many busy threads, another one joins only if the queue has stalled. */
+  private static final int EAGER_THREADS = 128;
+
+  private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final Queue<Runnable> TASKS = new ConcurrentLinkedQueue<>();
   private static final AtomicBoolean IS_THREAD_COMING = new AtomicBoolean();
   private static final AtomicInteger CREATED = new AtomicInteger();
-  private static final Executor THREADS =
+  private static final AtomicInteger BUSY = new AtomicInteger();
+  private static final ExecutorService THREADS =
       new ThreadPoolExecutor(
           0,
           Integer.MAX_VALUE,
@@ -56,7 +66,7 @@ public final class CallbackThreads {
   }
 
   /** Returns an executor whose tasks have the calling thread's class loader, and no order. */
-  public static Executor executor() {
+  private static Executor executor() {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     return task -> {
       TASKS.add(() -> run(task, loader));
@@ -68,6 +78,18 @@ public final class CallbackThreads {
   public static Executor inOrder(Vertx vertx) {
     Context caller = Vertx.currentContext() == null ? null : Contexts.longLived(vertx);
     return caller == null ? new Ordered(executor()) : new ContextExecutor(caller);
+  }
+
+  /**
+   * Returns the caller's context without its request. A caller without one gets a new context on
+   * these threads, which like any other runs one handler at a time, timers included. A handler may
+   * call {@code await}, as on a virtual thread.
+   */
+  public static Context contextOfHandlers(Vertx vertx) {
+    if (Vertx.currentContext() != null) {
+      return Contexts.longLived(vertx);
+    }
+    return Contexts.newWorker(vertx, THREADS);
   }
 
   private static void callThread() {
@@ -82,11 +104,17 @@ public final class CallbackThreads {
   }
 
   private static void work() {
+    Runnable first = null;
+    while (BUSY.get() >= EAGER_THREADS && first != (first = TASKS.peek())) {
+      LockSupport.parkNanos(STALL_NANOS);
+    }
+    BUSY.incrementAndGet();
     IS_THREAD_COMING.set(false);
     for (Runnable task; (task = TASKS.poll()) != null; ) {
       callThread();
       task.run();
     }
+    BUSY.decrementAndGet();
   }
 
   private static void run(Runnable task, ClassLoader loader) {
@@ -105,7 +133,7 @@ public final class CallbackThreads {
   private static Thread newThread(Runnable work) {
     String name = "vertx-raft-callback-" + CREATED.incrementAndGet();
     Thread thread = new Thread(null, work, name, 0, false);
-    thread.setDaemon(true);
+    thread.setDaemon(false);
     return thread;
   }
 

@@ -1,12 +1,15 @@
 package io.vertxraft.impl.context;
 
 import io.vertx.core.Context;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.WorkerPool;
 import io.vertxraft.spi.RaftScheduler;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -44,6 +47,15 @@ public final class Contexts {
     } catch (RejectedExecutionException closed) {
       task.run();
     }
+  }
+
+  /** Creates a worker context on threads that do not belong to Vert.x. */
+  static Context newWorker(Vertx vertx, ExecutorService threads) {
+    return ((VertxInternal) vertx)
+        .contextBuilder()
+        .withThreadingModel(ThreadingModel.WORKER)
+        .withWorkerPool(new WorkerPool(threads, null))
+        .build();
   }
 
   /** Finds a file as Vert.x does, which also searches the class path. Blocks. */

@@ -26,6 +26,7 @@ import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.coordination.impl.host.Callers;
+import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.StopSequence;
 import java.time.Instant;
 import java.util.List;
@@ -170,7 +171,7 @@ final class JobImpl implements ScheduledJob {
       throw new IllegalStateException(format("job '%s' has no schedule: call cron first", name));
     }
     handle.claim(format("job '%s'", name));
-    Context context = Callers.forHandlers(owner.vertx());
+    Context context = CallbackThreads.contextOfHandlers(owner.vertx());
     StopSequence stop = StopSequence.of(owner.vertx());
     JobRunner.Task onContext =
         new JobRunner.Task() {

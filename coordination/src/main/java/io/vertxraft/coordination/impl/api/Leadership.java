@@ -11,6 +11,7 @@ import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.host.Callers;
+import io.vertxraft.impl.context.CallbackThreads;
 
 /** Runs the terms of a campaign on a context of the application. */
 abstract class Leadership implements Campaign.Candidate {
@@ -80,7 +81,7 @@ abstract class Leadership implements Campaign.Candidate {
   /** Starts the campaign, for the caller's context. */
   final Future<Void> offer() {
     handle.claim(format("%s '%s'", kind.word(), name));
-    context = Callers.forHandlers(owner.vertx());
+    context = CallbackThreads.contextOfHandlers(owner.vertx());
     return Callers.bind(
         owner.vertx(),
         handle.start(

@@ -8,16 +8,12 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
-import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.Deployments;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Runs application code, and completes the application's futures, on its own contexts. */
 public final class Callers {
-  private static final Object THREADS_KEY = new Object();
-
   private Callers() {}
 
   /** Returns the caller's context, as one of {@code vertx}; null if it has none. */
@@ -41,29 +37,12 @@ public final class Callers {
     return bound.future();
   }
 
-  /**
-   * Returns the context for the caller's jobs and election handlers. A caller without one gets a
-   * new context, for which {@link #run} uses the {@link CallbackThreads}.
-   */
-  public static Context forHandlers(Vertx vertx) {
-    Context context = Contexts.longLived(vertx);
-    if (Vertx.currentContext() == null) {
-      context.put(THREADS_KEY, CallbackThreads.executor());
-    }
-    return context;
-  }
-
-  /** Runs an action with a context. The result is bound to no context, and fails if it throws. */
+  /** Runs an action on a context. The result is bound to no context, and fails if it throws. */
   public static <T> Future<Void> run(Context context, Callable<Future<T>> action) {
     Promise<Void> done = Promise.promise();
-    Executor threads = context.get(THREADS_KEY);
     try {
-      if (threads != null) {
-        threads.execute(() -> call(context, action).<Void>mapEmpty().onComplete(done));
-      } else {
-        context.runOnContext(
-            ignored -> CallerFutures.guarded(action).<Void>mapEmpty().onComplete(done));
-      }
+      context.runOnContext(
+          ignored -> CallerFutures.guarded(action).<Void>mapEmpty().onComplete(done));
     } catch (RejectedExecutionException e) {
       done.fail(e);
     }

@@ -11,6 +11,7 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.client.LockHolder;
 import io.vertxraft.coordination.impl.client.LockRequest;
+import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Deployments;
@@ -73,7 +74,9 @@ public final class LockCall implements LockHolder {
     if (!host.client().isWithdrawn()) {
       return CallerFutures.guarded(action);
     }
-    Context own = Callers.forTask(application.getOrCreateContext());
+    Context caller = Callers.contextOrNull(application);
+    Context own =
+        Callers.forTask(caller == null ? CallbackThreads.contextOfHandlers(application) : caller);
     LATE_ACTIONS.add(own);
     return Callers.call(own, action).andThen(done -> LATE_ACTIONS.remove(own));
   }
