@@ -11,6 +11,7 @@ import io.vertxraft.compatibility.Parcels.Describe;
 import io.vertxraft.compatibility.Parcels.Move;
 import io.vertxraft.compatibility.Parcels.Post;
 import io.vertxraft.compatibility.Parcels.Second;
+import io.vertxraft.compatibility.Parcels.Third;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +63,7 @@ class EarlierTransactionalStateTest {
       throws Exception {
     cluster.open(release.file(cluster.file("members.zip")), directory);
     cluster.assertContent(release);
+    cluster.deploy(Third.MODEL, Cluster.INITIAL_MEMBERS);
 
     for (String id : List.of("snapshot-later", "log-later")) {
       assertThat(result(cluster.apps.get("n2").apply(new Move(id, "Chur"), patient))).isEqualTo(2);
@@ -69,7 +71,7 @@ class EarlierTransactionalStateTest {
     cluster.snapshot();
     cluster.deploy(Second.MODEL, Cluster.INITIAL_MEMBERS);
 
-    // A row loses a discarded component when it is next written.
+    // The leader has also deleted the discarded values of the rows that no call has written.
     assertThat(describe())
         .containsExactly(
             "parcel first-kept bonus 0 null",
@@ -78,7 +80,7 @@ class EarlierTransactionalStateTest {
             "parcel log-session bonus 0 null",
             "parcel snapshot-later bonus 0 €",
             "parcel snapshot-moved bonus 0 €",
-            "parcel snapshot-session bonus 3 €",
+            "parcel snapshot-session bonus 0 €",
             "label log-fired Zürich",
             "label log-gone Zürich",
             "label log-later Zürich",

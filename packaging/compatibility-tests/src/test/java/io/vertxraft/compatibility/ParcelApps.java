@@ -33,7 +33,7 @@ final class ParcelApps extends Applications {
   private final Map<String, RaftModel<?>> deployed = new HashMap<>();
 
   ParcelApps() {
-    super("transactional/", Third.MODEL);
+    super("transactional/", Third.KEEPING);
   }
 
   @Override

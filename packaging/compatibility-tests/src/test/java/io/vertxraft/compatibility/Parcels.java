@@ -138,12 +138,9 @@ final class Parcels {
 
     record Parcel(Content content, long session, long timer, Tracking tracking) {}
 
-    static final RaftModel<Third> MODEL =
+    /** Discards no component, so that its leader leaves recorded rows as they are. */
+    static final RaftModel<Third> KEEPING =
         RaftModel.transactional(Third.class)
-            .discard(Parcel.class, "points")
-            .discard(Parcel.class, "stamp")
-            .discard(Parcel.class, "bonus")
-            .discard(Parcel.class, "seal")
             .discard(Third.class, "coupons")
             .discard(Third.class, "vouchers")
             .write("post", Post.class, Third::post)
@@ -154,6 +151,13 @@ final class Parcels {
             .event("posted", Posted.class)
             .event("removed", Removed.class)
             .onSessionEnd(Third::sessionEnded);
+
+    static final RaftModel<Third> MODEL =
+        KEEPING
+            .discard(Parcel.class, "points")
+            .discard(Parcel.class, "stamp")
+            .discard(Parcel.class, "bonus")
+            .discard(Parcel.class, "seal");
 
     private long post(Post post, WriteContext context) {
       if (parcels.get(post.id()) != null) {
