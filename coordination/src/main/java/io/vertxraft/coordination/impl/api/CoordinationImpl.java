@@ -36,6 +36,7 @@ import io.vertxraft.coordination.impl.host.LockCall;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Deployments;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
@@ -80,6 +81,8 @@ public final class CoordinationImpl implements Coordination {
     this.host = host;
     this.ownsHost = ownsHost;
     this.verticles = verticles;
+    // Vert.x starts its threads on demand, and only they keep the JVM of a waiting candidate alive.
+    new ContextExecutor(vertx.getOrCreateContext()).execute(() -> {});
     this.stop = StopSequence.closing(vertx);
     stop.add(Phase.WITHDRAW, limitMs -> host.run(CoordinationClient::withdraw), host.closed());
     stop.add(Phase.TRANSFER, limitMs -> host.withdrawVoter(), host.closed());
