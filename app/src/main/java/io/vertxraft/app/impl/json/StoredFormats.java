@@ -43,9 +43,12 @@ public final class StoredFormats {
    * @throws IllegalArgumentException if the type cannot be read back
    */
   public StoredJson of(JsonFormat ordinary, JavaType type, boolean isInput, String what) {
-    boolean isComplete = within(ordinary, type).stream().allMatch(each -> isIn(ordinary, each));
-    JsonFormat format = isComplete ? ordinary : complete().of(type, isInput, what);
-    return new StoredJson(this, type, what, ordinary, format);
+    List<JavaType> stored = within(ordinary, type);
+    if (stored.stream().allMatch(each -> isIn(ordinary, each))) {
+      return new StoredJson(this, type, what, ordinary, ordinary, stored);
+    }
+    JsonFormat format = complete().of(type, isInput, what);
+    return new StoredJson(this, type, what, ordinary, format, within(format, type));
   }
 
   private synchronized ManagedFormats complete() {
@@ -56,7 +59,7 @@ public final class StoredFormats {
   }
 
   /** Returns the stored classes that the JSON of a type can hold. */
-  List<JavaType> within(JsonFormat format, JavaType type) {
+  private List<JavaType> within(JsonFormat format, JavaType type) {
     TypeCheck check = new TypeCheck(format.mapper(true), false);
     check.problem(type, "");
     return check.seen().stream().filter(each -> classes.containsKey(each.getRawClass())).toList();

@@ -33,13 +33,17 @@ public final class StoredJson {
   private volatile Codec<Object> ordinaryCodec;
 
   StoredJson(
-      StoredFormats formats, JavaType type, String what, JsonFormat ordinary, JsonFormat format) {
+      StoredFormats formats,
+      JavaType type,
+      String what,
+      JsonFormat ordinary,
+      JsonFormat format,
+      List<JavaType> stored) {
     this.formats = formats;
     this.type = type;
     this.what = what;
     this.ordinary = ordinary;
     this.format = format;
-    List<JavaType> stored = formats.within(format, type);
     this.holdsStored = !stored.isEmpty();
     this.ignored =
         stored.stream()

@@ -63,10 +63,12 @@ public final class CallerClasses {
    * the row: it has then seen the stored value, and decides on it.
    */
   boolean leavesUnset(RecordType owner, Object record, String component, boolean isRowRead) {
+    if (!lacks(owner, component)) {
+      return false;
+    }
     Component key = new Component(owner.type(), component);
     Object value = owner.get(record, component);
-    return missing.containsKey(key)
-        && (records.contains(record) || (!isRowRead && missingInClass.contains(key)))
+    return (records.contains(record) || (!isRowRead && missingInClass.contains(key)))
         && (owner.typeOf(component).isAbsent(value) || missing.get(key).contains(value));
   }
 

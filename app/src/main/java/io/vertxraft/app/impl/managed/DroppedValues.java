@@ -14,7 +14,12 @@ import java.util.stream.Stream;
  * stored a record that it has built of that class or its sealed family, and which may be a copy.
  */
 final class DroppedValues {
-  private record Row(Rows rows, ByteBuffer key) {}
+  /** Identifies a row. */
+  record Row(Rows rows, ByteBuffer key) {
+    Row(Rows rows, byte[] key) {
+      this(rows, ByteBuffer.wrap(key));
+    }
+  }
 
   private record Value(Class<?> owner, String name, Json json) {}
 
@@ -29,8 +34,7 @@ final class DroppedValues {
     this.caller = caller;
   }
 
-  void noteRow(Rows rows, byte[] key, byte[] value) {
-    Row row = new Row(rows, ByteBuffer.wrap(key));
+  void noteRow(Row row, byte[] value) {
     if (!found.containsKey(row)) {
       found.put(row, value);
     }

@@ -7,7 +7,7 @@ import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
 import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
 import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
 import io.vertxraft.app.impl.managed.CollectionTypes.Written;
-import java.nio.ByteBuffer;
+import io.vertxraft.app.impl.managed.DroppedValues.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ final class RowMerge {
   private final ReplacedEntries replacedEntries;
   private final DroppedValues dropped;
 
-  private final Set<Map.Entry<Rows, ByteBuffer>> readRows = new HashSet<>();
+  private final Set<Row> readRows = new HashSet<>();
 
   /** Whether the handler has read the row that is being stored. */
   private boolean isRowRead;
@@ -52,15 +52,17 @@ final class RowMerge {
 
   /** Decodes a row for the handler. */
   Object read(Rows rows, byte[] key, byte[] row) {
-    dropped.noteRow(rows, key, row);
-    readRows.add(Map.entry(rows, ByteBuffer.wrap(key)));
+    Row place = new Row(rows, key);
+    dropped.noteRow(place, row);
+    readRows.add(place);
     return origins.decode(rows.container().valueType(), row);
   }
 
   /** Returns the bytes of a valid value; {@code current} is the row that it replaces, or null. */
   byte[] store(Rows rows, byte[] key, byte[] current, Object value) {
-    dropped.noteRow(rows, key, current);
-    isRowRead = readRows.contains(Map.entry(rows, ByteBuffer.wrap(key)));
+    Row place = new Row(rows, key);
+    dropped.noteRow(place, current);
+    isRowRead = readRows.contains(place);
     JsonText out = new JsonText();
     write(rows.container().valueType(), value, Json.of(current), out);
     return out.toBytes();

@@ -52,12 +52,11 @@ final class Declarations {
 
   /** Returns the effects of the next entry, or null if there is nothing to do. */
   byte[] next(int entryBytesMax) {
-    boolean deletes = discarded != null && !(discarded.isDone() && deleted.isEmpty());
-    if (!deletes && rows.types().undeclared().isEmpty()) {
+    if (!hasDeletions() && rows.types().undeclared().isEmpty()) {
       return null;
     }
     EffectsWriter out = EffectsWriter.unlimited("(types)");
-    if (!deletes) {
+    if (!hasDeletions()) {
       declareSome(new TreeMap<>(rows.types().undeclared()), out);
     } else if (discarded.isDone()) {
       LOG.log(
@@ -69,8 +68,12 @@ final class Declarations {
       discarded.deleteSome(out, entryBytesMax);
       deleted = discarded.isDone() ? discarded.deleted() : deleted;
     }
-    isDeleting = deletes && !(discarded.isDone() && deleted.isEmpty());
+    isDeleting = hasDeletions();
     return out.finish(fork.revisions(), Buffer.buffer(0));
+  }
+
+  private boolean hasDeletions() {
+    return discarded != null && !(discarded.isDone() && deleted.isEmpty());
   }
 
   /** Removes as many kinds as fit into an entry, and declares them. */
