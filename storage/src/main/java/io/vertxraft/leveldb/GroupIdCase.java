@@ -13,6 +13,9 @@ import java.util.Set;
 /**
  * Detects group ids that differ only in case. On a case-insensitive file system such groups share a
  * snapshot directory, and each discards the other's snapshots as corrupt.
+ *
+ * <p>Such ids are refused only on those file systems. Renaming snapshot directories would prevent
+ * rollbacks, and refusing everywhere would break Linux deployments.
  */
 final class GroupIdCase {
   private static final System.Logger LOG = Logs.of(GroupIdCase.class);
