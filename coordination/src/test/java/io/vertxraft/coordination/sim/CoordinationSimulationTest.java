@@ -9,7 +9,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Simulates the unchanged product. {@code -Dsim.firstSeed} and {@code -Dsim.seeds} select runs. */
+/**
+ * Simulates the unchanged product. {@code -Dsim.firstSeed} and {@code -Dsim.seeds} select runs.
+ *
+ * <p>Real clients hold locks, watch, pause and drift while voters fail and are replaced. {@code
+ * Rule} lists its invariants, and {@code InjectedBug} the bugs that they must detect. To replay a
+ * seed:
+ *
+ * <pre>
+ * mvn -Psearch -pl coordination -am test -Dtest=CoordinationSimulationTest \
+ *   -Dsurefire.failIfNoSpecifiedTests=false -Dsim.firstSeed=42 -Dsim.seeds=1
+ * </pre>
+ */
 @ExtendWith(QuietLog.class)
 @Tag("search")
 class CoordinationSimulationTest {

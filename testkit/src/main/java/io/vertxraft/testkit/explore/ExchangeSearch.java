@@ -17,6 +17,9 @@ import java.util.Set;
  * <p>These take too many messages to try every order of them, as {@link Explorer} does for fixed
  * voters. This search instead bounds how often the network departs from orderly delivery within a
  * partition. Partitions and the timers of leaders have no bound.
+ *
+ * <p>States that differ only in the fields listed in {@code NodeFingerprints} count as one, and so
+ * does a state that was already reached with more of one budget left.
  */
 @SuppressWarnings("deprecation")
 final class ExchangeSearch {

@@ -16,6 +16,23 @@ import java.util.stream.Stream;
  * The safety properties of an {@link ExchangeSearch}, and the history that they need. Nodes forget
  * when they lose their disks; the history does not. A group is identified by its first log entry,
  * which holds the group identity.
+ *
+ * <p>The search checks these properties after every message, together with the core's own
+ * invariants:
+ *
+ * <ul>
+ *   <li><b>One group.</b> At most one group identity commits entries in a deployment.
+ *   <li><b>Committed entries stay.</b> All nodes commit prefixes of one log, no node truncates an
+ *       entry that was committed in its term or earlier, and every leader holds all entries that
+ *       were committed up to its term.
+ *   <li><b>Election safety and log matching</b> hold within a group.
+ *   <li><b>No healthy member is reported as foreign</b>, by the filter for other groups or by the
+ *       startup handshake.
+ * </ul>
+ *
+ * <p>With {@code never=0}, the search excludes the one transition that {@code AUTO} cannot prevent:
+ * a majority of the initial members, all empty and without evidence of the first group, bootstraps
+ * a second. The search records that evidence itself, so it catches a core that ignores it.
  */
 final class GroupRules {
   private record Commit(long term, int log) {}

@@ -7,7 +7,16 @@ import io.vertxraft.testkit.explore.NodeStates.State;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The properties of hosted groups, which apply in addition to the {@link GroupRules}. */
+/**
+ * The properties of hosted groups, which apply in addition to the {@link GroupRules}.
+ *
+ * <ul>
+ *   <li><b>Quiescence</b>, with node liveness that may be arbitrarily wrong: a read is granted only
+ *       after a quorum has answered a later round, and no quiescent group is stuck.
+ *   <li><b>Replicas:</b> one is deleted only after a committed destruction or removal, and none is
+ *       older than a tombstone of its node.
+ * </ul>
+ */
 final class HostRules {
   private final Scope scope;
   private final NodeStates nodes;

@@ -21,9 +21,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Checks liveness after the faults have ended. A majority, the core, is healthy again. The other
- * members stay broken permanently and must not keep the core from working. Times are in election
- * timeouts.
+ * Checks liveness after the faults have ended. Clients keep writing, and every pending membership
+ * change must end. A random majority of the initial members, the core, is then made healthy, while
+ * the others stay broken permanently. The core must serve within 40 election timeouts, converge
+ * within 120, and then keep its leader. Times are in election timeouts.
+ *
+ * <p>Liveness is not required once fewer than a majority of the voters still have the disks that
+ * the configuration records for them. Safety is still checked in such runs.
  */
 final class LivenessPhase {
   private static final int SERVES_WITHIN = 20;

@@ -26,7 +26,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Dependency rules that several modules share, and those of the modules around the core. */
+/**
+ * Dependency rules that several modules share, and those of the modules around the core.
+ *
+ * <p>Vert.x does not keep its own {@code internal} and {@code impl} packages compatible, so only
+ * the listed adapters may use them. {@code Acceptor} also reads private fields, and the public
+ * {@code WireProtocol} and {@code UpgradedSockets} declare {@code ContextInternal} parameters. This
+ * test does not cover the examples, of which the published {@code KvState} uses {@code
+ * BufferInternal}.
+ */
 class ModuleArchitectureTest {
   /** The classes of each module that may use the internals of Vert.x, as patterns of names. */
   private static final Map<String, String> VERTX_ADAPTERS =
