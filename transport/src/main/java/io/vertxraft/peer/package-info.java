@@ -25,5 +25,12 @@
  *
  * <p><b>Administrative calls travel inside the group</b>, in the forwarding message, which is
  * already deduplicated. HTTP credentials therefore never leave the console that the operator named.
+ *
+ * <p><b>Votes and heartbeats, entries, and snapshots use separate connections</b>, because streams
+ * on one connection share its window and would block each other.
+ *
+ * <p><b>Two protocols share one port.</b> gRPC suits proxies, meshes and other languages, and plain
+ * sockets need far less CPU for small messages. They share queues, limits, identity checks and
+ * tests.
  */
 package io.vertxraft.peer;

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
  * The steps that stop everything on one Vert.x instance, in order. A signal, a framework, a server
  * and {@code vertx.close()} all run this sequence. It needs no thread of Vert.x to go on, because
  * one may be blocked. Thread-safe.
+ *
+ * <p>Components add steps to its phases, which form the four steps of {@code
+ * docs/guide/stopping.md}. The library cannot know what running code still needs, so it takes
+ * nothing away before that code has stopped. The order is fixed, and gets no further conditions.
  */
 public final class StopSequence implements Shareable {
   private static final System.Logger LOG = Logs.of(StopSequence.class);

@@ -29,6 +29,10 @@ import java.util.TreeSet;
  *
  * <p>Each entry is processed twice, both times in log order: it is {@linkplain #admit admitted}
  * before its batch is applied, and {@linkplain #settle settled} afterwards.
+ *
+ * <p>The library manages sessions, because deduplication must survive failovers and restarts
+ * identically on every member. The table is stored in snapshots. Sequence numbers may arrive in any
+ * order within a window of 1,024, so one lost command does not block the others.
  */
 public final class SessionTable {
   /** The maximum number of commands per session whose replies are not yet acknowledged. */

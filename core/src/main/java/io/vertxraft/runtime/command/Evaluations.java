@@ -33,6 +33,10 @@ import java.util.function.Consumer;
  *
  * <p>Invariant: queued entries are appended in their order and in their term, or never. The order
  * of sessions and read-only mode were checked before the queue, and rely on that.
+ *
+ * <p>A duplicate gets the base -1 and no effects, which yields its cached reply. The entry that
+ * switches a group to evaluation is the first base; later commands without a base, which a
+ * rolled-back leader may append, have no effect.
  */
 public final class Evaluations {
   /** What the queue needs from the rest of the member. */

@@ -8,5 +8,12 @@
  *
  * <p>{@code Schema} derives a {@code KeyType} and a {@code ValueType} for each container from the
  * state's record. {@code docs/managed-format.md} specifies the bytes.
+ *
+ * <p>The price of storing bytes is encoding in every write. The alternative, saving arbitrary
+ * object graphs, needs a pause and cannot notice what the serializer omits, so the JSON state gains
+ * no further types.
+ *
+ * <p><b>The rows stay on the heap</b>, because handlers would block on a disk, and LevelDB has no
+ * checkpoints.
  */
 package io.vertxraft.app.impl.managed;

@@ -30,6 +30,10 @@ import java.util.function.BooleanSupplier;
  * <p>Appends are not synced, so events survive a process crash, but a power failure may lose the
  * newest. A background thread does all I/O. Events are dropped if writing fails, disk space is low,
  * or they arrive faster than they can be written. Thread-safe.
+ *
+ * <p>Earlier releases keep the events of group number N in {@code events/N.a} and {@code
+ * events/N.b}. These files are read until the group loses events in a rewrite. After a rollback, an
+ * earlier release ignores {@code events/history}.
  */
 public final class EventFiles implements AutoCloseable {
   /** The name of the directory that holds the events of all groups. */
