@@ -171,7 +171,10 @@ public class ProcessStatus {
     return this;
   }
 
-  /** Returns the heap in bytes that was still used after the latest garbage collections. */
+  /**
+   * Returns the heap in bytes that the latest garbage collection has left. After a young
+   * collection, it includes the garbage of the old generation.
+   */
   public long getHeapLiveBytes() {
     return heapLiveBytes;
   }

@@ -1,13 +1,14 @@
 package io.vertxraft.process;
 
+import com.sun.management.GcInfo;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
@@ -28,7 +29,9 @@ record JvmStatistics(
     double cpu = -1;
     long files = -1;
     long filesMax = -1;
+    long live = -1;
     if (HAS_JDK_MANAGEMENT) {
+      live = liveBytes();
       OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
       if (system instanceof com.sun.management.OperatingSystemMXBean more) {
         cpu = cpuPercent(more::getProcessCpuLoad);
@@ -38,9 +41,7 @@ record JvmStatistics(
         files = openFiles(unix::getOpenFileDescriptorCount, filesMax);
       }
     }
-    return HAS_JAVA_MANAGEMENT
-        ? new JvmStatistics(cpu, files, filesMax, pausesMs(), liveBytes())
-        : new JvmStatistics(cpu, files, filesMax, -1, -1);
+    return new JvmStatistics(cpu, files, filesMax, HAS_JAVA_MANAGEMENT ? pausesMs() : -1, live);
   }
 
   /** In a container, the JDK reads files for this, and throws if it cannot open them. */
@@ -63,19 +64,29 @@ record JvmStatistics(
   }
 
   /**
-   * Sums what the latest collection has left in each heap pool. Young collections fill the old
-   * generation of G1, Parallel and Serial without counting as collections of that pool.
+   * Returns what the latest collection has left on the heap, or 0 before the first. After a young
+   * collection, that includes the garbage of the old generation. The pools' own collection usage
+   * would be too low, because it misses everything that young collections have promoted.
    */
   private static long liveBytes() {
-    long bytes = 0;
-    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      boolean isOld = pool.getName().endsWith("Old Gen") || pool.getName().equals("Tenured Gen");
-      MemoryUsage collected = isOld ? pool.getUsage() : pool.getCollectionUsage();
-      if (pool.getType() == MemoryType.HEAP && collected != null) {
-        bytes += collected.getUsed();
+    GcInfo latest = null;
+    for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+      // These report the pauses within a concurrent cycle, which free little or nothing.
+      boolean isPartOfCycle =
+          collector.getName().contains("Pauses") || collector.getName().contains("Concurrent GC");
+      if (!isPartOfCycle && collector instanceof com.sun.management.GarbageCollectorMXBean more) {
+        GcInfo last = more.getLastGcInfo();
+        // A full collection follows a young one that has failed, possibly in the same millisecond.
+        if (last != null && (latest == null || last.getEndTime() >= latest.getEndTime())) {
+          latest = last;
+        }
       }
     }
-    return bytes;
+    Map<String, MemoryUsage> left = latest == null ? Map.of() : latest.getMemoryUsageAfterGc();
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP && left.containsKey(pool.getName()))
+        .mapToLong(pool -> left.get(pool.getName()).getUsed())
+        .sum();
   }
 
   /** Concurrent collectors count only with their stop-the-world pauses. */

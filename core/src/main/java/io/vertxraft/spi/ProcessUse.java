@@ -11,7 +11,8 @@ package io.vertxraft.spi;
  * @param stoppedMs the total time for which the whole process was paused
  * @param collectorMs the total garbage collection pause time
  * @param cpuWaitMs the total time for which a sampled thread was runnable but waited for a CPU
- * @param heapLiveBytes the heap that was still used after the latest garbage collections
+ * @param heapLiveBytes the heap that the latest garbage collection has left; after a young
+ *     collection, it includes the garbage of the old generation
  */
 public record ProcessUse(
     double cpuPercent,
