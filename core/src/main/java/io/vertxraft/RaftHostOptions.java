@@ -32,6 +32,9 @@ public class RaftHostOptions {
   /** Default {@link #getCampaignsMax()}: {@value}. */
   public static final int DEFAULT_CAMPAIGNS_MAX = 128;
 
+  /** Default {@link #getFreeHeapPercentMin()}: {@value}. */
+  public static final int DEFAULT_FREE_HEAP_PERCENT_MIN = 20;
+
   /** The lowest {@code replaceAfterMs}, in election timeouts. */
   private static final int REPLACE_TIMEOUTS_MIN = 3;
 
@@ -81,6 +84,9 @@ public class RaftHostOptions {
           "Time after which the replicas of a node that is down are rebuilt elsewhere; 0: never.")
   private long replaceAfterMs;
 
+  @NumericOption(max = 90, help = "Free heap per arriving replica; 0: no check.")
+  private int freeHeapPercentMin = DEFAULT_FREE_HEAP_PERCENT_MIN;
+
   private boolean balanceLeaders = true;
   private boolean openInBackground;
 
@@ -102,6 +108,7 @@ public class RaftHostOptions {
     campaignsMax = other.campaignsMax;
     eventLoops = other.eventLoops;
     replaceAfterMs = other.replaceAfterMs;
+    freeHeapPercentMin = other.freeHeapPercentMin;
     balanceLeaders = other.balanceLeaders;
     openInBackground = other.openInBackground;
   }
@@ -126,6 +133,7 @@ public class RaftHostOptions {
     campaignsMax = values.getInteger("campaignsMax", campaignsMax);
     eventLoops = values.getInteger("eventLoops", eventLoops);
     replaceAfterMs = values.getLong("replaceAfterMs", replaceAfterMs);
+    freeHeapPercentMin = values.getInteger("freeHeapPercentMin", freeHeapPercentMin);
     balanceLeaders = values.getBoolean("balanceLeaders", balanceLeaders);
     openInBackground = values.getBoolean("openInBackground", openInBackground);
   }
@@ -147,6 +155,7 @@ public class RaftHostOptions {
             .put("campaignsMax", campaignsMax)
             .put("eventLoops", eventLoops)
             .put("replaceAfterMs", replaceAfterMs)
+            .put("freeHeapPercentMin", freeHeapPercentMin)
             .put("balanceLeaders", balanceLeaders)
             .put("openInBackground", openInBackground));
   }
@@ -412,6 +421,22 @@ public class RaftHostOptions {
   /** Sets {@linkplain #getReplaceAfterMs() the time until a repair}. */
   public RaftHostOptions setReplaceAfterMs(long replaceAfterMs) {
     this.replaceAfterMs = replaceAfterMs;
+    return this;
+  }
+
+  /**
+   * Returns the percentage of this node's heap that must be free for each replica that a repair,
+   * decommission or rebalance is adding to it; 0 turns the check off. Set it above the share of the
+   * largest replica. While a step waits for heap, the node runs full garbage collections at growing
+   * intervals. {@link RaftHost#moveReplica} makes no such check.
+   */
+  public int getFreeHeapPercentMin() {
+    return freeHeapPercentMin;
+  }
+
+  /** Sets {@linkplain #getFreeHeapPercentMin() the free heap per arriving replica}. */
+  public RaftHostOptions setFreeHeapPercentMin(int freeHeapPercentMin) {
+    this.freeHeapPercentMin = freeHeapPercentMin;
     return this;
   }
 

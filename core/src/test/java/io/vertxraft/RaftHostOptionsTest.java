@@ -24,6 +24,7 @@ class RaftHostOptionsTest {
 
   @Test
   void optionsSurviveJsonAndCopying() {
+    host.setFreeHeapPercentMin(5);
     host.setGroupsMax(7).setBalanceLeaders(false).getGroupDefaults().setElectionTimeoutMs(700);
     GroupOptions group =
         new GroupOptions().setReplicas("n1", "n2").setOverrides(JsonObject.of("watchesMax", 3));

@@ -59,7 +59,21 @@ public final class ProcessWatch {
       askedAt = now;
       begin();
     }
-    return newest;
+    return withCurrentHeap(newest);
+  }
+
+  /** The heap can fill between two measurements, and is cheap to read. */
+  private static ProcessUse withCurrentHeap(ProcessUse use) {
+    return new ProcessUse(
+        use.cpuPercent(),
+        Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(),
+        Runtime.getRuntime().maxMemory(),
+        use.openFiles(),
+        use.openFilesMax(),
+        use.stoppedMs(),
+        use.collectorMs(),
+        use.cpuWaitMs(),
+        use.heapLiveBytes());
   }
 
   private synchronized void begin() {
@@ -131,7 +145,6 @@ public final class ProcessWatch {
   }
 
   private void measure() {
-    Runtime runtime = Runtime.getRuntime();
     JvmStatistics jvm = statistics.get();
     checkFiles(jvm.openFiles(), jvm.openFilesMax());
     long waited = cpuWaitNanos();
@@ -139,8 +152,8 @@ public final class ProcessWatch {
     newest =
         new ProcessUse(
             jvm.cpuPercent(),
-            runtime.totalMemory() - runtime.freeMemory(),
-            runtime.maxMemory(),
+            -1,
+            -1,
             jvm.openFiles(),
             jvm.openFilesMax(),
             TimeUnit.NANOSECONDS.toMillis(stoppedNanos),

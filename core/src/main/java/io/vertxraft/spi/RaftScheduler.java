@@ -31,6 +31,12 @@ public interface RaftScheduler extends Executor {
   }
 
   /**
+   * Requests a full garbage collection, so that {@link #processUse()} soon shows the heap without
+   * garbage. Does not wait for it, and does nothing by default. Thread-safe.
+   */
+  default void collectGarbage() {}
+
+  /**
    * Returns wall-clock time in milliseconds since the epoch. Used for display, never for decisions.
    */
   long wallMillis();

@@ -8,6 +8,7 @@ import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.HeldTasks;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.context.VertxExecutor;
+import io.vertxraft.process.FullCollections;
 import io.vertxraft.process.ProcessWatch;
 import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.spi.RaftScheduler;
@@ -54,6 +55,11 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   @Override
   public ProcessUse processUse() {
     return ProcessWatch.use();
+  }
+
+  @Override
+  public void collectGarbage() {
+    FullCollections.request();
   }
 
   @Override

@@ -51,6 +51,7 @@ final class HostHandlers {
     calls.handleFrom(HostProtocol.PROGRESS, node.reconciler()::progress);
     calls.handle(HostProtocol.CANCEL, node.duties()::cancel);
     calls.handle(HostProtocol.RETIRE, node.duties().unrecorded()::retired);
+    calls.handle(HostProtocol.COLLECT_GARBAGE, none -> operations.collectGarbage());
     calls.handleFrom(HostProtocol.OFFER, node.offers()::answer);
     calls.handle(HostProtocol.SWITCH_MODE, node.readOnly()::batch);
     calls.handle(HostProtocol.FINALIZE, node.upgrade()::batch);

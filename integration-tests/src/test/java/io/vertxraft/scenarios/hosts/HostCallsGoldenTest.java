@@ -234,6 +234,7 @@ class HostCallsGoldenTest {
   /** These calls need a roster with all its fields. */
   private void reconcile() {
     hosts.await(call("n4", "n1", "registry.format.2", new JsonObject()));
+    hosts.await(call("n4", "n1", "heap.collect", new JsonObject()));
     hosts.await(hosts.api("n4").createGroup("l", on("n1")));
     hosts.await(hosts.api("n4").createGroup("m", on("n3")));
     hosts.await(hosts.api("n2").rebalance(new DrainOptions().setReplicaCount(2)));

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
@@ -27,13 +28,17 @@ import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import io.vertxraft.testkit.impl.host.SimReplica;
+import io.vertxraft.testkit.sim.SimScheduler;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -262,26 +267,25 @@ class ReconciliationTest {
         .matches(DrainReport::finished);
   }
 
+  private SimScheduler scheduler(String nodeId) {
+    return hosts.host(nodeId).machine().life().scheduler();
+  }
+
   /** Gives a node a heap of which each replica takes 10 MiB, and the rest of the process 20. */
   private void heap(String nodeId, long maxMib) {
     HostParts parts = hosts.host(nodeId).api().parts();
-    hosts
-        .host(nodeId)
-        .machine()
-        .life()
-        .scheduler()
+    LongSupplier used = () -> 20 + 10L * parts.replicas().size();
+    heap(nodeId, maxMib, used, used);
+  }
+
+  private void heap(String nodeId, long maxMib, LongSupplier usedMib, LongSupplier afterGcMib) {
+    scheduler(nodeId)
         .processUse(
-            () ->
-                new ProcessUse(
-                    -1,
-                    -1,
-                    maxMib * MIB,
-                    -1,
-                    -1,
-                    -1,
-                    -1,
-                    -1,
-                    (20 + 10L * parts.replicas().size()) * MIB));
+            () -> {
+              long used = usedMib.getAsLong() * MIB;
+              long afterGc = afterGcMib.getAsLong() * MIB;
+              return new ProcessUse(-1, used, maxMib * MIB, -1, -1, -1, -1, -1, afterGc);
+            });
   }
 
   /** Creates six groups of 2 MiB on the first three nodes. */
@@ -305,7 +309,7 @@ class ReconciliationTest {
   @EnumSource(names = {"REPAIR", "DECOMMISSION", "REBALANCE"})
   void aMoveWaitsWhileItsTargetIsShortOfHeap(Kind kind) {
     startFilled("----", kind == Kind.REPAIR ? DELAY_MS : 0);
-    heap("n4", 70);
+    heap("n4", 60);
     DrainOptions options = new DrainOptions().setWaitMs(0);
     switch (kind) {
       case REPAIR -> hosts.host("n1").kill();
@@ -321,11 +325,128 @@ class ReconciliationTest {
         .allSatisfy(
             step ->
                 assertThat(step.problem())
-                    .startsWith("n4 is short of heap: 50 of 70 MiB are in use"));
+                    .startsWith("n4 is short of heap: 50 of 60 MiB are in use, and 12 MiB"));
     heap("n4", 200);
     hosts.run(2 * DELAY_MS);
     assertThat(steps()).isEmpty();
     assertThat(replicas(hosts).get(3)).isEqualTo(kind == Kind.REBALANCE ? 4 : 6);
+  }
+
+  /** Decommissions n1, and returns the most replicas that n4 has received at the same time. */
+  private long emptyIntoN4() {
+    Future<DrainReport> report = hosts.api("n2").decommission(new DrainOptions().setNodeId("n1"));
+    Set<Long> joining = new TreeSet<>();
+    hosts.require(
+        () -> {
+          joining.add(
+              hosts.host("n2").replicas().stream()
+                  .filter(one -> one.groupId().startsWith("g"))
+                  .filter(one -> one.core().configuration().learners().contains("n4"))
+                  .count());
+          return report.isComplete();
+        },
+        60_000,
+        "the decommission ends");
+    assertThat(replicas(hosts)).containsExactly(0, 6, 6, 6);
+    return Collections.max(joining);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 4", "45, 2", "79, 1"})
+  void aTargetReceivesOneReplicaAtATimePerFreeFifthOfItsHeap(long cacheMib, long atATime) {
+    startFilled("----", 0);
+    List.of("n1", "n2", "n3", "n4").forEach(id -> heap(id, 100, () -> cacheMib, () -> cacheMib));
+
+    assertThat(emptyIntoN4()).isEqualTo(atATime);
+    assertThat(scheduler("n4").collections()).isZero();
+  }
+
+  @Test
+  void aSlowCopyKeepsItsShareOfTheHeapAcrossPlans() {
+    startFilled("----", 0);
+    heap("n4", 100, () -> 70, () -> 70);
+    hosts.traffic().drop(sent -> sent.groupId() != null && sent.to().equals("n4"));
+    hosts.await(hosts.api("n1").decommission(new DrainOptions().setWaitMs(0)));
+
+    hosts.run(20_000);
+
+    assertThat(IntStream.range(0, 6).mapToObj(i -> hosts.leader(id(i)).core().configuration()))
+        .filteredOn(members -> members.learners().contains("n4"))
+        .hasSize(1);
+  }
+
+  @Test
+  void anIdleTargetCollectsTheGarbageThatFillsItsHeap() {
+    startFilled("----", 0);
+    LongSupplier used = () -> scheduler("n4").collections() == 0 ? 90 : 30;
+    heap("n4", 100, used, used);
+
+    emptyIntoN4();
+
+    assertThat(scheduler("n4").collections()).isOne();
+  }
+
+  @Test
+  void youngGarbageNeedsNoFullCollection() {
+    startFilled("----", 0);
+    heap("n4", 100, () -> 90, () -> 55);
+
+    assertThat(emptyIntoN4()).isOne();
+    assertThat(scheduler("n4").collections()).isZero();
+  }
+
+  @Test
+  void aTargetThatStaysFullCollectsEverMoreRarely() {
+    startFilled("----", 0);
+    heap("n4", 100, () -> 90, () -> 90);
+    hosts.await(hosts.api("n1").decommission(new DrainOptions().setWaitMs(0)));
+
+    hosts.run(3_000);
+    assertThat(scheduler("n4").collections()).isZero();
+    hosts.run(300_000);
+
+    assertThat(scheduler("n4").collections()).isEqualTo(4);
+    assertThat(replicas(hosts).get(3)).isZero();
+  }
+
+  @Test
+  void anOperatorOverridesTheWaitForHeap() {
+    startFilled("----", 0);
+    heap("n4", 100, () -> 90, () -> 90);
+    hosts.await(hosts.api("n1").decommission(new DrainOptions().setWaitMs(0)));
+    hosts.await(hosts.api("n2").moveReplica(id(0), "n1", "n4"));
+    hosts.run(10_000);
+    assertThat(steps()).hasSize(5);
+
+    hosts.host("n4").kill();
+    hosts.host("n4").options().setFreeHeapPercentMin(0);
+    hosts.startAll();
+    heap("n4", 100, () -> 90, () -> 90);
+
+    assertThat(hosts.await(hosts.api("n1").decommission()).finished()).isTrue();
+  }
+
+  @Test
+  void aTargetOfAnEarlierReleaseIsJudgedByItsHeapAfterGc() {
+    startFilled("----", 0);
+    heap("n4", 100, () -> 99, () -> 85);
+    hosts
+        .traffic()
+        .drop(
+            sent -> {
+              if (!sent.from().equals("n4") || !sent.mentions("heapLow")) {
+                return false;
+              }
+              JsonObject reply = CallShapes.decode(sent);
+              List.of("heapUsed", "heapLow").forEach(reply.getJsonObject("body")::remove);
+              hosts.host("n4").api().parts().endpoint().send(sent.to(), CallShapes.encode(reply));
+              return true;
+            });
+
+    DrainReport plan =
+        hosts.await(hosts.api("n1").decommission(new DrainOptions().setDryRun(true)));
+
+    assertThat(plan.steps().get(0).problem()).contains("85 of 100 MiB are in use, and 20 MiB");
   }
 
   @Test

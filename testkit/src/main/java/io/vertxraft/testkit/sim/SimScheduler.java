@@ -18,6 +18,7 @@ public final class SimScheduler extends SimContext implements RaftScheduler {
   private final List<PendingTimer> pending = new ArrayList<>();
   private Supplier<ProcessUse> processUse = () -> ProcessUse.UNKNOWN;
   private long timers;
+  private int collections;
 
   SimScheduler(SimLoop loop, int owner, NodeClock clock, SimRandom random) {
     super(loop, owner);
@@ -43,6 +44,16 @@ public final class SimScheduler extends SimContext implements RaftScheduler {
   @Override
   public ProcessUse processUse() {
     return processUse.get();
+  }
+
+  @Override
+  public void collectGarbage() {
+    collections++;
+  }
+
+  /** Returns how often {@link #collectGarbage()} has been called. */
+  public int collections() {
+    return collections;
   }
 
   @Override

@@ -152,6 +152,11 @@ public final class HostOperations {
     return parts.calls().call(nodeId, HostProtocol.STATUS, null);
   }
 
+  public Future<Void> collectGarbage() {
+    parts.scheduler().collectGarbage();
+    return Future.succeededFuture();
+  }
+
   public Future<GroupOverview> overview(boolean isLocal) {
     return census.overview(isLocal);
   }

@@ -96,7 +96,10 @@ public final class ReplicaFeed {
         upTo,
         byNumber.higherKey(upTo) != null,
         parts.options().getGroupsMax(),
-        Resources.of(parts.scheduler().processUse(), parts.catalog().room()),
+        Resources.of(
+            parts.scheduler().processUse(),
+            parts.options().getFreeHeapPercentMin(),
+            parts.catalog().room()),
         rows,
         removed);
   }

@@ -7,104 +7,101 @@ import io.vertxraft.runtime.host.listing.ReplicaRow;
 import io.vertxraft.runtime.host.wire.ListingMessages.Resources;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
- * Estimates whether the heap and the disk of a node can take a further replica. An instance serves
- * one plan, and counts the replicas that the plan places. What a node does not report is not
- * checked.
+ * Decides whether the heap and the disk of a node can take a further replica. An instance serves
+ * one plan. What a node does not report is not checked.
+ *
+ * <p>A replica's stored size predicts its disk space, which the plan reserves, but not its heap. A
+ * node therefore receives one replica for each share of its heap that is free, and is then measured
+ * again.
  */
 public final class Capacity {
-  /** The rest is for the commands, the caches and the collector. */
-  private static final int HEAP_PERCENT_MAX = 80;
-
-  /** The heap of a node with small replicas is mostly used by something else. */
-  private static final int HEAP_PER_STORED_BYTE_MAX = 10;
-
   /** The received snapshot, and the next one beside it. */
   private static final int DISK_PER_STORED_BYTE = 2;
 
-  private record Use(long heap, long disk) {
-    static final Use NONE = new Use(0, 0);
-
-    Use plus(Use other) {
-      return new Use(heap + other.heap, disk + other.disk);
-    }
-  }
-
   private final Map<String, ReplicaMirror> nodes;
-  private final Map<String, Long> storedBytes = new HashMap<>();
-  private final Map<String, Use> needs = new HashMap<>();
-  private final Map<String, Use> reserved = new HashMap<>();
+  private final Map<String, Long> diskNeeds = new HashMap<>();
+  private final Map<String, Long> diskReserved = new HashMap<>();
+  private final Map<String, Integer> arriving = new HashMap<>();
 
-  /** Creates an estimate from the nodes that have answered a census. */
+  /** Takes the nodes that have answered a census. */
   public Capacity(Map<String, ReplicaMirror> nodes) {
     this.nodes = nodes;
-    nodes.forEach(
-        (id, node) ->
-            storedBytes.put(id, node.rows().values().stream().mapToLong(ReplicaRow::bytes).sum()));
   }
 
-  /**
-   * A replica needs its share of the live heap, on the node that has the most per stored byte. On
-   * the others, the long log of another group may hide its size.
-   */
-  private Use need(String groupId) {
-    long bytes = 0;
-    double heapPerByte = 0;
-    for (Map.Entry<String, ReplicaMirror> node : nodes.entrySet()) {
-      ReplicaRow row = node.getValue().rows().get(groupId);
-      double live = (double) node.getValue().resources().heapLive();
-      if (row != null && row.bytes() > 0) {
-        bytes = Math.max(bytes, row.bytes());
-        heapPerByte = Math.max(heapPerByte, live / storedBytes.get(node.getKey()));
-      }
-    }
-    heapPerByte = Math.min(heapPerByte, HEAP_PER_STORED_BYTE_MAX);
-    return new Use((long) (heapPerByte * bytes), DISK_PER_STORED_BYTE * bytes);
+  private long diskNeed(String groupId) {
+    return diskNeeds.computeIfAbsent(
+        groupId,
+        id ->
+            nodes.values().stream()
+                .map(node -> node.rows().get(id))
+                .filter(Objects::nonNull)
+                .mapToLong(ReplicaRow::bytes)
+                .map(bytes -> DISK_PER_STORED_BYTE * bytes)
+                .max()
+                .orElse(0));
   }
 
-  /** Counts a replica that is being added to a node. */
+  /** Counts the disk space of a replica that is to be added to a node. */
   void reserve(String nodeId, String groupId) {
-    reserved.merge(nodeId, needs.computeIfAbsent(groupId, this::need), Use::plus);
+    diskReserved.merge(nodeId, diskNeed(groupId), Long::sum);
+  }
+
+  /** Counts a replica that a node is receiving, and that its heap may not include yet. */
+  void arrives(String nodeId) {
+    arriving.merge(nodeId, 1, Integer::sum);
   }
 
   private Resources resources(String nodeId) {
     return nodes.containsKey(nodeId) ? nodes.get(nodeId).resources() : Resources.UNKNOWN;
   }
 
-  private Use with(String nodeId, String groupId) {
-    return needs.computeIfAbsent(groupId, this::need).plus(reserved.getOrDefault(nodeId, Use.NONE));
+  /** Returns how many replicas a node's heap can receive at the same time. */
+  private static long shares(Resources node) {
+    if (node.heapLow() <= 0 || node.heapUsed() < 0) {
+      return Long.MAX_VALUE;
+    }
+    long free = (node.heapMax() - node.heapUsed()) / node.heapLow();
+    // A young generation fills most of a lightly used heap, which needs no full collection.
+    boolean isYoungGarbage =
+        node.heapLive() >= 0 && node.heapMax() - node.heapLive() >= 2 * node.heapLow();
+    return Math.max(free, isYoungGarbage ? 1 : 0);
   }
 
-  private static boolean lacksHeap(Resources node, Use added) {
-    return node.heapMax() > 0
-        && node.heapLive() + added.heap() > node.heapMax() / 100 * HEAP_PERCENT_MAX;
+  /** Returns how many further replicas each node may receive before it is measured again. */
+  Map<String, Long> slots() {
+    Map<String, Long> slots = new HashMap<>();
+    nodes.forEach(
+        (id, node) -> slots.put(id, shares(node.resources()) - arriving.getOrDefault(id, 0)));
+    return slots;
   }
 
-  private static boolean lacksDisk(Resources node, Use added) {
-    return node.diskFree() >= 0 && node.diskFree() - added.disk() < node.diskLow();
+  boolean lacksHeap(String nodeId) {
+    return shares(resources(nodeId)) == 0;
+  }
+
+  private long diskWith(String nodeId, String groupId) {
+    return diskNeed(groupId) + diskReserved.getOrDefault(nodeId, 0L);
   }
 
   boolean fits(String nodeId, String groupId) {
-    Use added = with(nodeId, groupId);
-    return !lacksHeap(resources(nodeId), added) && !lacksDisk(resources(nodeId), added);
+    Resources node = resources(nodeId);
+    return !lacksHeap(nodeId)
+        && (node.diskFree() < 0 || node.diskFree() - diskWith(nodeId, groupId) >= node.diskLow());
   }
 
   /** Says why a replica does not {@linkplain #fits fit}, with the remedy. */
   String shortage(String nodeId, String groupId) {
     Resources node = resources(nodeId);
-    Use added = with(nodeId, groupId);
-    return lacksHeap(node, added)
+    return lacksHeap(nodeId)
         ? format(
-            "%s is short of heap: %d of %d MiB are in use, its new replicas need about %d MiB, and %d %% must stay free: add a node, or raise the heap limit; if the rest is garbage, run 'jcmd PID GC.run' there",
-            nodeId,
-            mib(node.heapLive()),
-            mib(node.heapMax()),
-            mib(added.heap()),
-            100 - HEAP_PERCENT_MAX)
+            "%s is short of heap: %d of %d MiB are in use, and %d MiB must be free: add a node, raise its heap limit, lower its freeHeapPercentMin, or override the check with 'raftctl groups move'",
+            nodeId, mib(node.heapUsed()), mib(node.heapMax()), mib(node.heapLow()))
         : format(
             "%s is short of disk space: %d MiB are free, its new replicas need about %d MiB, and %d MiB must stay free: add a node, or free some space",
-            nodeId, mib(node.diskFree()), mib(added.disk()), mib(node.diskLow()));
+            nodeId, mib(node.diskFree()), mib(diskWith(nodeId, groupId)), mib(node.diskLow()));
   }
 
   private static long mib(long bytes) {

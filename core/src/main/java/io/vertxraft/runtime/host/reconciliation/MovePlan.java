@@ -68,6 +68,10 @@ public final class MovePlan {
         joining.add(move.to());
       }
       joining.forEach(member -> capacity.reserve(member, group.groupId()));
+      if (group.leaderId() != null) {
+        // A change without a leader copies nothing, and must not hold up the other groups.
+        joining.forEach(capacity::arrives);
+      }
       members.forEach(member -> placement.addReplicas(member, 1));
     }
   }

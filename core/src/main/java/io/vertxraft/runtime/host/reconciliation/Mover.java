@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,7 @@ public final class Mover {
   /** Election timeouts between two plans that have nothing to do. */
   private static final int IDLE_TIMEOUTS = 30;
 
-  /** A process samples its heap once a second. */
+  /** A node measures its free disk space only periodically. */
   private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** Bounds a problem, so that a report fits into one message. */
@@ -53,6 +54,7 @@ public final class Mover {
   private final HostParts parts;
   private final GroupLifecycle lifecycle;
   private final GroupCensus census;
+  private final HeapWaits heapWaits;
 
   /** Those that restore redundancy come first. */
   private final List<Operation> operations = new ArrayList<>();
@@ -62,13 +64,16 @@ public final class Mover {
   /** The changes that have succeeded since the current census began, which it may not show. */
   private final List<Change> recent = new ArrayList<>();
 
-  /** When recent steps have ended. The target's heap figure may not include them yet. */
+  /** When recent steps have ended. The target's disk figure may not include them yet. */
   private final Map<Step, Long> settling = new LinkedHashMap<>();
 
   private final Map<String, Failure> failures = new TreeMap<>();
 
   /** The number of voters of each group, as of the latest plan. */
   private Map<String, Integer> voters = Map.of();
+
+  /** How many more replicas each node may receive until the next plan has measured its heap. */
+  private Map<String, Long> slots = new TreeMap<>();
 
   /** The membership changes in progress that this mover has not started. */
   private int adopted;
@@ -82,6 +87,7 @@ public final class Mover {
     this.parts = parts;
     this.lifecycle = lifecycle;
     this.census = census;
+    this.heapWaits = new HeapWaits(parts);
   }
 
   /** Plans an operation without starting it; see {@link Survey#plan}. */
@@ -141,6 +147,7 @@ public final class Mover {
         .forEach(survey::reserve);
     adopted = survey.adopted(operations);
     voters = survey.voters();
+    slots = survey.slots();
     Set<String> planned = new TreeSet<>(inFlight.keySet());
     for (Operation operation : due) {
       if (operations.contains(operation)) {
@@ -155,6 +162,13 @@ public final class Mover {
       }
     }
     failures.keySet().retainAll(planned);
+    heapWaits.update(
+        operations.stream()
+            .filter(operation -> operation.hold.get() == null)
+            .flatMap(operation -> operation.waiting.stream())
+            .filter(survey::lacksHeap)
+            .map(Step::to)
+            .collect(Collectors.toCollection(TreeSet::new)));
     isPlanning = false;
     // A group may yet be created with a lost node as a member, so a repair never ends by itself.
     boolean isIdle = operations.stream().allMatch(each -> each.isDone && each.ending.succeeded());
@@ -175,6 +189,9 @@ public final class Mover {
         if (mayBegin(step)) {
           List<Step> steps =
               step.from() == null ? additions(waiting, step.groupId()) : List.of(step);
+          if (!steps.stream().allMatch(this::hasSlot)) {
+            continue;
+          }
           if (moves() > 0 && moves() + steps.size() > MOVES_MAX) {
             return;
           }
@@ -196,8 +213,14 @@ public final class Mover {
     Failure failure = failures.get(step.groupId());
     long pause = PAUSE_TIMEOUTS * parts.electionTimeoutNanos();
     return step.problem() == null
+        && hasSlot(step)
         && !inFlight.containsKey(step.groupId())
         && (failure == null || parts.scheduler().nanoTime() - failure.at() >= pause);
+  }
+
+  /** A node that has not answered the census has not been measured. */
+  private boolean hasSlot(Step step) {
+    return slots.getOrDefault(step.to(), 0L) > 0;
   }
 
   private void begin(Change change) {
@@ -205,6 +228,7 @@ public final class Mover {
     String from = change.steps().get(0).from();
     List<String> to = change.steps().stream().map(Step::to).toList();
     inFlight.put(id, change);
+    to.forEach(target -> slots.merge(target, -1L, Long::sum));
     GuardedCalls.guarded(
             () ->
                 from == null
@@ -237,7 +261,7 @@ public final class Mover {
           .forEach(step -> operation.waiting.add(new Step(id, step.from(), step.to(), why)));
     }
     pump();
-    if (cause == null && inFlight.isEmpty()) {
+    if (cause == null && (inFlight.isEmpty() || !change.steps().stream().allMatch(this::hasSlot))) {
       replan();
     }
   }

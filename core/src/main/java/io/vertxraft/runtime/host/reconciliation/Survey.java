@@ -50,7 +50,17 @@ final class Survey {
     this.plan = new MovePlan(groups.groups(), placement, capacity, begun);
   }
 
-  /** Counts a replica that its node's figures may not include. */
+  /** See {@link Capacity#slots}. */
+  Map<String, Long> slots() {
+    return capacity.slots();
+  }
+
+  /** Returns whether a step waits for the heap of its target. */
+  boolean lacksHeap(Step step) {
+    return step.to() != null && capacity.lacksHeap(step.to());
+  }
+
+  /** Counts a replica that its node's free disk space may not reflect yet. */
   void reserve(Step step) {
     capacity.reserve(step.to(), step.groupId());
   }

@@ -176,6 +176,10 @@ public final class HostProtocol {
   public static final HostCall<Retire, Void> RETIRE =
       new HostCall<>("operation.retire", new Codec<>(Retire::toJson, Retire::fromJson), Codec.DONE);
 
+  /** Tells a node that a step waits for its heap, which may hold garbage. */
+  public static final HostCall<Void, Void> COLLECT_GARBAGE =
+      new HostCall<>("heap.collect", Codec.EMPTY, Codec.DONE);
+
   public static final HostCall<Offer, Acceptance> OFFER =
       new HostCall<>(
           "leaderships",

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.HostStatus;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.spi.ProcessUse;
@@ -85,27 +86,47 @@ public final class ListingMessages {
   }
 
   /**
-   * A node's heap, its free disk space and the least that it must keep, in bytes; -1 if unknown.
+   * A node's heap and disk space, in bytes; -1 if unknown.
+   *
+   * @param heapUsed includes garbage
+   * @param heapLive what the latest garbage collection has left
+   * @param heapLow the free heap that each arriving replica needs; 0 if the node wants no check
+   * @param diskLow the disk space that must stay free
    */
-  public record Resources(long heapLive, long heapMax, long diskFree, long diskLow) {
-    public static final Resources UNKNOWN = new Resources(-1, -1, -1, -1);
+  public record Resources(
+      long heapUsed, long heapLive, long heapMax, long heapLow, long diskFree, long diskLow) {
+    public static final Resources UNKNOWN = new Resources(-1, -1, -1, 0, -1, -1);
 
-    public static Resources of(ProcessUse use, Room room) {
-      long free = room.usableBytes() == Long.MAX_VALUE ? -1 : room.usableBytes();
-      return new Resources(use.heapLiveBytes(), use.heapMaxBytes(), free, room.lowBytes());
+    public static Resources of(ProcessUse use, int freeHeapPercentMin, Room room) {
+      return new Resources(
+          use.heapUsedBytes(),
+          use.heapLiveBytes(),
+          use.heapMaxBytes(),
+          use.heapMaxBytes() / 100 * freeHeapPercentMin,
+          room.usableBytes() == Long.MAX_VALUE ? -1 : room.usableBytes(),
+          room.lowBytes());
     }
 
     static Resources fromJson(JsonObject json) {
+      long heapLive = json.getLong("heapLive", -1L);
+      long heapMax = json.getLong("heapMax", -1L);
       return new Resources(
-          json.getLong("heapLive", -1L),
-          json.getLong("heapMax", -1L),
+          json.getLong("heapUsed", heapLive),
+          heapLive,
+          heapMax,
+          json.getLong("heapLow", heapMax / 100 * RaftHostOptions.DEFAULT_FREE_HEAP_PERCENT_MIN),
           json.getLong("diskFree", -1L),
           json.getLong("diskLow", -1L));
     }
 
     JsonObject toJson() {
-      return JsonObject.of(
-          "heapLive", heapLive, "heapMax", heapMax, "diskFree", diskFree, "diskLow", diskLow);
+      return new JsonObject()
+          .put("heapUsed", heapUsed)
+          .put("heapLive", heapLive)
+          .put("heapMax", heapMax)
+          .put("heapLow", heapLow)
+          .put("diskFree", diskFree)
+          .put("diskLow", diskLow);
     }
   }
 
