@@ -96,7 +96,8 @@ public final class Mover {
         .take()
         .map(
             groups -> {
-              new Survey(parts, lifecycle.registry(), groups, Map.of()).plan(operation, replicas);
+              Survey survey = new Survey(parts, lifecycle.registry(), groups, Map.of());
+              operation.follow(survey.plan(operation, replicas));
               return operation;
             });
   }
@@ -151,7 +152,7 @@ public final class Mover {
     Set<String> planned = new TreeSet<>(inFlight.keySet());
     for (Operation operation : due) {
       if (operations.contains(operation)) {
-        survey.plan(operation, 0);
+        operation.follow(survey.plan(operation, 0));
         operation.isDone &= changes.stream().noneMatch(each -> each.operation().equals(operation));
         // Groups that fail must not hold up the others.
         operation.waiting.sort(Comparator.comparing(step -> failures.containsKey(step.groupId())));

@@ -36,7 +36,7 @@ public final class Operation {
   List<Step> waiting = new ArrayList<>();
 
   /** The groups for whose replica the latest plan has no node. */
-  List<String> homeless = List.of();
+  private List<String> homeless = List.of();
 
   /** Whether the latest plan has found nothing to do. */
   boolean isDone;
@@ -59,6 +59,13 @@ public final class Operation {
     Operation operation = new Operation(kind, nodeId);
     operation.onDone = onDone;
     return operation;
+  }
+
+  /** Replaces the waiting steps. */
+  void follow(Survey.Plan plan) {
+    waiting = new ArrayList<>(plan.steps());
+    homeless = plan.homeless();
+    isDone = plan.isDone();
   }
 
   /** Returns whether it takes the replicas off one node. */

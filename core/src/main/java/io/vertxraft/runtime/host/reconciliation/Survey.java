@@ -24,12 +24,20 @@ import java.util.stream.Collectors;
  * Plans the steps of operations from one census. Each plan counts the steps of the earlier ones.
  */
 final class Survey {
+  /**
+   * The remaining work of an operation.
+   *
+   * @param homeless the groups for whose replica a decommission has no node
+   * @param isDone whether the census proves that nothing is left to do
+   */
+  record Plan(List<Step> steps, List<String> homeless, boolean isDone) {}
+
   private final HostParts parts;
   private final Registry registry;
   private final GroupCensus.Result groups;
   private final Map<String, List<Step>> begun;
   private final Capacity capacity;
-  private final MovePlan plan;
+  private final MovePlan moves;
 
   /** Takes the steps, by group, that the census may not show yet. */
   Survey(
@@ -47,7 +55,7 @@ final class Survey {
             .conditions()
             .placement(id -> nodes.containsKey(id) ? nodes.get(id).groupsMax() : null);
     this.capacity = new Capacity(nodes);
-    this.plan = new MovePlan(groups.groups(), placement, capacity, begun);
+    this.moves = new MovePlan(groups.groups(), placement, capacity, begun);
   }
 
   /** See {@link Capacity#slots}. */
@@ -66,29 +74,28 @@ final class Survey {
   }
 
   /**
-   * Replaces the waiting steps of an operation.
+   * Plans the remaining steps of an operation.
    *
    * @param replicas the number of voters that every group should have at least
    */
-  void plan(Operation operation, int replicas) {
+  Plan plan(Operation operation, int replicas) {
     String nodeId = operation.nodeId;
     List<Step> steps = new ArrayList<>();
+    List<String> homeless = List.of();
     if (operation.kind == Kind.DECOMMISSION) {
-      steps.addAll(plan.empty(nodeId));
-      operation.homeless =
-          steps.stream().filter(step -> step.to() == null).map(Step::groupId).toList();
+      steps.addAll(moves.empty(nodeId));
+      homeless = steps.stream().filter(step -> step.to() == null).map(Step::groupId).toList();
       steps.addAll(steps.isEmpty() ? leftovers(operation) : List.of());
     } else if (operation.emptiesNode()) {
-      steps.addAll(plan.replace(nodeId));
+      steps.addAll(moves.replace(nodeId));
     } else {
       if (registry.leads() && parts.roster().intent().isReconciled()) {
         steps.addAll(
-            plan.fill(id -> registry.hasGroup(id) ? Math.max(replicas, registry.wanted(id)) : 0));
+            moves.fill(id -> registry.hasGroup(id) ? Math.max(replicas, registry.wanted(id)) : 0));
       }
-      steps.addAll(operation.kind == Kind.REBALANCE ? plan.even() : List.of());
+      steps.addAll(operation.kind == Kind.REBALANCE ? moves.even() : List.of());
     }
-    operation.waiting = steps;
-    operation.isDone =
+    boolean isDone =
         steps.isEmpty()
             && isConclusive()
             && groups.groups().stream()
@@ -96,6 +103,7 @@ final class Survey {
                 .noneMatch(
                     group ->
                         group.state() == GroupState.MOVING || begun.containsKey(group.groupId()));
+    return new Plan(steps, homeless, isDone);
   }
 
   /** Counts the membership changes that concern the operations, and that someone else has begun. */
