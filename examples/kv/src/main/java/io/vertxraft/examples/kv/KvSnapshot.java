@@ -8,6 +8,7 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.impl.rows.EntryFiles;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * Saves and loads snapshots. Format version 1, big-endian:
@@ -50,9 +51,10 @@ final class KvSnapshot {
   /**
    * Writes a state in slices, yielding the event loop between them.
    *
+   * @param progress receives the length of each slice
    * @return completes when everything is written; fails if the snapshot is aborted
    */
-  Future<Void> save(KvState state, SnapshotWriter writer) {
+  Future<Void> save(KvState state, SnapshotWriter writer, LongConsumer progress) {
     Context context = Vertx.currentContext();
     return writer
         .write(HEAD_FILE, new KvSnapshotHead(state.entries().size(), state.bytes()).encode())
@@ -65,7 +67,8 @@ final class KvSnapshot {
                     writer,
                     slice ->
                         Future.<Void>future(turn -> context.runOnContext(turn::complete))
-                            .map(now -> slice.get())));
+                            .map(now -> slice.get())
+                            .onSuccess(encoded -> progress.accept(encoded.bytes().length()))));
   }
 
   private static int append(Map.Entry<KvKey, KvState.Entry> row, Buffer slice) {

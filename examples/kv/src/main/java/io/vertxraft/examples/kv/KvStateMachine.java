@@ -10,6 +10,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.examples.kv.KvReply.KeyInfo;
 import io.vertxraft.examples.kv.KvReply.Status;
 import io.vertxraft.examples.kv.KvState.Entry;
+import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.server.impl.http.Problem;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class KvStateMachine implements StateMachine {
   private static final int HEAD_BYTES = 4 * KvCodec.PUT_OVERHEAD_BYTES_MAX;
 
   private final KvSnapshot snapshot;
+  private final RetainedRows<KvState> retained;
   private KvState state = KvState.EMPTY;
   private boolean replaced;
 
@@ -41,11 +43,20 @@ public final class KvStateMachine implements StateMachine {
   }
 
   KvStateMachine(KvSnapshot snapshot) {
+    this(snapshot, RetainedRows.bytesMaxOfMember());
+  }
+
+  KvStateMachine(KvSnapshot snapshot, long retainedBytesMax) {
     this.snapshot = snapshot;
+    this.retained = new RetainedRows<>(retainedBytesMax);
   }
 
   @Override
   public Future<List<Buffer>> apply(List<Command> batch) {
+    return retained.whenWithinLimit(state.bytes()).compose(within -> applyNow(batch));
+  }
+
+  private Future<List<Buffer>> applyNow(List<Command> batch) {
     List<Buffer> replies = new ArrayList<>(batch.size());
     for (Command command : batch) {
       try {
@@ -126,7 +137,8 @@ public final class KvStateMachine implements StateMachine {
   /** Captures the current state in constant time and writes it while commands are applied. */
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
-    return snapshot.save(state, writer);
+    RetainedRows<KvState>.Hold hold = retained.holdForSnapshot(state, state.bytes(), writer);
+    return snapshot.save(state, writer, hold::advance).andThen(ended -> hold.release());
   }
 
   /** Releases the current state before loading, because the heap may not hold two states. */
@@ -165,7 +177,7 @@ public final class KvStateMachine implements StateMachine {
     if (after.bytes() > put.storeBytesMax() && after.bytes() > state.bytes()) {
       return refusal(Status.STORE_FULL, current);
     }
-    state = after;
+    replace(put.key(), current, after);
     return KvReply.of(Status.OK, index, term);
   }
 
@@ -177,8 +189,17 @@ public final class KvStateMachine implements StateMachine {
     if (current == null) {
       return KvReply.of(Status.NOT_FOUND, 0, 0);
     }
-    state = state.with(delete.key(), current, null);
+    replace(delete.key(), current, state.with(delete.key(), current, null));
     return KvReply.of(Status.OK, index, term);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // whether the versions share the entry
+  private void replace(KvKey key, Entry current, KvState after) {
+    KvState saving = retained.newest();
+    if (saving != null && saving.get(key) == current) {
+      retained.replaced(KvState.size(key, current));
+    }
+    state = after;
   }
 
   private KvReply get(KvKey key) {

@@ -7,6 +7,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.RaftHost;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.backup.ClusterDescription;
+import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.server.impl.http.HostedGroups;
 import io.vertxraft.server.impl.http.Problem;
@@ -57,7 +58,7 @@ final class ShardedStore implements KvStore, HostedGroups {
 
   @Override
   public StateMachine createStateMachine(String groupId) {
-    return new KvStateMachine();
+    return new KvStateMachine(new KvSnapshot(), RetainedRows.bytesMaxOfReplica());
   }
 
   @Override

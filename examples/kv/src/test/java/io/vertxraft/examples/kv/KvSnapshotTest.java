@@ -8,9 +8,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.examples.kv.KvReply.Status;
 import io.vertxraft.server.impl.http.Problem;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +105,54 @@ class KvSnapshotTest {
       machine.apply(++index, 7, put("key-" + written.incrementAndGet(), "changed meanwhile"));
       context.runOnContext(v -> keepWriting(saving, written));
     }
+  }
+
+  @Test
+  void writes_keep_pace_with_a_save_once_they_have_replaced_the_limit() {
+    KvStateMachine limited = new KvStateMachine(format, 20 * FILE_BYTES);
+    overwrite(limited, 0, () -> {});
+    MemorySnapshot snapshot = new MemorySnapshot();
+    List<Integer> filesAtWrite = new ArrayList<>();
+
+    onContext(
+        () ->
+            Future.all(
+                    limited.saveSnapshot(snapshot.writer()),
+                    overwrite(limited, 0, () -> filesAtWrite.add(snapshot.content.size())))
+                .mapEmpty());
+
+    int files = snapshot.content.size();
+    assertThat(filesAtWrite.get(9)).as("half of the limit is free at once").isEqualTo(1);
+    assertThat(filesAtWrite.get(15)).isBetween(files / 3, 2 * files / 3);
+    assertThat(filesAtWrite.get(21)).isEqualTo(files);
+    assertThat(filesAtWrite).hasSize(100);
+  }
+
+  @Test
+  void a_key_counts_once_however_often_it_is_overwritten_during_a_save() {
+    KvStateMachine limited = new KvStateMachine(format, 20 * FILE_BYTES);
+    overwrite(limited, 0, () -> {});
+
+    onContext(
+        () -> {
+          Future<Void> saved = limited.saveSnapshot(new MemorySnapshot().writer());
+          for (int i = 0; i < 100; i++) {
+            if (!overwrite(limited, 99, () -> {}).succeeded()) {
+              return Future.failedFuture("write " + i + " waits");
+            }
+          }
+          return saved;
+        });
+  }
+
+  /** Writes the keys from one up to 99, each when the previous one is applied. */
+  private Future<?> overwrite(KvStateMachine target, int key, Runnable applied) {
+    return key == 100
+        ? Future.succeededFuture()
+        : target
+            .apply(List.of(Command.of(++index, put("key-" + key, "v".repeat((int) FILE_BYTES)))))
+            .andThen(replies -> applied.run())
+            .compose(replies -> overwrite(target, key + 1, applied));
   }
 
   @Test
