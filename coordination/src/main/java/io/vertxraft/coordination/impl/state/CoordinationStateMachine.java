@@ -19,6 +19,7 @@ import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.impl.rows.RetainedRows;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,6 +36,7 @@ public final class CoordinationStateMachine implements StateMachine {
 
   private final long electionTimeoutMs;
   private final ChangeBuffer<Buffered> events;
+  private final RetainedRows<Store.Image> retained;
   private Store store;
   private Operations operations;
   private long index;
@@ -46,6 +48,11 @@ public final class CoordinationStateMachine implements StateMachine {
 
   /** Creates an empty state that keeps this many bytes of the newest events for feeds. */
   public CoordinationStateMachine(long electionTimeoutMs, long eventBytesMax) {
+    this(electionTimeoutMs, eventBytesMax, RetainedRows.bytesMaxOfMember());
+  }
+
+  CoordinationStateMachine(long electionTimeoutMs, long eventBytesMax, long retainedBytesMax) {
+    this.retained = new RetainedRows<>(retainedBytesMax);
     this.electionTimeoutMs = electionTimeoutMs;
     this.events = new ChangeBuffer<>(eventBytesMax);
     use(new Store());
@@ -53,6 +60,7 @@ public final class CoordinationStateMachine implements StateMachine {
 
   private void use(Store newStore) {
     store = newStore;
+    newStore.reportTo(retained);
     operations = new Operations(newStore, this::publish);
   }
 
@@ -68,6 +76,10 @@ public final class CoordinationStateMachine implements StateMachine {
 
   @Override
   public Future<List<Buffer>> apply(List<Command> batch) {
+    return retained.whenWithinLimit(store.bytes()).compose(within -> applyNow(batch));
+  }
+
+  private Future<List<Buffer>> applyNow(List<Command> batch) {
     List<Buffer> replies = new ArrayList<>(batch.size());
     for (Command command : batch) {
       index = command.index();
@@ -130,11 +142,15 @@ public final class CoordinationStateMachine implements StateMachine {
 
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
-    return SnapshotFormat.save(store.image(), writer);
+    Store.Image image = store.image();
+    RetainedRows<Store.Image>.Hold hold = retained.holdForSnapshot(image, store.bytes(), writer);
+    return SnapshotFormat.save(image, writer, hold::advance).andThen(ended -> hold.release());
   }
 
+  /** Releases the current state before loading, because the heap may not hold two states. */
   @Override
   public Future<Void> loadSnapshot(SnapshotReader reader) {
+    use(new Store());
     return SnapshotFormat.load(reader)
         .map(
             loaded -> {

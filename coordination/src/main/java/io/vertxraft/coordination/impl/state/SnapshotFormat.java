@@ -15,6 +15,7 @@ import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * The snapshot file: magic (u32), format version (u16), then frames, each with its length (u32).
@@ -70,18 +71,26 @@ final class SnapshotFormat {
     chunk.appendInt(content.length()).appendBuffer(content.toBuffer());
   }
 
-  /** Writes one chunk at a time, so that commands are applied in between. */
-  static Future<Void> save(Store.Image image, SnapshotWriter writer) {
+  /**
+   * Writes one chunk at a time, so that commands are applied in between, and reports its length.
+   */
+  static Future<Void> save(Store.Image image, SnapshotWriter writer, LongConsumer progress) {
     Promise<Void> saved = Promise.promise();
-    pump(chunks(image), writer.file(FILE), saved);
+    pump(chunks(image), writer.file(FILE), progress, saved);
     return saved.future();
   }
 
-  private static void pump(Iterator<Buffer> chunks, WriteStream<Buffer> file, Promise<Void> saved) {
+  private static void pump(
+      Iterator<Buffer> chunks,
+      WriteStream<Buffer> file,
+      LongConsumer progress,
+      Promise<Void> saved) {
     while (chunks.hasNext()) {
-      Future<Void> written = file.write(chunks.next());
+      Buffer chunk = chunks.next();
+      progress.accept(chunk.length());
+      Future<Void> written = file.write(chunk);
       if (!written.succeeded()) {
-        written.onComplete(done -> pump(chunks, file, saved), saved::fail);
+        written.onComplete(done -> pump(chunks, file, progress, saved), saved::fail);
         return;
       }
     }

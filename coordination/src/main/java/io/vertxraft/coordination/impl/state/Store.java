@@ -8,6 +8,7 @@ import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.impl.rows.RetainedRows;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -87,6 +88,9 @@ final class Store {
       new TreeSet<>(Comparator.comparingLong(Due::timeMs).thenComparingLong(Due::revision));
   private TreePMap<Key, Stored> records = TreePMap.empty();
 
+  /** Null until the state machine uses this store. */
+  private RetainedRows<Image> retained;
+
   /** The last lookup. An operation usually reads a record and then replaces or removes it. */
   private Key foundKey;
 
@@ -136,6 +140,11 @@ final class Store {
 
   Image image() {
     return new Image(revision, timeMs, limits, epoch, records);
+  }
+
+  /** Reports the records that are replaced during a snapshot from now on. */
+  void reportTo(RetainedRows<Image> limit) {
+    retained = limit;
   }
 
   /** Returns a session that has sent its hello and has not ended, or null. */
@@ -259,7 +268,12 @@ final class Store {
     return found;
   }
 
+  @SuppressWarnings("ReferenceEquality") // whether the versions share the record
   private void unindex(Key key, Stored old) {
+    Image saving = retained == null ? null : retained.newest();
+    if (saving != null && saving.records().get(key) == old) {
+      retained.replaced(old.bytes);
+    }
     hashes -= old.hash;
     count(key, -old.bytes);
     Item item = old.item;

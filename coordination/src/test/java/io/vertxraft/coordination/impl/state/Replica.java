@@ -49,15 +49,19 @@ final class Replica {
     return ENTRIES.encode(++index, term, EntryType.COMMAND, new byte[0]);
   }
 
-  private Buffer deliver(Command command) {
-    return machine
-        .apply(List.of(command.withFormatVersion(formatVersion).withTimeMs(timeMs)))
-        .result()
-        .get(0);
+  private Future<List<Buffer>> deliver(Command command) {
+    Future<List<Buffer>> replies =
+        machine.apply(List.of(command.withFormatVersion(formatVersion).withTimeMs(timeMs)));
+    // Throws the cause of a failure.
+    return replies.failed() ? Future.succeededFuture(replies.await()) : replies;
+  }
+
+  Future<List<Buffer>> submit(long session, Buffer command) {
+    return deliver(new Command(entry(), command.getBytes(), 0, command.length(), session));
   }
 
   Buffer raw(long session, Buffer command) {
-    return deliver(new Command(entry(), command.getBytes(), 0, command.length(), session));
+    return submit(session, command).result().get(0);
   }
 
   Reply apply(long session, Op op) {
