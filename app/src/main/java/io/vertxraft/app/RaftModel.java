@@ -139,7 +139,8 @@ public interface RaftModel<S> {
    * Registers a query and its handler, which must neither change the state nor block. The result is
    * encoded at once, so it may refer to the state. An exception fails only that read. With a
    * managed state, a query that reads more than a few hundred rows starts again on a worker thread,
-   * where it sees the same rows while writes continue.
+   * where it sees the same rows while writes continue. It is rejected as {@code OVERLOADED} if the
+   * rows that they replace meanwhile exceed an eighth of the heap, or a sixteenth on a host.
    */
   <R, Q extends Query<R>> RaftModel<S> query(
       String tag, Class<Q> type, BiFunction<S, Q, R> handler);

@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.managed;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,6 +63,9 @@ public final class ManagedState<S> implements RowChanges {
   /** Kept, because a handler might catch the exception. */
   private IllegalStateException unreadable;
 
+  /** Null until it is used, which happens only for the applied rows. */
+  private RowReaders readers;
+
   /** Null outside tests. */
   private MutationCheck mutations;
 
@@ -97,6 +101,25 @@ public final class ManagedState<S> implements RowChanges {
     copy.types = types;
     copy.mutations = mutations == null ? null : new MutationCheck();
     return copy;
+  }
+
+  /** Returns the snapshots and long queries of these rows. */
+  public RowReaders readers() {
+    if (readers == null) {
+      limitReaders(RetainedRows.bytesMaxOfMember());
+    }
+    return readers;
+  }
+
+  /** Sets how many bytes of replaced rows the {@link #readers} may keep; call before the first. */
+  public void limitReaders(long retainedBytesMax) {
+    readers = new RowReaders(this, retainedBytesMax);
+  }
+
+  /** Frees the rows of a fork, which another thread may still be reading. */
+  void dropRows() {
+    tables = Collections.nCopies(tables.length, Table.EMPTY).toArray(Table[]::new);
+    unknown = TreePMap.empty();
   }
 
   /** Returns the current rows, in constant time. */
@@ -272,7 +295,7 @@ public final class ManagedState<S> implements RowChanges {
     return all;
   }
 
-  private Table table(String name) {
+  Table table(String name) {
     int position = schema.positionOf(name);
     return position >= 0 ? tables[position] : unknown.getOrDefault(name, Table.EMPTY);
   }

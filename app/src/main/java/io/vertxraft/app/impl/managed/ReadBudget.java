@@ -20,12 +20,13 @@ public final class ReadBudget {
     private static final long serialVersionUID = 1L;
 
     private Exhausted() {
-      super("the query is long, and starts again on a worker thread", null, false, false);
+      super("the query has used its read budget, and is repeated", null, false, false);
     }
   }
 
   private final boolean isLimited;
   private long left = UNITS;
+  private volatile boolean isRevoked;
 
   private ReadBudget(boolean isLimited) {
     this.isLimited = isLimited;
@@ -36,9 +37,19 @@ public final class ReadBudget {
     return new ReadBudget(true);
   }
 
-  /** Returns whether a read has thrown {@link Exhausted}, which the handler may have caught. */
+  /** Returns the budget of one query on a worker thread, which lasts until it is revoked. */
+  public static ReadBudget ofLongQuery() {
+    return new ReadBudget(false);
+  }
+
+  /** Returns whether reads throw {@link Exhausted}, which the handler may have caught. */
   public boolean isExhausted() {
-    return left < 0;
+    return left < 0 || isRevoked;
+  }
+
+  /** Ends the query at its next read; may be called on any thread. */
+  void revoke() {
+    isRevoked = true;
   }
 
   void lookUp() {
@@ -56,9 +67,9 @@ public final class ReadBudget {
   private void spend(long units) {
     if (isLimited) {
       left -= units;
-      if (isExhausted()) {
-        throw new Exhausted();
-      }
+    }
+    if (isExhausted()) {
+      throw new Exhausted();
     }
   }
 }

@@ -6,6 +6,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.impl.rows.RetainedRows;
 import java.util.function.Function;
 
 /** Creates the state machines of a host's groups, which share a few worker threads. */
@@ -28,6 +29,7 @@ public final class HostedModels implements Function<String, StateMachine> {
 
   @Override
   public StateMachine apply(String groupId) {
-    return new ModelStateMachine<>(model, new SerialWorker(ordered, aside, queries));
+    return new ModelStateMachine<>(model, new SerialWorker(ordered, aside, queries))
+        .retaining(RetainedRows.bytesMaxOfReplica());
   }
 }

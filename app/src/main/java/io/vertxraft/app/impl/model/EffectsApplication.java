@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.model;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.RowChanges;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import java.util.Map;
@@ -16,6 +17,9 @@ final class EffectsApplication implements Effects.Sink {
   private final boolean changesRows;
   private final StartCheck check;
 
+  /** Null unless a snapshot or a long query reads the rows. */
+  private final RowChanges counter;
+
   /** Null while nothing is declared. */
   private Map<String, String> declared;
 
@@ -26,6 +30,7 @@ final class EffectsApplication implements Effects.Sink {
     this.index = index;
     this.changesRows = changesRows;
     this.check = check;
+    this.counter = changesRows ? rows.readers().counter() : rows.readers().counterBeforeAdoption();
   }
 
   /**
@@ -37,16 +42,19 @@ final class EffectsApplication implements Effects.Sink {
    */
   static Buffer apply(
       Replica<?> replica, Command command, ManagedState.Version evaluated, StartCheck check) {
+    EffectsApplication effects =
+        new EffectsApplication(replica, command.index(), evaluated == null, check);
     if (evaluated != null) {
       replica.managed().adopt(evaluated);
     }
-    return Effects.read(
-        command.payloadView(),
-        new EffectsApplication(replica, command.index(), evaluated == null, check));
+    return Effects.read(command.payloadView(), effects);
   }
 
   @Override
   public void put(String container, byte[] key, byte[] value) {
+    if (counter != null) {
+      counter.put(container, key, value);
+    }
     if (changesRows) {
       rows.put(container, key, value);
     }
@@ -54,6 +62,9 @@ final class EffectsApplication implements Effects.Sink {
 
   @Override
   public void clear(String container, byte[] low, byte[] high) {
+    if (counter != null) {
+      counter.clear(container, low, high);
+    }
     if (changesRows) {
       rows.clear(container, low, high);
     }

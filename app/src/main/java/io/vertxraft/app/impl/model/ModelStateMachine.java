@@ -18,6 +18,7 @@ import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
@@ -62,6 +63,7 @@ public final class ModelStateMachine<S>
   private Future<?> converting = Future.succeededFuture();
 
   private boolean checksMutations;
+  private long retainedBytesMax = RetainedRows.bytesMaxOfMember();
 
   /** Creates a state machine in the model's initial state. */
   public ModelStateMachine(Model<S> model, Worker worker) {
@@ -78,6 +80,9 @@ public final class ModelStateMachine<S>
     if (checksMutations && next.managed() != null) {
       next.managed().checkMutations();
     }
+    if (next.managed() != null) {
+      next.managed().limitReaders(retainedBytesMax);
+    }
     lossOfModel = next.model().loss();
     transactions = next.model().isTransactional() ? new Transactions(next) : null;
     replica = next;
@@ -86,6 +91,13 @@ public final class ModelStateMachine<S>
   /** Makes a write throw {@link AssertionError} if it changes a managed value but not its row. */
   public ModelStateMachine<S> checkingMutations() {
     checksMutations = true;
+    use(replica);
+    return this;
+  }
+
+  /** Sets how many bytes of replaced rows its snapshots and long queries may keep. */
+  public ModelStateMachine<S> retaining(long bytesMax) {
+    retainedBytesMax = bytesMax;
     use(replica);
     return this;
   }
@@ -155,7 +167,12 @@ public final class ModelStateMachine<S>
   /** Applies the commands that have no reply yet. */
   private Future<List<Buffer>> applyRest(List<Command> batch, List<Buffer> replies) {
     for (Command command : batch.subList(replies.size(), batch.size())) {
-      if (convertsAt(command.applicationVersion())) {
+      // Checked for each command, because a small one may replace many rows.
+      ManagedState<?> rows = replica.managed();
+      Future<Void> room = rows == null ? null : rows.readers().whenWithinLimit();
+      if (room != null && !room.isComplete()) {
+        return room.compose(within -> applyRest(batch, replies));
+      } else if (convertsAt(command.applicationVersion())) {
         return convert(command.applicationVersion(), command.formatVersion())
             .compose(done -> applyRest(batch, replies), ModelStateMachine::failedConversion);
       }

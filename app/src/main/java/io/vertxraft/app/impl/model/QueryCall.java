@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.ReadBudget;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 
@@ -61,8 +62,32 @@ final class QueryCall<S> {
     } catch (ReadBudget.Exhausted repeatedBelow) {
       // The handler has no effects.
     }
-    S state = rows.fork(ReadBudget.UNLIMITED).state();
-    return worker.runQuery(() -> answer(state, ReadBudget.UNLIMITED).encode());
+    return answerOn(worker);
+  }
+
+  private Future<Buffer> answerOn(Worker worker) {
+    ReadBudget budget = ReadBudget.ofLongQuery();
+    ManagedState<S> rows = replica.managed().fork(budget);
+    RetainedRows<ManagedState<?>>.Hold hold = replica.managed().readers().holdForQuery(rows);
+    return worker
+        .runQuery(() -> answerUnlessRevoked(rows.state(), budget))
+        .andThen(ended -> hold.release());
+  }
+
+  private Buffer answerUnlessRevoked(S state, ReadBudget budget) {
+    try {
+      Buffer bytes = answer(state, budget).encode();
+      if (!budget.isExhausted()) {
+        return bytes;
+      }
+    } catch (ReadBudget.Exhausted rejectedBelow) {
+      // The handler has no effects.
+    }
+    throw new Rejected(
+        Rejected.Reason.OVERLOADED,
+        "writes have replaced more rows during a long query than it may keep on the heap: read"
+            + " fewer rows, retry later, or raise -Xmx",
+        null);
   }
 
   private Reply answer(S state, ReadBudget budget) {

@@ -120,7 +120,7 @@ final class Replica<S> {
       String remedy) {
     ManagedState<S> rows = managed;
     if (rows != null) {
-      rows.begin();
+      rows.begin(rows.readers().counter());
     }
     Object reply;
     try {

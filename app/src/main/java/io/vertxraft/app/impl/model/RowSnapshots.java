@@ -9,6 +9,7 @@ import io.vertxraft.app.impl.managed.StateLoad;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.rows.EntryFiles;
 import io.vertxraft.impl.rows.KeyBytes;
+import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.rows.RowFiles;
 import io.vertxraft.impl.rows.RowIndex;
 import java.util.Collection;
@@ -30,8 +31,17 @@ record RowSnapshots(Worker worker) {
                         Map.entry(
                             new KeyBytes().add(timer.id()).toArray(), SnapshotFiles.toRow(timer)))
                 .iterator());
+    RetainedRows<ManagedState<?>>.Hold hold = replica.managed().readers().holdForSnapshot(writer);
     return EntryFiles.save(
-            RowFiles.LAYOUT, rows, RowFiles::append, writer, slice -> worker.runAside(slice::get))
+            RowFiles.LAYOUT,
+            rows,
+            RowFiles::append,
+            writer,
+            slice ->
+                worker
+                    .runAside(slice::get)
+                    .onSuccess(encoded -> hold.advance(encoded.bytes().length())))
+        .andThen(ended -> hold.release())
         .compose(saved -> writer.write(RowIndex.FILE, rows.index().toBuffer()));
   }
 

@@ -1,0 +1,103 @@
+package io.vertxraft.app.impl.managed;
+
+import io.vertx.core.Future;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.impl.rows.RetainedRows;
+import java.util.Map;
+
+/**
+ * The snapshots and long queries that read earlier versions of a member's rows; see {@link
+ * RetainedRows}. Confined to the state machine's context.
+ */
+public final class RowReaders {
+  /** What a row costs on the heap beyond its encoding. */
+  private static final int ROW_OVERHEAD_BYTES = 80;
+
+  private static final Future<Void> NO_WAIT = Future.succeededFuture();
+
+  private final ManagedState<?> live;
+  private final RetainedRows<ManagedState<?>> retained;
+
+  RowReaders(ManagedState<?> live, long retainedBytesMax) {
+    this.live = live;
+    this.retained = new RetainedRows<>(retainedBytesMax);
+  }
+
+  /** Registers a snapshot of the current rows. */
+  public RetainedRows<ManagedState<?>>.Hold holdForSnapshot(SnapshotWriter writer) {
+    return retained.holdForSnapshot(live.fork(ReadBudget.UNLIMITED), liveBytes(), writer);
+  }
+
+  /**
+   * Registers a query of the current rows.
+   *
+   * @param fork the query's rows, whose {@linkplain ReadBudget#ofLongQuery budget} ends at the
+   *     limit
+   */
+  public RetainedRows<ManagedState<?>>.Hold holdForQuery(ManagedState<?> fork) {
+    return retained.holdForQuery(
+        fork,
+        liveBytes(),
+        () -> {
+          fork.budget().revoke();
+          fork.dropRows();
+        });
+  }
+
+  /** Returns a future that completes when the next write may be applied, usually at once. */
+  public Future<Void> whenWithinLimit() {
+    return retained.newest() == null ? NO_WAIT : retained.whenWithinLimit(liveBytes());
+  }
+
+  /** Returns the receiver of each change before it is made, or null if there is no reader. */
+  public RowChanges counter() {
+    return retained.newest() == null ? null : new Counter(live);
+  }
+
+  /** Like {@link #counter}, for the changes of one write that are adopted all at once. */
+  public RowChanges counterBeforeAdoption() {
+    return retained.newest() == null ? null : new Counter(live.fork(ReadBudget.UNLIMITED));
+  }
+
+  private long liveBytes() {
+    return live.byName().values().stream().mapToLong(RowReaders::heapBytes).sum();
+  }
+
+  private static long heapBytes(Table table) {
+    return table.bytes() + (long) table.rows().size() * ROW_OVERHEAD_BYTES;
+  }
+
+  private final class Counter implements RowChanges {
+    private final ManagedState<?> before;
+
+    Counter(ManagedState<?> before) {
+      this.before = before;
+    }
+
+    @Override
+    public void put(String container, byte[] key, byte[] value) {
+      count(retained.newest().table(container), key, before.table(container).rows().get(key));
+    }
+
+    @Override
+    public void clear(String container, byte[] low, byte[] high) {
+      Table held = retained.newest().table(container);
+      Table current = before.table(container);
+      if (low == null && high == null) {
+        // An upper bound, so that clearing a container still takes constant time.
+        retained.replaced(Math.min(heapBytes(held), heapBytes(current)));
+        return;
+      }
+      for (Map.Entry<byte[], byte[]> row : Table.range(current.rows(), low, high).entrySet()) {
+        count(held, row.getKey(), row.getValue());
+      }
+    }
+
+    @SuppressWarnings({"ReferenceEquality", "ArrayEquals"}) // whether the versions share the row
+    private void count(Table held, byte[] key, byte[] current) {
+      if (current != null && held.rows().get(key) == current) {
+        retained.replaced((long) key.length + current.length + ROW_OVERHEAD_BYTES);
+      }
+    }
+  }
+}
