@@ -52,8 +52,7 @@ record KvApplication(
 
   @Override
   public void addRoutes(Router router, HttpServices services) {
-    KvStore store =
-        sharded == null ? new SingleGroupStore(services.node(), services.status()) : sharded;
+    KvStore store = sharded == null ? new SingleGroupStore(services) : sharded;
     router.route().handler(new KvHandler(services, this, store));
   }
 

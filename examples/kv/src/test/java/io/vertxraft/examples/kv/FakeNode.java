@@ -13,6 +13,7 @@ import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftSession;
 import io.vertxraft.RaftStage;
@@ -25,8 +26,10 @@ import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,6 +39,12 @@ final class FakeNode implements RaftNode {
   final Map<String, String> attributes = new ConcurrentHashMap<>();
   final AtomicInteger applied = new AtomicInteger();
   final List<Consistency> reads = new CopyOnWriteArrayList<>();
+
+  /** Each fails one call, before {@link #answer} applies. */
+  final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+
+  /** Too short to wait for a leader. */
+  volatile long timeoutMs = 100;
 
   private final KvStateMachine machine = new KvStateMachine();
   private volatile Future<Buffer> answer;
@@ -67,6 +76,11 @@ final class FakeNode implements RaftNode {
   }
 
   @Override
+  public RaftOptions options() {
+    return new RaftOptions().setApplyTimeoutMs(timeoutMs).setReadTimeoutMs(timeoutMs);
+  }
+
+  @Override
   public Future<Void> start() {
     return Future.succeededFuture();
   }
@@ -74,7 +88,9 @@ final class FakeNode implements RaftNode {
   @Override
   public synchronized Future<Buffer> apply(Buffer command) {
     int index = applied.incrementAndGet();
-    if (answer != null) {
+    if (!failures.isEmpty()) {
+      return Future.failedFuture(failures.remove());
+    } else if (answer != null) {
       return answer;
     }
     return Future.succeededFuture(KvCodec.encode(machine.apply(index, 1, command)));
@@ -102,6 +118,9 @@ final class FakeNode implements RaftNode {
   @Override
   public synchronized Future<Buffer> read(Consistency consistency, Buffer query) {
     reads.add(consistency);
+    if (!failures.isEmpty()) {
+      return Future.failedFuture(failures.remove());
+    }
     return answer == null ? machine.query(query) : answer;
   }
 

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.server.impl.http.ConnectionLimit;
 import java.io.IOException;
@@ -552,6 +553,18 @@ class KvHttpErrorsTest extends HttpStory {
     assertThat(answer.json().getString("outcome")).isEqualTo(outcome);
     assertThat(answer.json().getString("leader")).isEqualTo(leader);
     assertThat(answer.header("retry-after")).isEqualTo(status == 503 ? "1" : null);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PUT, /kv/a", "DELETE, /kv/a", "GET, /kv/a", "GET, /kv"})
+  void a_request_waits_for_the_next_leader(String method, String target) throws IOException {
+    node.timeoutMs = Await.TIMEOUT_MS;
+    http.put("/kv/a", "x");
+    node.failures.add(
+        new RaftException.Rejected(RaftException.Rejected.Reason.NOT_LEADER, "no leader", null));
+
+    assertThat(http.call(method, target, new byte[0]).status()).isEqualTo(200);
+    assertThat(node.failures).isEmpty();
   }
 
   static Stream<Arguments> failedReads() {

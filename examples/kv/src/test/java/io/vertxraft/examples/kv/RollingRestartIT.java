@@ -31,12 +31,12 @@ class RollingRestartIT extends ProcessStory {
   /** Where a load balancer sends requests: to members that said 200 when they were last asked. */
   private final Set<String> healthy = ConcurrentHashMap.newKeySet();
 
-  private final Queue<String> unknown = new ConcurrentLinkedQueue<>();
+  private final Queue<String> failed = new ConcurrentLinkedQueue<>();
   private final AtomicInteger acknowledged = new AtomicInteger();
   private volatile boolean restarting = true;
 
   @Test
-  void every_request_gets_a_certain_answer_while_all_members_are_restarted() throws Exception {
+  void no_request_fails_while_all_members_are_restarted() throws Exception {
     // An outcome must not become unknown merely because the machine is slow. A follower waits two
     // heartbeat intervals for a former leader to answer forwarded writes.
     applyTimeoutMs = 30_000;
@@ -69,7 +69,7 @@ class RollingRestartIT extends ProcessStory {
       clients.shutdownNow();
     }
 
-    assertThat(unknown).as("beside %d acknowledged writes", acknowledged.get()).isEmpty();
+    assertThat(failed).as("beside %d acknowledged writes", acknowledged.get()).isEmpty();
   }
 
   private void checkHealth() {
@@ -110,13 +110,14 @@ class RollingRestartIT extends ProcessStory {
         acknowledged.incrementAndGet();
         return true;
       }
-      if (!answer.text().contains("\"outcome\":\"rejected\"")) {
-        unknown.add(String.format(Locale.ROOT, "%s: %d %s", id, answer.status(), answer.text()));
+      // A slow health check may still route a request to a member that is stopping.
+      if (!answer.text().contains(id + " is shutting down")) {
+        failed.add(String.format(Locale.ROOT, "%s: %d %s", id, answer.status(), answer.text()));
       }
     } catch (ConnectException neverSent) {
       return false;
     } catch (IOException withoutAnswer) {
-      unknown.add(id + ": " + withoutAnswer);
+      failed.add(id + ": " + withoutAnswer);
     }
     return false;
   }
