@@ -132,7 +132,8 @@ public final class GracefulStop {
 
   /**
    * Sets the time limit of step 2, and again that of each later part of the stop. Job runs and lock
-   * actions that are shorter finish. Requests get 40% of it.
+   * actions that are shorter finish. Requests get 40% of it, and at least 10 s unless it is below
+   * the default.
    *
    * @throws IllegalArgumentException if it is less than a second or more than a day
    */

@@ -21,6 +21,9 @@ public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
   /** The share of requests, from or to this process, which may never be answered. */
   private static final int REQUESTS_PERCENT = 40;
 
+  /** Open requests get at least this time, unless the timeout is below its default. */
+  private static final long DEFAULT_REQUESTS_MS = 10_000;
+
   /** Beyond the delay. A member that still leads tries again when it closes. */
   private static final long TRANSFER_MS = 2_000;
 
@@ -29,9 +32,12 @@ public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
     if (!isGraceful && phase.compareTo(Phase.VERTICLES) > 0) {
       return NONE;
     }
+    long share = timeoutMs * REQUESTS_PERCENT / 100;
     return switch (phase) {
       case TRANSFER -> TRANSFER_MS;
-      case WITHDRAW, REQUESTS, ADDRESSES, CLIENTS -> timeoutMs * REQUESTS_PERCENT / 100;
+      case WITHDRAW, ADDRESSES, CLIENTS -> share;
+      case REQUESTS ->
+          timeoutMs < DEFAULT_TIMEOUT_MS ? share : Math.max(share, DEFAULT_REQUESTS_MS);
       // The work has gone on beside the requests.
       case WORK -> Math.max(1, timeoutMs - elapsedMs);
       default -> timeoutMs;

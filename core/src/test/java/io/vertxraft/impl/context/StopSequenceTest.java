@@ -92,7 +92,7 @@ class StopSequenceTest {
     assertThat(stopped.succeeded()).isTrue();
     assertThat(begun).containsOnlyKeys(Phase.values());
     assertThat(List.copyOf(begun.values())).isSorted().doesNotHaveDuplicates();
-    assertThat(begun.get(Phase.WORK) - begun.get(Phase.REQUESTS)).isEqualTo(8_000);
+    assertThat(begun.get(Phase.WORK) - begun.get(Phase.REQUESTS)).isEqualTo(10_000);
     assertThat(begun.get(Phase.LEADERS) - begun.get(Phase.REQUESTS)).isEqualTo(20_000);
     assertThat(begun.get(Phase.CLIENTS) - begun.get(Phase.VERTICLES)).isEqualTo(20_000);
     assertThat(begun.get(Phase.COORDINATION) - begun.get(Phase.OWNERS)).isEqualTo(20_000);
@@ -160,8 +160,8 @@ class StopSequenceTest {
     advanceTo(3_600_000);
 
     assertThat(begun)
-        .containsEntry(Phase.VERTICLES, 8_000L)
-        .containsEntry(Phase.MEMBERS, 28_000L)
+        .containsEntry(Phase.VERTICLES, 10_000L)
+        .containsEntry(Phase.MEMBERS, 30_000L)
         .doesNotContainKey(Phase.COORDINATION);
   }
 
