@@ -640,7 +640,7 @@ components:
           description: From the option memberConsoles, or else as the member advertises it.
         condition:
           type: string
-          enum: [UP, CATCHING_UP, BEHIND, DISK_FULL, WITNESS_FULL, DATA_LOST, FAILED, STARTING, STOPPING, WAITING,
+          enum: [UP, RECOVERING, CATCHING_UP, BEHIND, DISK_FULL, WITNESS_FULL, DATA_LOST, FAILED, STARTING, STOPPING, WAITING,
             REMOVED, DOWN, UNREACHABLE, NEVER_CONNECTED, OTHER_GROUP, UNKNOWN]
           description: >-
             DOWN means closed, or that connections are refused. OTHER_GROUP means ignored, because it has the data
@@ -698,6 +698,7 @@ components:
         damaged: {type: boolean}
         counted: {type: boolean}
         clockSuspect: {type: boolean}
+        recovering: {type: boolean}
         snapshotIndex: {type: integer, format: int64}
         snapshotBytesDone: {type: integer, format: int64}
         snapshotBytesTotal: {type: integer, format: int64}

@@ -21,6 +21,7 @@ public class FollowerStatus {
   private boolean counted;
   private String incarnation;
   private boolean clockSuspect;
+  private boolean recovering;
   private long snapshotIndex;
   private long snapshotBytesDone;
   private long snapshotBytesTotal;
@@ -181,6 +182,20 @@ public class FollowerStatus {
   /** Sets {@link #isClockSuspect()}. */
   public FollowerStatus setClockSuspect(boolean clockSuspect) {
     this.clockSuspect = clockSuspect;
+    return this;
+  }
+
+  /**
+   * Returns whether the follower reports that it is loading a snapshot or replaying its log. It
+   * stores entries meanwhile, but is not in sync.
+   */
+  public boolean isRecovering() {
+    return recovering;
+  }
+
+  /** Sets {@link #isRecovering()}. */
+  public FollowerStatus setRecovering(boolean recovering) {
+    this.recovering = recovering;
     return this;
   }
 

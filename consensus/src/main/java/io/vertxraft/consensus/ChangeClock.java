@@ -83,12 +83,21 @@ final class ChangeClock {
               follower.nodeId(),
               (id, old) -> old != null && old.follower == follower ? old : new Best(follower));
       progressed |= own.improves(state.log().lastIndex());
-      unobservable |= follower.isApplying() || awaitsSaveOrLoad(follower, state);
+      unobservable |=
+          follower.isApplying()
+              || replays(follower, state, now)
+              || awaitsSaveOrLoad(follower, state);
     }
     long elapsed = now - observedAt;
     observedAt = now;
     phaseNanos += elapsed;
     stalledNanos = progressed ? 0 : stalledNanos + elapsed / (unobservable ? SNAPSHOT_PATIENCE : 1);
+  }
+
+  /** A follower that lacks the entries cannot be replaying them. */
+  private static boolean replays(Progress follower, MemberState state, long now) {
+    return follower.isReplaying()
+        && follower.keepsUp(state.commitIndex(), state.settings().electionTimeoutNanos(), now);
   }
 
   private static boolean awaitsSaveOrLoad(Progress follower, MemberState state) {

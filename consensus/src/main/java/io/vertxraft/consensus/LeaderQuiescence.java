@@ -109,9 +109,11 @@ final class LeaderQuiescence {
         || nodes.isRestarting(follower.nodeId());
   }
 
+  /** Only the reply to a heartbeat reports the end of a replay. */
   private boolean isCaughtUp(Progress follower) {
     return state.quiescence().isUp(follower.nodeId())
         && follower.isHosted()
+        && !follower.isReplaying()
         && follower.countedIndex() == state.log().lastIndex();
   }
 

@@ -277,4 +277,11 @@ public final class Leadership {
         .map(Progress::nodeId)
         .toList();
   }
+
+  /** Returns the followers that are {@linkplain Progress#isReplaying replaying}. */
+  public List<String> replayingFollowers() {
+    return state.role() instanceof Leader leader
+        ? leader.followers().stream().filter(Progress::isReplaying).map(Progress::nodeId).toList()
+        : List.of();
+  }
 }

@@ -95,9 +95,9 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Returns the best successor, or null. Members that keep up come first. Last among them are the
-   * target of the last failed transfer and draining nodes; then priority decides, then the length
-   * of the log.
+   * Returns the best successor, or null. Members that replay their log come last, after those that
+   * lag, draining nodes and the target of the last failed transfer. Then priority decides, then the
+   * length of the log.
    */
   private Progress best(long now) {
     return best(each -> obstacle(each, now) == null, now);
@@ -125,6 +125,9 @@ final class LeadershipTransfer {
   }
 
   private int handicap(Progress follower, long now) {
+    if (follower.isReplaying()) {
+      return 4;
+    }
     if (follower.lags(state.commitIndex(), state.settings().electionTimeoutNanos(), now)) {
       return 3;
     }

@@ -442,11 +442,12 @@ final class MemberState {
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
   int features() {
     boolean isApplying = appliedIndex < log.memberships().committedIndex(commitIndex);
+    boolean isLoading = appliedIndex < log.firstIndex() - 1;
     return eligibility.features()
         | quiescence.features()
         | (witnesses.isLocal() ? HeartbeatReply.WITNESS | HeartbeatReply.NOT_SERVING : 0)
         | (isApplying ? HeartbeatReply.APPLYING : 0)
-        | (isRecovered() ? 0 : HeartbeatReply.RECOVERING);
+        | (isRecovered() && !isLoading ? 0 : HeartbeatReply.RECOVERING);
   }
 
   void vote(String candidate) {

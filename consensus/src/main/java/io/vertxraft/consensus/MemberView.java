@@ -25,9 +25,12 @@ interface MemberView {
 
   /**
    * Returns whether a member that is being added or promoted has caught up, and its state machine
-   * has applied the entries before the configuration in force.
+   * has replayed its log, including the entries before the configuration in force.
    */
   boolean hasJoined(String id);
+
+  /** Returns whether another member is {@linkplain Progress#isReplaying replaying}. */
+  boolean isReplaying(String id);
 
   /** Describes the failure of the member's state machine; null if none is known. */
   String failure(String id);

@@ -137,7 +137,7 @@ final class MembershipDriver implements MemberView {
   private boolean isBehind(Member member) {
     return member.mustCatchUp()
         ? !hasJoined(member.id())
-        : member.wish() == Seat.VOTER && !replicates(member.id());
+        : member.wish() == Seat.VOTER && (!replicates(member.id()) || isReplaying(member.id()));
   }
 
   /** Returns the member addresses that differ from those in the log. */
@@ -436,8 +436,16 @@ final class MembershipDriver implements MemberView {
   @Override
   public boolean hasJoined(String id) {
     Progress follower = followers.get(id);
-    return isSelf(id)
-        || (hasCaughtUp(id) && knowsInForce(id) && follower.isServing() && !follower.isApplying());
+    return isSelf(id) || (isCurrent(id) && follower.isServing() && !follower.isApplying());
+  }
+
+  private boolean isCurrent(String id) {
+    return hasCaughtUp(id) && knowsInForce(id) && !isReplaying(id);
+  }
+
+  @Override
+  public boolean isReplaying(String id) {
+    return !isSelf(id) && followers.get(id).isReplaying();
   }
 
   @Override

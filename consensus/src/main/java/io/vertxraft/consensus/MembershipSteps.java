@@ -202,11 +202,10 @@ final class MembershipSteps {
   private String condition(Member member) {
     String hindrance = view.hindrance(member.id());
     String trouble = view.trouble(member.id());
+    String work = view.isReplaying(member.id()) ? "is replaying its log" : "is catching up";
     return format(
         "%s %s%s",
-        member.id(),
-        hindrance == null ? "is catching up" : hindrance,
-        trouble == null ? "" : ": " + trouble);
+        member.id(), hindrance == null ? work : hindrance, trouble == null ? "" : ": " + trouble);
   }
 
   /** Describes the members that the change in progress waits for; empty if there are none. */
@@ -227,7 +226,7 @@ final class MembershipSteps {
   /**
    * Returns the voters that keep the joint phase from starting; empty if it may start. A joint
    * entry cannot be withdrawn, so both halves need a replicating quorum, and one of the incoming
-   * voters must be able to lead.
+   * voters must be able to lead at once.
    */
   private List<Member> missingVoters(MembershipEntry now) {
     List<Member> outgoing = now.members().stream().filter(Member::votes).toList();
@@ -237,12 +236,12 @@ final class MembershipSteps {
             || (hasQuorum(outgoing)
                 && hasQuorum(incoming)
                 && hasDataQuorum(incoming)
-                && incoming.stream().anyMatch(m -> replicates(m) && mayLead(m)));
+                && incoming.stream().anyMatch(m -> isInSync(m) && mayLead(m)));
     if (ready) {
       return List.of();
     }
     List<Member> voters = now.members().stream().filter(Member::votesOrIsToVote).toList();
-    List<Member> missing = voters.stream().filter(member -> !replicates(member)).toList();
+    List<Member> missing = voters.stream().filter(member -> !isInSync(member)).toList();
     return missing.isEmpty() ? voters : missing;
   }
 
@@ -260,6 +259,10 @@ final class MembershipSteps {
 
   private boolean mayLead(Member member) {
     return view.obstacleToLeading(member.id()) == null;
+  }
+
+  private boolean isInSync(Member member) {
+    return replicates(member) && !view.isReplaying(member.id());
   }
 
   private boolean replicates(Member member) {

@@ -178,6 +178,14 @@ public final class Progress {
     return (features & HeartbeatReply.RECOVERING) != 0;
   }
 
+  /**
+   * Returns whether the follower is recovering, and its state machine is at work on that. It stores
+   * entries and votes, but could serve nothing as the leader.
+   */
+  public boolean isReplaying() {
+    return isRecovering() && (features & HeartbeatReply.NOT_SERVING) == 0;
+  }
+
   /** Returns whether the follower's state machine has neither failed nor diverged. */
   boolean isServing() {
     return (features & HeartbeatReply.NOT_SERVING) == 0 || runsAs(true);

@@ -54,7 +54,10 @@ public record HeartbeatReply(
    */
   public static final int APPLYING = 1 << 11;
 
-  /** The follower has not yet replayed its log. Earlier versions never set this bit. */
+  /**
+   * The follower has not yet replayed its log, or is loading a snapshot. Earlier versions never set
+   * this bit.
+   */
   public static final int RECOVERING = 1 << 12;
 
   /** The leader must not raise the format version of a group that has applied commands. */

@@ -50,6 +50,23 @@ class LeadershipTransferTest {
     assertThat(n1.sent).filteredOn(sent -> sent.message() instanceof TimeoutNow).hasSize(1);
   }
 
+  private void replays(String follower) {
+    long round = n1.lastSent(follower, Heartbeat.class).sentAtNanos();
+    int features = HeartbeatReply.CONFIGURATIONS | HeartbeatReply.RECOVERING;
+    n1.receive(follower, new HeartbeatReply(n1.core.term(), round, n1.now, 0, features, 0, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n2, , n3", "n3, , n2", "n2 n3, , n2", "n2, n2, n2"})
+  void aReplayingMemberIsChosenLastButMayBeNamed(String replaying, String named, String target) {
+    n1.startWith(voters(1, 2, 3)).leading("n2", "n3").heartbeats(1, "n2", "n3");
+    List.of(replaying.split(" ")).forEach(this::replays);
+
+    assertThat(transferTo(named)).isNull();
+
+    assertThat(n1.core.leadership().transferTarget()).isEqualTo(target);
+  }
+
   @Test
   void aLearnerAndACorruptMemberAreNoTargets() {
     n1.startWith(withLearner("n3", voters(1, 2, 3))).leading("n2").heartbeats(1, "n2", "n3");

@@ -32,7 +32,13 @@ class MembershipStepsTest {
     private final Map<String, String> troubles = new HashMap<>();
     private final Map<String, String> obstacles = new HashMap<>();
     private final Set<String> withoutPriority = new TreeSet<>();
+    private final Set<String> replaying = new TreeSet<>();
     private long waitedNanos;
+
+    @Override
+    public boolean isReplaying(String id) {
+      return replaying.contains(id);
+    }
 
     @Override
     public boolean answers(String id) {
@@ -200,6 +206,18 @@ class MembershipStepsTest {
     view.silence.put("r1", 61 * TIMEOUT);
     assertThat(last(waiting).ended().outcome()).isEqualTo(Outcome.GIVEN_UP);
     assertThat(last(waiting).member("r1")).isNull();
+  }
+
+  @Test
+  void theLastLoadedVoterStaysUntilAnotherHasReplayedItsLog() {
+    view.replaying.addAll(List.of("n2", "n3"));
+    MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of("n1"));
+
+    assertThat(steps.after(begun).next()).isNull();
+    assertThat(steps.after(begun).waitsFor()).contains("n2 is replaying its log");
+
+    view.replaying.remove("n3");
+    assertThat(last(begun).configuration().voters()).containsExactly("n2", "n3");
   }
 
   @Test

@@ -17,7 +17,11 @@ public final class Attributes {
   /** The library's attributes, which do not count towards the limit. */
   private static final List<String> OWN =
       List.of(
-          Observation.STOPPING, Observation.REFILLING, Observation.RECOVERING, Observation.NOTICE);
+          Observation.STOPPING,
+          Observation.REFILLING,
+          Observation.RECOVERING,
+          Observation.UNRECOVERED,
+          Observation.NOTICE);
 
   private volatile Map<String, String> all = Map.of();
 

@@ -272,6 +272,7 @@ final class GroupMember {
         versions::hasOlderFormat,
         () -> applier.sessions().isReadOnly(),
         logTime::isAwaited,
+        () -> applier.isRecovered(),
         snapshots::replicaBytes);
   }
 

@@ -13,6 +13,7 @@ import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftService;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.StateUpdate;
@@ -144,11 +145,18 @@ public final class RaftNodes {
         Phase.TRANSFER,
         limitMs ->
             node.mayTransferEarly()
-                ? node.transferLeadership().otherwiseEmpty()
+                ? node.status().compose(status -> transferEarly(node, status)).otherwiseEmpty()
                 : Future.succeededFuture(),
         node.closed());
     BootstrapNotice.watch(node);
     return node;
+  }
+
+  /** A member that still serves is a better leader than one that replays its log. */
+  private static Future<Void> transferEarly(NodeRuntime node, RaftStatus status) {
+    boolean hasSuccessor =
+        status.getFollowers().stream().anyMatch(each -> each.isCounted() && !each.isRecovering());
+    return hasSuccessor ? node.transferLeadership() : Future.succeededFuture();
   }
 
   /** Publishes that a node or host is about to stop, which fails its readiness check. */

@@ -11,9 +11,11 @@ import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Publishes a hosted replica's {@link ReplicaView} when it changes. Confined to its context. */
 final class ViewPublisher {
@@ -25,6 +27,7 @@ final class ViewPublisher {
   private final BooleanSupplier hasOlderFormat;
   private final BooleanSupplier isReadOnly;
   private final BooleanSupplier hasTimers;
+  private final BooleanSupplier isRecovered;
   private final LongSupplier bytes;
   private final ReplicaFate fate;
   private boolean hasReportedTimers;
@@ -39,9 +42,11 @@ final class ViewPublisher {
       BooleanSupplier hasOlderFormat,
       BooleanSupplier isReadOnly,
       BooleanSupplier hasTimers,
+      BooleanSupplier isRecovered,
       LongSupplier bytes) {
     this.bytes = bytes;
     this.hasTimers = hasTimers;
+    this.isRecovered = isRecovered;
     this.fate = parts.shared().fate();
     this.isReadOnly = isReadOnly;
     this.hasOlderFormat = hasOlderFormat;
@@ -73,8 +78,21 @@ final class ViewPublisher {
         || view.readOnly() != isReadOnly.getAsBoolean()
         || view.isolated() != core.eligibility().isIsolated()
         || view.hasConflict() != core.histories().hasConflicts()
+        || view.replaying().contains(core.nodeId()) != isReplaying()
         || view.isBehind() != isBehind()
         || view.identity() != identity.origin().groupId();
+  }
+
+  /** A replay cannot end without a leader, or after a failure. */
+  private boolean isReplaying() {
+    return !isRecovered.getAsBoolean() && core.leaderId() != null && failure == null;
+  }
+
+  private List<String> replaying() {
+    List<String> followers = core.leadership().replayingFollowers();
+    return isReplaying()
+        ? Stream.concat(Stream.of(core.nodeId()), followers.stream()).toList()
+        : followers;
   }
 
   /** A corrupt log concerns only its own replica. */
@@ -108,6 +126,7 @@ final class ViewPublisher {
             memberships.committedIndex(core.commitIndex()),
             core.commitIndex(),
             core.leadership().laggingFollowers(scheduler.nanoTime()),
+            replaying(),
             failure,
             room.low() ? room.reason() : null,
             hasOlderFormat.getAsBoolean(),

@@ -12,7 +12,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.impl.quorum.Observation;
 import java.util.Map;
 
-/** Judges the liveness and readiness of a host. */
+/** Judges the liveness, readiness and service of a host. */
 final class HostHealth {
   private HostHealth() {}
 
@@ -23,6 +23,29 @@ final class HostHealth {
   static Status ready(HostStatus status) {
     String ended = ended(status);
     return answer(status, ended == null ? notYet(status) : ended, "is ready");
+  }
+
+  /** Orchestrators probe this check too, so a host that lacks its data stays down. */
+  static Status serves(HostStatus status) {
+    boolean runs =
+        status.state() == NodeState.RUNNING
+            && !status.attributes().containsKey(Observation.STOPPING)
+            && !status.attributes().containsKey(Observation.REFILLING);
+    return runs && served(status) > 0 ? answer(status, null, "is serving") : ready(status);
+  }
+
+  /** Returns at most the number of groups that the host serves. */
+  private static int served(HostStatus status) {
+    Map<GroupState, Integer> replicas = status.replicas();
+    return status.replicaCount()
+        - replicas.get(GroupState.FAILED)
+        - replicas.get(GroupState.STOPPED)
+        - replicas.get(GroupState.NO_LEADER)
+        - count(status, Observation.RECOVERING);
+  }
+
+  private static int count(HostStatus status, String attribute) {
+    return Integer.parseInt(status.attributes().getOrDefault(attribute, "0"));
   }
 
   private static String ended(HostStatus status) {
@@ -47,17 +70,21 @@ final class HostHealth {
     Map<GroupState, Integer> replicas = status.replicas();
     int failed = replicas.get(GroupState.FAILED);
     int running = status.replicaCount() - failed - replicas.get(GroupState.STOPPED);
-    int recovering =
-        Integer.parseInt(status.attributes().getOrDefault(Observation.RECOVERING, "0"));
-    // After a restart, the leaderless replicas are among the recovering ones.
-    int waiting = Math.max(replicas.get(GroupState.NO_LEADER), recovering);
-    if (waiting > 1 && 2 * waiting > running) {
+    int recovering = count(status, Observation.RECOVERING);
+    if (recovering > 0) {
       return format(
-          "is not ready: %d of its %d running replicas have no leader or are replaying their logs",
-          waiting, running);
+          "is not ready: %d of its %d running replicas have not replayed their logs",
+          recovering, running);
     }
-    // The waiting ones count too, because they may be about to fail.
-    return failed > 1 && 2 * (failed + waiting) > running + failed
+    int leaderless = replicas.get(GroupState.NO_LEADER);
+    if (leaderless > 1 && 2 * leaderless > running) {
+      return format(
+          "is not ready: %d of its %d running replicas have no leader", leaderless, running);
+    }
+    // A failure during the recovery indicates a bad release, whose rollout must stop.
+    boolean isAtFault = count(status, Observation.UNRECOVERED) > 0 || served(status) <= 0;
+    // The leaderless ones count too, because they may be about to fail.
+    return isAtFault && failed > 1 && 2 * (failed + leaderless) > running + failed
         ? format("is not ready: %d of its %d replicas have failed", failed, status.replicaCount())
         : null;
   }

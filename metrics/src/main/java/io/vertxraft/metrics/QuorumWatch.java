@@ -47,7 +47,8 @@ final class QuorumWatch {
       poll(own, now);
       peers.stream()
           .filter(peer -> peer.status().getTerm() == own.getTerm())
-          .forEach(observations::add);
+          // A poll is seconds old, and the heartbeats report the end of a replay at once.
+          .forEach(peer -> observations.add(Observation.of(peer.status().setRecovering(false))));
     }
     long inSyncIndex = Math.min(recentIndex, own.getLastIndex() - LAG_ENTRIES_MAX);
     return QuorumVerdict.of(

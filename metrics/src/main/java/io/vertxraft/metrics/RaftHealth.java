@@ -76,15 +76,24 @@ public final class RaftHealth {
   }
 
   /**
-   * Returns a procedure that is up while the host is running and not stopping, unless most of its
-   * running replicas, and at least two, have no leader or have not replayed their logs since its
-   * restart; or most of its replicas have failed, as with a release that cannot read their state.
-   * One failed or leaderless group never makes it down; the field {@code replicas} counts them. A
-   * host whose directory is empty or an older copy is also down until it counts for the quorum of
-   * every group that lists it as a voter.
+   * Returns a procedure that is up while the host is running and not stopping, once its replicas
+   * have replayed their logs after a restart. It is down if most of the running replicas, and at
+   * least two, have no leader. It is also down if most have failed, and either none serves or one
+   * has failed during the restart, as with a release that cannot read their state. One failed or
+   * leaderless group never makes it down; the field {@code replicas} counts them. A host whose
+   * directory is empty or an older copy is also down until it counts for the quorum of every group
+   * that lists it as a voter.
    */
   public static Handler<Promise<Status>> readiness(RaftHost host) {
     return promise -> report(host.status().map(HostHealth::ready), promise);
+  }
+
+  /**
+   * Returns a procedure for load balancers, which is up while the host is {@linkplain
+   * #readiness(RaftHost) ready}, or serves at least one group, has its data and is not stopping.
+   */
+  public static Handler<Promise<Status>> serving(RaftHost host) {
+    return promise -> report(host.status().map(HostHealth::serves), promise);
   }
 
   /** The check may have timed out by now, which has completed its promise. */
@@ -204,7 +213,7 @@ public final class RaftHealth {
     QuorumVerdict verdict =
         QuorumVerdict.of(id, List.of(Observation.of(status)), 0, follower -> MemberCondition.UP);
     MemberVerdict own = verdict.member(id).orElseThrow();
-    return own.condition() == MemberCondition.DATA_LOST || verdict.isRecovering(own);
+    return own.condition() == MemberCondition.DATA_LOST || verdict.isDemoted(own);
   }
 
   private static String whyLeaderless(RaftStatus status) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metrics and health checks of a host. */
 @Tag("integration")
@@ -176,7 +177,7 @@ class HostMetricsTest {
     "RUNNING, 5, 5, 0, true, true, n1 is ready",
     "RUNNING, 0, 1, 1, true, true, n1 is ready",
     "RUNNING, 0, 6, 0, true, false, 6 of its 6 replicas have failed",
-    "RUNNING, 2, 2, 1, true, false, 2 of its 5 replicas have failed",
+    "RUNNING, 0, 2, 1, true, false, 2 of its 3 replicas have failed",
     "STARTING, 0, 0, 0, true, false, n1 is starting",
     "FAILED, 9, 0, 0, false, false, n1 has failed: the disk is gone",
     "STOPPED, 0, 0, 0, false, false, n1 was closed"
@@ -201,21 +202,39 @@ class HostMetricsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "4, 0, 0, 4, 4 of its 4 running replicas have no leader or are replaying",
-    "2, 2, 0, 2, 2 of its 2 running replicas have no leader or are replaying",
-    "2, 2, 0, 1, 2 of its 4 replicas have failed",
-    "2, 0, 2, 2, n1 is ready",
-    "1, 0, 0, 1, n1 is ready"
+    "4, 0, 4, 0, false, 4 of its 4 running replicas have not replayed",
+    "4, 0, 1, 0, true, 1 of its 4 running replicas have not replayed",
+    "1, 0, 1, 0, false, 1 of its 1 running replicas have not replayed",
+    "1, 2, 0, 2, true, 2 of its 3 replicas have failed",
+    "0, 3, 0, 0, false, 3 of its 3 replicas have failed",
+    "1, 2, 0, 0, true, n1 is ready",
+    "0, 0, 0, 0, true, n1 is ready"
   })
-  void a_replica_that_replays_its_log_counts_like_a_leaderless_one(
-      int quiescent, int failed, int leaderless, String recovering, String explanation) {
+  void a_recovery_stops_a_rollout_but_hides_no_healthy_group(
+      int quiescent,
+      int failed,
+      String recovering,
+      String unrecovered,
+      boolean serves,
+      String explanation) {
     ScriptedHost host = new ScriptedHost(quiescent);
-    host.states.putAll(Map.of(GroupState.FAILED, failed, GroupState.NO_LEADER, leaderless));
+    host.states.put(GroupState.FAILED, failed);
     host.attributes.put(Observation.RECOVERING, recovering);
+    host.attributes.put(Observation.UNRECOVERED, unrecovered);
 
     Status readiness = Future.future(RaftHealth.readiness(host.host())).await();
 
     assertThat(readiness.getData().getString("explanation")).contains(explanation);
+    assertThat(Future.future(RaftHealth.serving(host.host())).await().isOk()).isEqualTo(serves);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {Observation.STOPPING, Observation.REFILLING})
+  void a_host_that_stops_or_lacks_its_data_does_not_serve(String attribute) {
+    ScriptedHost host = new ScriptedHost(3);
+    host.attributes.put(attribute, "true");
+
+    assertThat(Future.future(RaftHealth.serving(host.host())).await().isOk()).isFalse();
   }
 
   @Test

@@ -61,7 +61,7 @@ class MemberFindingsTest {
             "a member that recovers",
             Views.of(n1().setRecovering(true).setAppliedIndex(200), n2(), n3()),
             DEGRADED,
-            "Degraded: n1 is replaying its log and rejects reads until it has finished" + ONE_MORE),
+            "Degraded: n1 is replaying its log and rejects reads until it has finished; n2 has led term 7 for 4 min, fault tolerance 0"),
         row(
             "a stalled disk",
             Views.of(n1(), n2(), n3().setOldestWriteAgeMs(2_400).setWritesInFlight(3)),

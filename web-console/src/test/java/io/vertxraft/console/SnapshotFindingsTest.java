@@ -64,8 +64,7 @@ class SnapshotFindingsTest {
             Views.of(n1(), n2(), member(s -> loading(s, 12_345)).setRecovering(true)),
             DEGRADED,
             "Degraded: n3 refuses reads until its state machine has loaded the snapshot at index"
-                + " 12,345"
-                + ONE_MORE),
+                + " 12,345; n2 has led term 7 for 4 min, fault tolerance 0"),
         row(
             "a member that takes over another one's state is not called slow",
             Views.of(n1(), n2(), grown(s -> loading(s, 12_345), 12_400).setAppliedIndex(1)),

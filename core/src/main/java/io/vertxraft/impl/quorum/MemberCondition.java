@@ -9,6 +9,8 @@ import java.util.Map;
 public enum MemberCondition {
   /** Reachable and in sync. */
   UP,
+  /** Keeps up with the log, but cannot serve until it has loaded and replayed its state. */
+  RECOVERING,
   /** Lagging, and the lag is not growing. */
   CATCHING_UP,
   /** Lagging, and not catching up. */

@@ -45,8 +45,17 @@ record MemberJudge(
     if (found.condition() == MemberCondition.UP && member.isStopping()) {
       found = new Finding(MemberCondition.STOPPING, null);
     }
+    if (found.condition() == MemberCondition.UP && leader != null && isReplaying(member, leader)) {
+      found = new Finding(MemberCondition.RECOVERING, null);
+    }
     return new MemberVerdict(
         member.nodeId(), voter, found.condition(), found.detail(), silenceMs(member));
+  }
+
+  /** A replay needs a leader. Either report may be the newer one, so both must show its end. */
+  private static boolean isReplaying(Observation member, Observation leader) {
+    return (member.fresh() && member.status().isRecovering())
+        || follower(leader, member.nodeId()).filter(FollowerStatus::isRecovering).isPresent();
   }
 
   /**

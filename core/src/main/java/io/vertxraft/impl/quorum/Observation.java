@@ -24,6 +24,9 @@ public record Observation(
   /** The status attribute with the number of replicas that a restarted host still recovers. */
   public static final String RECOVERING = "raft.recovering";
 
+  /** The status attribute with the number of replicas whose recovery on that host has failed. */
+  public static final String UNRECOVERED = "raft.unrecovered";
+
   /** The status attribute with advice that consoles show like a warning, and no check reads. */
   public static final String NOTICE = "raft.notice";
 

@@ -135,12 +135,16 @@ public record QuorumSummary(
       // No replica has read its log yet.
       return State.UNKNOWN;
     }
-    if (tally().isQuorum()) {
+    if (isQuorum(QuorumSummary::votes)) {
       return State.ELECTING;
     }
-    return isQuorum(member -> member.counts() || member.condition().isUncertain())
+    return isQuorum(member -> votes(member) || member.condition().isUncertain())
         ? State.UNKNOWN
         : State.QUORUM_LOST;
+  }
+
+  private static boolean votes(MemberVerdict member) {
+    return member.counts() || member.condition() == MemberCondition.RECOVERING;
   }
 
   private static boolean mayAcknowledgeSoon(MemberVerdict member) {
@@ -153,7 +157,9 @@ public record QuorumSummary(
   }
 
   private boolean acknowledges(MemberVerdict member) {
-    return isServing(member) || stuck.contains(member.nodeId());
+    return isServing(member)
+        || member.condition() == MemberCondition.RECOVERING
+        || stuck.contains(member.nodeId());
   }
 
   /** Returns whether a member is up, or is a learner that is catching up or leaving as planned. */
@@ -161,17 +167,17 @@ public record QuorumSummary(
     if (member.voter()) {
       return member.counts();
     }
-    if (isRecovering(member)) {
+    if (isDemoted(member)) {
       return false;
     }
     return switch (member.condition()) {
-      case UP, CATCHING_UP, WAITING, REMOVED, UNKNOWN -> true;
+      case UP, RECOVERING, CATCHING_UP, WAITING, REMOVED, UNKNOWN -> true;
       default -> !learners.contains(member.nodeId());
     };
   }
 
   /** Returns whether a voter was demoted until its replaced directory has caught up. */
-  public boolean isRecovering(MemberVerdict member) {
+  public boolean isDemoted(MemberVerdict member) {
     return !member.voter() && voters.target().contains(member.nodeId()) && !isChanging;
   }
 

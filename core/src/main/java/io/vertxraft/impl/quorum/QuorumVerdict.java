@@ -302,9 +302,9 @@ public final class QuorumVerdict {
     return summary.isInOrder(member);
   }
 
-  /** See {@link QuorumSummary#isRecovering}. */
-  public boolean isRecovering(MemberVerdict member) {
-    return summary.isRecovering(member);
+  /** See {@link QuorumSummary#isDemoted}. */
+  public boolean isDemoted(MemberVerdict member) {
+    return summary.isDemoted(member);
   }
 
   /** Returns whether writes can commit. */

@@ -20,6 +20,8 @@ import java.util.List;
  *     leader and once per election timeout on a follower
  * @param lagging on a leader, the followers that are silent, corrupt or not catching up in time;
  *     refreshed likewise
+ * @param replaying the members that are known to load a snapshot or replay their log: this one, and
+ *     on a leader its followers, refreshed likewise
  * @param failure why the replica has failed, or null
  * @param shortage why its disk accepts no entries, or null
  * @param hasOlderFormat whether it supports a newer format version than it has applied
@@ -45,6 +47,7 @@ public record ReplicaView(
     long committedIndex,
     long commitIndex,
     List<String> lagging,
+    List<String> replaying,
     String failure,
     String shortage,
     boolean hasOlderFormat,
@@ -70,6 +73,7 @@ public record ReplicaView(
           MembershipEntry.UNKNOWN,
           0,
           0,
+          List.of(),
           List.of(),
           null,
           null,
@@ -97,6 +101,7 @@ public record ReplicaView(
         committed,
         committedIndex,
         commitIndex,
+        List.of(),
         List.of(),
         why,
         null,

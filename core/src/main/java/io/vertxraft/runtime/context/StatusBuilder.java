@@ -133,6 +133,7 @@ public final class StatusBuilder {
         .setSnapshotBytesDone(progress.installBytesDone())
         .setSnapshotBytesTotal(progress.installBytesTotal())
         .setClockSuspect(progress.isClockSuspect())
+        .setRecovering(progress.isReplaying())
         .setLastContactAgeMs(progress.contacted() ? millis(now - progress.lastSeen()) : -1)
         .setRoundTripMs(roundTrip < 0 ? -1 : roundTrip / 1_000 / 1_000.0);
   }

@@ -238,6 +238,26 @@ class QuorumVerdictTest {
   }
 
   @Test
+  void aReplayingMemberCommitsWritesButIsNotCountedOn() {
+    Group group = well(3);
+    List<Observation> seen = observe(group, 0);
+    seen.get(1).status().setRecovering(true);
+    QuorumVerdict one = judge(group, 0, seen);
+
+    assertThat(one.counted()).containsExactly("n0", "n2");
+    assertThat(one.state()).isEqualTo(QuorumVerdict.State.DEGRADED);
+    assertThat(one.without(List.of("n2")).risk()).isEqualTo(Risk.QUORUM);
+    assertThat(one.without(List.of("n1")).risk()).isEqualTo(Risk.NONE);
+
+    // The leader's report suffices.
+    seen.get(0).status().getFollowers().forEach(follower -> follower.setRecovering(true));
+    QuorumVerdict both = judge(group, 0, seen);
+
+    assertThat(both.copies()).containsExactly("n0");
+    assertThat(both.writes()).isEqualTo(QuorumVerdict.Writes.AVAILABLE);
+  }
+
+  @Test
   void aFullWitnessIsNotReportedAsAFullDisk() {
     Group group = well(3);
     List<Observation> seen = observe(group, 0);

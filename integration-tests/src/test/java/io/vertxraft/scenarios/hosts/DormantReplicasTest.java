@@ -78,6 +78,7 @@ class DormantReplicasTest {
             .startAll();
     GROUPS.forEach(group -> hosts.create(group, "n1", "n2", "n3"));
     hosts.run(5_000);
+    hosts.require(() -> hosts.isQuiescent(LAST), 1_000, "the last group is idle");
     openMs = 900;
   }
 

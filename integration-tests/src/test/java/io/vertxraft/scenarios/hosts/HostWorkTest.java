@@ -44,7 +44,7 @@ class HostWorkTest {
     start();
 
     assertWork(
-        "creation", () -> createGroups(hosts, groups, "n1", "n2", "n3"), 34, 4_000, 225, 5, 18);
+        "creation", () -> createGroups(hosts, groups, "n1", "n2", "n3"), 35, 4_000, 225, 5, 18);
     // The dead host sends no pings, so the hosts send fewer bytes than when they are idle.
     assertWork("failover", hosts.leader(id(0)).host()::kill, 9, 0, 23, 3, 2);
     assertWork("return", hosts::startAll, 29, 900, 100, 8, 1);

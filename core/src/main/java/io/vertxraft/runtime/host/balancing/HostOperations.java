@@ -37,6 +37,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lists groups, balances leaders, and drains and repairs nodes. Confined to the host's context. */
@@ -71,6 +72,7 @@ public final class HostOperations {
   private final HostReadOnly readOnly;
   private final LostGroups lost;
   private NodeState state = NodeState.STARTING;
+  private long openedAt;
   private RaftScheduler.Timer timer;
 
   public HostOperations(HostParts parts, GroupLifecycle lifecycle, Attributes attributes) {
@@ -101,7 +103,11 @@ public final class HostOperations {
 
   /** Starts; the host counts as starting until its replicas are {@code reopened}. */
   public void start(Future<Void> reopened) {
-    reopened.onComplete(done -> state = NodeState.RUNNING);
+    reopened.onComplete(
+        done -> {
+          openedAt = parts.scheduler().nanoTime();
+          state = NodeState.RUNNING;
+        });
     balancer.start();
     duties.unrecorded().start();
     refill.start();
@@ -202,10 +208,19 @@ public final class HostOperations {
   }
 
   private Map<String, String> currentAttributes() {
-    long recovering =
-        parts.replicas().all().values().stream().filter(Replica::isRecovering).count();
-    attributes.put(Observation.RECOVERING, recovering == 0 ? null : Long.toString(recovering));
+    // A replica needs a moment to hear its leader. One that has none must not delay the host.
+    boolean isEarly = parts.scheduler().nanoTime() - openedAt < parts.electionTimeoutNanos();
+    count(
+        Observation.RECOVERING,
+        each ->
+            each.isRecovering() && (isEarly || each.view().replaying().contains(parts.nodeId())));
+    count(Observation.UNRECOVERED, Replica::hasFailedToRecover);
     return attributes.all();
+  }
+
+  private void count(String attribute, Predicate<Replica> test) {
+    long count = parts.replicas().all().values().stream().filter(test).count();
+    attributes.put(attribute, count == 0 ? null : Long.toString(count));
   }
 
   private NodeInfo describe(Member node, long now) {

@@ -75,6 +75,7 @@ final class LeaderBalancer {
         && !offers.rests(replica.groupId())
         && !view.configuration().isChanging()
         && !view.lagging().contains(target)
+        && !view.replaying().contains(target)
         && offers.priority(replica, target)
             >= Math.max(1, offers.priority(replica, parts.nodeId()));
   }

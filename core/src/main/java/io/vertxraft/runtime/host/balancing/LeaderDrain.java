@@ -154,6 +154,7 @@ final class LeaderDrain {
               .min(
                   Comparator.<String, Boolean>comparing(
                           id -> failed != null && id.equals(failed.to()))
+                      .thenComparing(id -> view.replaying().contains(id))
                       .thenComparing(id -> view.lagging().contains(id))
                       .thenComparingInt(id -> -offers.priority(replica, id))
                       .thenComparingInt(id -> leaders.getOrDefault(id, 0)))

@@ -62,6 +62,7 @@ final class GroupJudge {
     return switch (member.condition()) {
       case DOWN, UNREACHABLE, NEVER_CONNECTED -> id + " is down";
       case DISK_FULL -> "the disk of " + id + " is full";
+      case RECOVERING -> "the replica on " + id + " is replaying its log";
       case STOPPING -> id + " is shutting down";
       case UP, DATA_LOST -> "the replica on " + id + " is being filled again";
       default -> id + " is not keeping up";

@@ -145,6 +145,8 @@ final class GroupMerge {
                 && follows
                 && (!group.voters().contains(node) || row.info().voters().contains(node));
         condition = isConfirmed || seen != MemberCondition.UP ? seen : MemberCondition.UNKNOWN;
+      } else if (own == MemberCondition.RECOVERING && seen.isLagging()) {
+        condition = seen;
       } else if (own == MemberCondition.UNKNOWN && seen != MemberCondition.UP) {
         condition = seen;
       }

@@ -142,7 +142,7 @@ public record ReplicaRow(
       return MemberCondition.UNKNOWN;
     }
     if (!view.lagging().contains(id)) {
-      return MemberCondition.UP;
+      return inSync(id, view);
     }
     boolean isJoining = isChanging(view) && !voters.contains(id);
     return isJoining ? MemberCondition.CATCHING_UP : MemberCondition.BEHIND;
@@ -164,7 +164,12 @@ public record ReplicaRow(
     } else if (listed != null && listed.votes() && !listed.matches(view.incarnation())) {
       return MemberCondition.DATA_LOST;
     }
-    return isStopping ? MemberCondition.STOPPING : MemberCondition.UP;
+    return isStopping ? MemberCondition.STOPPING : inSync(self, view);
+  }
+
+  /** Returns the condition of a member that keeps up with the log. */
+  private static MemberCondition inSync(String id, ReplicaView view) {
+    return view.replaying().contains(id) ? MemberCondition.RECOVERING : MemberCondition.UP;
   }
 
   /** A replica's state, and its reason or null. */

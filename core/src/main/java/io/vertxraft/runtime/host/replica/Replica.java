@@ -143,6 +143,11 @@ public final class Replica {
     return isRecovering && view.state() == NodeState.RUNNING && view.shortage() == null;
   }
 
+  /** Returns whether the replica has failed without having been ready since the host restarted. */
+  public boolean hasFailedToRecover() {
+    return isRecovering && view.state() == NodeState.FAILED;
+  }
+
   void becameReady() {
     isRecovering = false;
   }

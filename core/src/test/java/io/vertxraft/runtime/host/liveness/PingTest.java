@@ -81,6 +81,7 @@ class PingTest {
             0,
             0,
             List.of(),
+            List.of(),
             null,
             null,
             false,

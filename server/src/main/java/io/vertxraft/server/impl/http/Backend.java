@@ -37,7 +37,7 @@ public interface Backend {
   /** Returns the check for {@code /health}. */
   Handler<Promise<Status>> readiness();
 
-  /** Returns the check for {@code /health/serving}. Without witnesses, it is the readiness. */
+  /** Returns the check for {@code /health/serving}; by default, the readiness. */
   default Handler<Promise<Status>> serving() {
     return readiness();
   }

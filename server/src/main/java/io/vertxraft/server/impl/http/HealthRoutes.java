@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Serves {@code /health} (readiness: up while the node does its part, until shutdown begins),
- * {@code /health/serving} (for load balancers: up while it is ready and no witness) and {@code
+ * {@code /health/serving} (for load balancers: up while it serves any group) and {@code
  * /health/live} (liveness: up unless a restart is required). They need no credentials, but give
  * details only to callers with a role.
  */

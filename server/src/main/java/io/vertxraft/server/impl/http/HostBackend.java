@@ -82,7 +82,15 @@ public final class HostBackend implements Backend {
 
   @Override
   public Handler<Promise<Status>> readiness() {
-    Handler<Promise<Status>> ofHost = RaftHealth.readiness(host);
+    return withGroups(RaftHealth.readiness(host));
+  }
+
+  @Override
+  public Handler<Promise<Status>> serving() {
+    return withGroups(RaftHealth.serving(host));
+  }
+
+  private Handler<Promise<Status>> withGroups(Handler<Promise<Status>> ofHost) {
     return status -> {
       String explanation = groups.whyNotReady();
       if (explanation == null) {

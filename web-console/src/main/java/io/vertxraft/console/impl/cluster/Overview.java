@@ -159,7 +159,8 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
   private static String severity(MemberVerdict member) {
     return switch (member.condition()) {
       case UP -> "OK";
-      case CATCHING_UP, BEHIND, STARTING, STOPPING, WAITING, REMOVED, UNKNOWN -> "WARNING";
+      case RECOVERING, CATCHING_UP, BEHIND, STARTING, STOPPING, WAITING, REMOVED, UNKNOWN ->
+          "WARNING";
       case DISK_FULL,
           WITNESS_FULL,
           DATA_LOST,

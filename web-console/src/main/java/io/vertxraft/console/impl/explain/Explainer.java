@@ -304,17 +304,22 @@ public final class Explainer {
       boolean isUncovered =
           switch (member.condition()) {
             case UP, STARTING, STOPPING, WAITING, REMOVED, UNKNOWN -> true;
+            case RECOVERING -> view.fresh().stream().noneMatch(own -> isRecovering(own, member));
             default -> false;
           };
       if (isUncovered && !verdict.isInOrder(member)) {
         add(
             Severity.WARNING,
-            verdict.isRecovering(member)
+            verdict.isDemoted(member)
                 ? member.nodeId() + " has a new directory, and votes again once it has caught up"
                 : Conditions.describe(member),
             fact(leader, "not counted for the quorum"));
       }
     }
+  }
+
+  private static boolean isRecovering(MemberReport report, MemberVerdict member) {
+    return report.nodeId().equals(member.nodeId()) && report.status().isRecovering();
   }
 
   static Evidence replication(MemberReport leader, FollowerReport follower) {

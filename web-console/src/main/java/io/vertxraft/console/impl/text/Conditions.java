@@ -18,6 +18,7 @@ public final class Conditions {
     String since = member.silenceMs() < 0 ? "" : " " + Words.duration(member.silenceMs());
     return switch (member.condition()) {
       case UP -> "Up";
+      case RECOVERING -> "Recovering";
       case CATCHING_UP -> "Catching up";
       case BEHIND -> "Behind";
       case DISK_FULL -> "Low disk space";
@@ -103,7 +104,7 @@ public final class Conditions {
               ? format("Keep the other members running until %s has caught up.", id)
               : format("Restore the directory of %s, or start the members that have data.", id);
       case REMOVED, WAITING -> format("Check the member list and the directory of %s.", id);
-      case UP, CATCHING_UP, STARTING, UNKNOWN ->
+      case UP, RECOVERING, CATCHING_UP, STARTING, UNKNOWN ->
           format("Wait until %s is in sync before stopping another member.", id);
     };
   }
@@ -113,6 +114,7 @@ public final class Conditions {
     String has = plural ? "have " : "has ";
     return switch (member.condition()) {
       case UP -> is + "up";
+      case RECOVERING -> is + (plural ? "replaying their logs" : "replaying its log");
       case CATCHING_UP -> is + "catching up";
       case BEHIND -> is + "behind the leader";
       case DISK_FULL -> has + "low disk space";
