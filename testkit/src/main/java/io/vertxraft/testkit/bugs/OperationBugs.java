@@ -133,6 +133,15 @@ final class OperationBugs {
           () -> play(true),
           "I6");
 
+  private static final PlantedBug REPLAYING_MEMBER_CHOSEN =
+      new PlantedBug(
+          "replaying-member-chosen",
+          SOURCE,
+          "A leader takes a follower that has the log for one that can serve.",
+          List.of(consensus("LeadershipTransfer", "if (follower.isReplaying()) {", "if (false) {")),
+          () -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, 50, "n1")),
+          "I36");
+
   private OperationBugs() {}
 
   static List<PlantedBug> all() {
@@ -143,6 +152,7 @@ final class OperationBugs {
             FIGURE_EIGHT_TAKEN_FOR_RESTORE,
             WAITING_READS_FORGOTTEN,
             FAILED_MEMBER_PROMOTED,
+            REPLAYING_MEMBER_CHOSEN,
             SESSION_LIMIT_AFTER_THE_LOG)
         .map(bug -> bug.among(Profile.OPERATIONS))
         .toList();

@@ -46,6 +46,7 @@ final class InvariantNames {
       case "I33" -> "Safe Repair";
       case "I34" -> "Continued State";
       case "I35" -> "Evaluated on the Applied State";
+      case "I36" -> "Loaded Successor";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -91,7 +91,9 @@ public enum Rule {
       "after the loss of any minority, a data member and the logs have every committed entry",
       null),
   /** Leader evaluation. */
-  I35("every effect and every reply was evaluated on the applied state before its entry", null);
+  I35("every effect and every reply was evaluated on the applied state before its entry", null),
+  /** Loaded Successor. */
+  I36("a member that replays its log is not in sync, and the last choice of a transfer", null);
 
   private final String statement;
   private final String pendingFor;

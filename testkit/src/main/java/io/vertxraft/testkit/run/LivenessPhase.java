@@ -100,6 +100,10 @@ final class LivenessPhase {
     }
     bearsALostLink();
     strangersStayOut();
+    if (plan.has(FaultKind.SERVE_UNDER_LOAD)) {
+      new ReplayTrial(run, clock, core).play();
+      converge();
+    }
   }
 
   /** Restarts a node to complete a rolling upgrade, or to end an isolation or a hanging save. */

@@ -177,6 +177,8 @@ public enum WorldMark {
   FIGURE_EIGHT,
   /** Slow members were restarted, and their leadership was transferred, under load. */
   SERVED_UNDER_LOAD,
+  /** A leader chose a successor while one follower replayed its log. */
+  TRANSFERRED_DURING_REPLAY,
   /** An evaluated entry had no effect because of its base. */
   STALE_ENTRY_COMMITTED,
   /** An entry without a base or effects was committed. */

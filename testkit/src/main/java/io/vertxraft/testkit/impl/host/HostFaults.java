@@ -3,6 +3,8 @@ package io.vertxraft.testkit.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.testkit.sim.SimNetwork;
@@ -26,6 +28,7 @@ final class HostFaults {
   /** The processes that are closing or whose storage may have failed, by node. */
   private final Map<String, RaftHost> doomed = new TreeMap<>();
 
+  private final SimRandom replays;
   private int wipes;
   private SimHost wiped;
 
@@ -37,6 +40,7 @@ final class HostFaults {
     this.hosts = run.hosts;
     this.network = hosts.network();
     this.random = hosts.loop().random("host faults");
+    this.replays = hosts.loop().random("slow replays");
     this.wipes = wipes;
   }
 
@@ -184,6 +188,7 @@ final class HostFaults {
     if (!host.isUp()) {
       run.note(host.nodeId() + " starts");
       host.machine().disk().heal();
+      drawReplay(host);
       Future<Void> started = host.start();
       RaftHost process = host.api();
       started.onFailure(
@@ -193,6 +198,40 @@ final class HostFaults {
             }
           });
     }
+  }
+
+  private void drawReplay(SimHost host) {
+    long ms =
+        run.turbulent && replays.chance(0.3) ? replays.between(2, 8) * run.electionTimeoutMs : 0;
+    host.slowReplays(ms);
+    if (ms > 0) {
+      run.later(ms / 2, () -> requireOutOfSync(host));
+      run.later(ms, () -> host.slowReplays(0));
+    }
+  }
+
+  /** Checks Loaded Successor (I36) in a listing. */
+  private void requireOutOfSync(SimHost slow) {
+    SimHost observer = run.anyHost(replays);
+    if (observer == null) {
+      return;
+    }
+    List<SimReplica> before = slow.replicas();
+    observer
+        .api()
+        .listGroups(new GroupFilter())
+        .onSuccess(
+            page -> {
+              for (GroupInfo group : page.groups()) {
+                SimReplica replica = slow.replica(group.groupId());
+                if (replica != null && before.contains(replica) && !replica.core().isRecovered()) {
+                  run.reached(HostMark.LISTED_DURING_REPLAY);
+                  if (group.inSync().contains(slow.nodeId())) {
+                    hosts.loop().fail("I36", "a replaying replica is in sync: " + replica, null);
+                  }
+                }
+              }
+            });
   }
 
   private String partition(SimHost host, int kind, long ms) {
@@ -229,6 +268,7 @@ final class HostFaults {
     network.eachLink(link -> link.dropProbability(0).duplicateProbability(0).lateReplay(0, 1));
     for (SimHost host : hosts.hosts()) {
       host.machine().disk().heal();
+      host.slowReplays(0);
       host.machine().cancelStorageCrash();
     }
     doomed.forEach((nodeId, process) -> replace(hosts.host(nodeId), process));

@@ -44,6 +44,7 @@ public final class SimHost {
   private HostRuntime runtime;
   private RaftStorage storage;
   private Transport transport;
+  private long replayMs;
 
   SimHost(SimHosts cluster, SimMachine machine, RaftHostOptions options) {
     this.cluster = cluster;
@@ -183,6 +184,11 @@ public final class SimHost {
     machine.freeze(ms * NANOS_PER_MS);
   }
 
+  /** Delays the first load or batch of each replica that is opened from now on; 0 for no delay. */
+  public void slowReplays(long ms) {
+    replayMs = ms;
+  }
+
   /** Lets no disk operation finish for a time. */
   public void stallDisk(long ms) {
     machine.disk().stall(ms * NANOS_PER_MS);
@@ -232,6 +238,16 @@ public final class SimHost {
   }
 
   private StateMachine stateMachine(String groupId) {
+    StateMachine observed = observed(groupId);
+    long nanos = replayMs * NANOS_PER_MS;
+    SimScheduler scheduler = machine.life().scheduler();
+    return nanos == 0
+        ? observed
+        : new SlowStart(
+            observed, () -> Future.future(end -> scheduler.schedule(nanos, end::complete)));
+  }
+
+  private StateMachine observed(String groupId) {
     StateMachine application = cluster.stateMachine(this, groupId);
     if (!cluster.oracles().isEnabled()) {
       return application;

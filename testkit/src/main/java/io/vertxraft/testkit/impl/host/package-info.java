@@ -11,8 +11,8 @@
  *
  * <h2>Invariants</h2>
  *
- * <p>Each group is checked against I1 to I8, I10, I11, I13, I15, L1, R-16 and R-39, and against
- * these invariants:
+ * <p>Each group is checked against I1 to I8, I10, I11, I13, I15, I36, L1, R-16 and R-39, and
+ * against these invariants:
  *
  * <ul>
  *   <li><b>I19, permanent destruction:</b> a destroyed group applies and answers nothing.
