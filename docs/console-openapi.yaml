@@ -584,6 +584,7 @@ components:
               name: {type: string}
               rows: {type: integer, format: int64}
               bytes: {type: integer, format: int64, description: Of the encoded keys and values.}
+              indexOf: {type: string, description: The map of an index. Its rows are then its entries.}
     Banner:
       description: The verdict that the page and raftctl status show.
       type: object

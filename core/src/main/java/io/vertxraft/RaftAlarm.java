@@ -76,6 +76,9 @@ public class RaftAlarm {
    */
   public static final String COMPONENT_DROPPED = "COMPONENT_DROPPED";
 
+  /** A unique index has duplicates, which a release without that index has stored. */
+  public static final String INDEX_DUPLICATES = "INDEX_DUPLICATES";
+
   /** A peer certificate expires within weeks, has expired, or is unusable. */
   public static final String CERTIFICATE_EXPIRES = "CERTIFICATE_EXPIRES";
 

@@ -672,7 +672,7 @@ public class RaftStatus {
     return this;
   }
 
-  /** Returns the name, rows and encoded bytes of each container of a managed state, or null. */
+  /** Returns the name, rows and encoded bytes of each map, value and index of a model, or null. */
   public JsonArray getContainers() {
     return containers;
   }

@@ -270,6 +270,7 @@ final class Catalogue {
           RaftAlarm.DATA_NOT_SAVED,
           RaftAlarm.HANDLER_FAILED,
           RaftAlarm.COMPONENT_DROPPED,
+          RaftAlarm.INDEX_DUPLICATES,
           RaftAlarm.STATE_DIVERGED,
           RaftAlarm.WITNESS_LOG);
 

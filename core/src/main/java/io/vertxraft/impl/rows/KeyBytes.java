@@ -50,6 +50,14 @@ public final class KeyBytes {
 
   private byte[] bytes = new byte[32];
   private int length;
+  private int bytesMax = BYTES_MAX;
+
+  /** Returns an encoder without {@link #BYTES_MAX}, for keys that are never stored. */
+  public static KeyBytes unlimited() {
+    KeyBytes key = new KeyBytes();
+    key.bytesMax = Integer.MAX_VALUE;
+    return key;
+  }
 
   /**
    * Appends a {@code String}, {@code Long}, {@code Boolean}, {@code BigDecimal}, {@code Double},
@@ -140,7 +148,7 @@ public final class KeyBytes {
     if (sign == 0) {
       return;
     }
-    if (number.unscaledValue().bitLength() > 4 * BYTES_MAX) {
+    if (number.unscaledValue().bitLength() > 4L * bytesMax) {
       throw tooLong();
     }
     String digits = number.unscaledValue().abs().toString();
@@ -164,7 +172,7 @@ public final class KeyBytes {
 
   private void put(int value) {
     if (length == bytes.length) {
-      if (length == BYTES_MAX) {
+      if (length == bytesMax) {
         throw tooLong();
       }
       bytes = Arrays.copyOf(bytes, 2 * length);

@@ -1,5 +1,6 @@
 package io.vertxraft.impl.state;
 
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
@@ -13,8 +14,23 @@ public interface ObservedState {
   /** An exception that a handler has thrown, with the text of its alarm. */
   record Failure(String text, Throwable cause) {}
 
-  /** The size of a part of the state; the bytes are those of its encoded keys and values. */
-  record Container(String name, long rows, long bytes) {}
+  /**
+   * The size of a part of the state; the bytes are those of its encoded keys and values.
+   *
+   * @param indexOf the map of an index; otherwise null
+   */
+  record Container(String name, long rows, long bytes, String indexOf) {
+    /** Describes a container that is no index. */
+    public Container(String name, long rows, long bytes) {
+      this(name, rows, bytes, null);
+    }
+
+    /** Returns an element of {@code RaftStatus.getContainers()}. */
+    public JsonObject toJson() {
+      JsonObject json = JsonObject.of("name", name, "rows", rows, "bytes", bytes);
+      return indexOf == null ? json : json.put("indexOf", indexOf);
+    }
+  }
 
   /** Returns the text of the alarm {@code DATA_NOT_SAVED}, or null if there is no reason for it. */
   default String loss() {
@@ -31,7 +47,12 @@ public interface ObservedState {
     return null;
   }
 
-  /** Returns the containers of a managed state; otherwise none. */
+  /** Returns the text of the alarm {@code INDEX_DUPLICATES}, or null if there are none. */
+  default String duplicates() {
+    return null;
+  }
+
+  /** Returns the containers and indexes of a managed state; otherwise none. */
   default List<Container> containers() {
     return List.of();
   }

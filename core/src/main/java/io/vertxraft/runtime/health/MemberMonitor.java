@@ -2,7 +2,6 @@ package io.vertxraft.runtime.health;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
@@ -248,11 +247,7 @@ final class MemberMonitor {
     target.setContacts(contacts.describe(members(), now)).setAlarms(alarms.describe(now));
     List<ObservedState.Container> containers = observed.containers();
     if (!containers.isEmpty()) {
-      target.setContainers(
-          JsonLists.array(
-              containers,
-              each ->
-                  JsonObject.of("name", each.name(), "rows", each.rows(), "bytes", each.bytes())));
+      target.setContainers(JsonLists.array(containers, ObservedState.Container::toJson));
     }
   }
 
@@ -639,6 +634,7 @@ final class MemberMonitor {
         droppedComponents.recent(observed.droppedComponents(), now),
         "no value has been dropped for ten minutes",
         now);
+    report(RaftAlarm.INDEX_DUPLICATES, observed.duplicates(), "no index has duplicates", now);
   }
 
   private long electionTimeoutNanos() {

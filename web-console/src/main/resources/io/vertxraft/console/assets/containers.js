@@ -9,10 +9,14 @@ function hasContainers(status) {
   return Array.isArray(status?.containers) && status.containers.length > 0;
 }
 
+function row(container) {
+  const name = container?.indexOf ? `${container.name} (index of ${container.indexOf})` : container?.name;
+  return { key: name, cells: [name, count(container?.rows), bytes(container?.bytes)] };
+}
+
 /** The table of a member's containers, or false. */
 export function containerTable(status) {
-  return hasContainers(status) && table(`Containers of ${status.nodeId}`, COLUMNS,
-    status.containers.map((each) => ({ key: each?.name, cells: [each?.name, count(each?.rows), bytes(each?.bytes)] })), 'compact');
+  return hasContainers(status) && table(`Containers of ${status.nodeId}`, COLUMNS, status.containers.map(row), 'compact');
 }
 
 /** The containers of the leader, or else of another member that answers; null if none reports any. */

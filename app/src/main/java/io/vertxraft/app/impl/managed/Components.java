@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -172,6 +173,11 @@ public final class Components {
   public JavaType type(int component) {
     return TypeFactory.defaultInstance()
         .resolveMemberType(fields.get(component).getGenericType(), type.getBindings());
+  }
+
+  /** Returns an annotation of a component's field, or null. */
+  <A extends Annotation> A annotation(int component, Class<A> annotation) {
+    return fields.get(component).getAnnotation(annotation);
   }
 
   /** Reads the field, because an accessor may hide or change the value. */

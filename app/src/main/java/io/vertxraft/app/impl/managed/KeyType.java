@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -121,7 +122,7 @@ final class KeyType {
 
   byte[] encode(Object key) {
     KeyBytes out = new KeyBytes();
-    write(key, "the key", out);
+    write(key, "the key", out::add);
     return out.toArray();
   }
 
@@ -139,14 +140,27 @@ final class KeyType {
               type.getSimpleName()));
     }
     for (int i = 0; i < leading.length; i++) {
-      KeyType child = children.get(i);
-      Object given = child.type.isInstance(leading[i]) ? leading[i] : Components.unbox(leading[i]);
-      child.write(given, components.name(i), out);
+      children.get(i).writeGiven(leading[i], components.name(i), out::add);
     }
     return out.toArray();
   }
 
-  private void write(Object key, String name, KeyBytes out) {
+  /** Like {@link #prefix}, but one value may be the whole key, and is never the start of a text. */
+  byte[] wholeOrPrefix(Object[] leading) {
+    if (leading.length != 1 || (part == null && !type.isInstance(leading[0]))) {
+      return prefix(leading);
+    }
+    KeyBytes out = new KeyBytes();
+    writeGiven(leading[0], "the key", out::add);
+    return out.toArray();
+  }
+
+  /** Passes on the parts of an argument, in which a Kotlin value class is boxed. */
+  void writeGiven(Object value, String name, Consumer<Object> out) {
+    write(type.isInstance(value) ? value : Components.unbox(value), name, out);
+  }
+
+  private void write(Object key, String name, Consumer<Object> out) {
     // An int in a prefix stands for a long.
     if (!type.isInstance(key) && !(key != null && isWhole(type) && isWhole(key.getClass()))) {
       throw new IllegalArgumentException(
@@ -155,7 +169,7 @@ final class KeyType {
               name, key == null ? null : "a " + key.getClass().getName(), type.getSimpleName()));
     }
     if (part != null) {
-      out.add(part.to().apply(key));
+      out.accept(part.to().apply(key));
     }
     for (int i = 0; i < children.size(); i++) {
       children.get(i).write(components.get(key, i), components.name(i), out);
@@ -179,6 +193,69 @@ final class KeyType {
       values[i] = children.get(i).read(parts);
     }
     return components.create(values);
+  }
+
+  /**
+   * Adds the parts of a value in a {@linkplain TableIndexes#parse parsed} row, without creating it.
+   *
+   * @return false if one is null, or no value of this type could equal it
+   */
+  boolean readStored(Object json, ValueType stored, List<Object> parts) {
+    if (part != null) {
+      Object value = storedPart(json, (Scalar) stored);
+      return value != null && parts.add(value);
+    }
+    if (!(json instanceof Map<?, ?> properties)) {
+      return false;
+    }
+    for (int i = 0; i < children.size(); i++) {
+      String name = components.name(i);
+      if (!children
+          .get(i)
+          .readStored(properties.get(name), ((RecordType) stored).typeOf(name), parts)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Another release may have further constants, or wider numbers. */
+  private Object storedPart(Object json, Scalar stored) {
+    if (!(json instanceof String token)) {
+      return stored.absent() == null ? null : part.to().apply(stored.absent());
+    } else if (type.isEnum()) {
+      return token;
+    }
+    try {
+      return isWhole(type) ? Long.valueOf(token) : part.to().apply(stored.parse(token));
+    } catch (IllegalArgumentException ofAnotherType) {
+      return null;
+    }
+  }
+
+  Class<?> rawClass() {
+    return type;
+  }
+
+  boolean hasText() {
+    return type == String.class || children.stream().anyMatch(KeyType::hasText);
+  }
+
+  /** Returns the names of the components of a record; otherwise none. */
+  List<String> names() {
+    return components == null ? List.of() : components.names();
+  }
+
+  KeyType component(String name) {
+    return children.get(names().indexOf(name));
+  }
+
+  int partCount() {
+    return part != null ? 1 : partNames().size();
+  }
+
+  int partsBefore(String component) {
+    return children.stream().limit(names().indexOf(component)).mapToInt(KeyType::partCount).sum();
   }
 
   /** Returns the name of each part of a record, such as {@code bin.sku}; otherwise none. */

@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 /** All rows of a container. */
 final class ManagedMap<K, V> extends ManagedRange<K, V> implements StateMap<K, V> {
   ManagedMap(Rows rows) {
-    super(rows, null, null, false);
+    super(rows, Bounds.ALL);
   }
 
   @Override

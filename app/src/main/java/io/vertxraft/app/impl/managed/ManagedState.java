@@ -6,11 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.pcollections.TreePMap;
 
 /**
@@ -74,10 +75,7 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Creates an empty state. */
   public ManagedState(Schema<S> schema) {
-    this(
-        schema,
-        Collections.nCopies(schema.containers().size(), Table.EMPTY).toArray(Table[]::new),
-        ReadBudget.UNLIMITED);
+    this(schema, schema.emptyTables(), ReadBudget.UNLIMITED);
     this.types = schema.isEvolving() ? new StoredTypes(schema, Map.of()) : null;
   }
 
@@ -86,12 +84,7 @@ public final class ManagedState<S> implements RowChanges {
     this.tables = tables;
     this.budget = budget;
     this.uses = new Use[tables.length];
-    Object[] views = new Object[tables.length];
-    for (int i = 0; i < views.length; i++) {
-      ManagedMap<Object, Object> map = new ManagedMap<>(new Rows(this, i));
-      views[i] = schema.containers().get(i).keyType() == null ? new ManagedValue<>(map) : map;
-    }
-    this.state = schema.create(views);
+    this.state = schema.create(position -> new Rows(this, position));
   }
 
   /** Returns a copy in constant time, which may be handed to another thread. */
@@ -118,7 +111,7 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Frees the rows of a fork, which another thread may still be reading. */
   void dropRows() {
-    tables = Collections.nCopies(tables.length, Table.EMPTY).toArray(Table[]::new);
+    tables = schema.emptyTables();
     unknown = TreePMap.empty();
   }
 
@@ -139,9 +132,12 @@ public final class ManagedState<S> implements RowChanges {
     unknown = version.unknown;
   }
 
-  /** Shares all rows and types of the managed state that this transactional one succeeds. */
+  /**
+   * Shares all rows and types of the managed state that this transactional one succeeds, and builds
+   * the indexes.
+   */
   public void inherit(ManagedState<?> earlier) {
-    earlier.byName().forEach(this::replace);
+    earlier.byName().forEach(this::load);
     types = StoredTypes.inherited(schema, earlier.schema);
   }
 
@@ -274,14 +270,38 @@ public final class ManagedState<S> implements RowChanges {
     return null;
   }
 
-  /** Returns the sizes of the containers; may be called on any thread. */
+  /** Returns the sizes of the containers, and then the indexes; may be called on any thread. */
   public List<ObservedState.Container> sizes() {
     List<ObservedState.Container> sizes = new ArrayList<>();
     byName()
         .forEach(
             (name, table) ->
                 sizes.add(new ObservedState.Container(name, table.rows().size(), table.bytes())));
+    for (IndexTree index : indexes()) {
+      IndexDefinition of = index.definition();
+      sizes.add(
+          new ObservedState.Container(of.name(), index.entries().size(), index.bytes(), of.map()));
+    }
     return sizes;
+  }
+
+  private List<IndexTree> indexes() {
+    return Arrays.stream(tables).flatMap(table -> table.indexes().trees().stream()).toList();
+  }
+
+  /** Returns the text of the alarm {@code INDEX_DUPLICATES}, or null; on any thread. */
+  public String duplicates() {
+    String counts =
+        indexes().stream()
+            .filter(index -> index.duplicates() > 0)
+            .map(index -> format("%s has %d", index.definition().name(), index.duplicates()))
+            .collect(Collectors.joining(", "));
+    return counts.isEmpty()
+        ? null
+        : format(
+            "a release without a unique index has stored duplicates: %s; find fails for their"
+                + " values until you change or remove the rows",
+            counts);
   }
 
   /** Returns the containers of the schema in their order, and then the unknown ones. */
@@ -300,7 +320,12 @@ public final class ManagedState<S> implements RowChanges {
     return position >= 0 ? tables[position] : unknown.getOrDefault(name, Table.EMPTY);
   }
 
-  void replace(String name, Table table) {
+  /** Sets all rows of a container, and builds its indexes. */
+  void load(String name, Table rows) {
+    replace(name, rows.indexedLike(table(name).indexes()));
+  }
+
+  private void replace(String name, Table table) {
     int position = schema.positionOf(name);
     if (position >= 0) {
       replace(position, table);

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JavaType;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -56,6 +57,10 @@ final class RecordType implements ValueType {
   ValueType typeOf(String name) {
     Component component = byName.get(name);
     return component == null ? null : component.type();
+  }
+
+  JavaType declaredType(String name) {
+    return components.type(byName.get(name).position());
   }
 
   /** Returns whether the class lacks a stored component whose values must be kept. */

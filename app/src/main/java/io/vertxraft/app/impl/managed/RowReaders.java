@@ -64,7 +64,15 @@ public final class RowReaders {
   }
 
   private static long heapBytes(Table table) {
-    return table.bytes() + (long) table.rows().size() * ROW_OVERHEAD_BYTES;
+    return table.bytes() + (long) table.rows().size() * ROW_OVERHEAD_BYTES + indexBytes(table);
+  }
+
+  private static long indexBytes(Table table) {
+    long bytes = 0;
+    for (IndexTree index : table.indexes().trees()) {
+      bytes += index.bytes() + (long) index.entries().size() * ROW_OVERHEAD_BYTES;
+    }
+    return bytes;
   }
 
   private final class Counter implements RowChanges {
@@ -96,7 +104,8 @@ public final class RowReaders {
     @SuppressWarnings({"ReferenceEquality", "ArrayEquals"}) // whether the versions share the row
     private void count(Table held, byte[] key, byte[] current) {
       if (current != null && held.rows().get(key) == current) {
-        retained.replaced((long) key.length + current.length + ROW_OVERHEAD_BYTES);
+        long entries = indexBytes(held) / held.rows().size();
+        retained.replaced(entries + key.length + current.length + ROW_OVERHEAD_BYTES);
       }
     }
   }

@@ -9,10 +9,14 @@ record Rows(ManagedState<?> state, int position) {
     return state.container(position);
   }
 
-  TreePMap<byte[], byte[]> tree() {
+  Table table() {
     state.budget().lookUp();
     state.note(position, ManagedState.Use.READ);
-    return state.table(position).rows();
+    return state.table(position);
+  }
+
+  TreePMap<byte[], byte[]> tree() {
+    return table().rows();
   }
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // by the container's type
@@ -62,10 +66,12 @@ record Rows(ManagedState<?> state, int position) {
   }
 
   private void change(byte[] key, byte[] current, byte[] next) {
+    // A handler may catch the refusal of an index, so that must come first.
+    Table changed = state.table(position).withChecked(key, current, next);
     if (state.recorder() != null) {
       state.recorder().put(container().name(), key, next);
     }
-    state.replace(position, state.table(position).with(key, current, next));
+    state.replace(position, changed);
   }
 
   /** Returns the bytes that the key had, or null. */

@@ -51,6 +51,8 @@ record Scalar(
     Object absent,
     Map<String, ValueType> parts)
     implements ValueType {
+  static final String CODEC = "codec";
+
   private static final Map<Class<?>, Scalar> KNOWN = new HashMap<>();
   private static final Scalar CONSTANT =
       new Scalar("constant", true, null, null, null, null, Map.of());
@@ -164,7 +166,7 @@ record Scalar(
 
   static Scalar ofCodec(Class<?> type, Codec<Object> codec) {
     return new Scalar(
-        "codec",
+        CODEC,
         true,
         value -> base64(call(type, () -> codec.encode(value)).getBytes()),
         text -> call(type, () -> codec.decode(Buffer.buffer(Base64.getDecoder().decode(text)))),

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /**
  * The containers of a managed state, and their types. Immutable and thread-safe.
@@ -50,6 +51,9 @@ public final class Schema<S> {
 
   private final Map<Class<?>, StoredClass> classes = new HashMap<>();
   private final boolean isEvolving;
+
+  /** They are derived, and so have no {@link #kinds}. */
+  private final DeclaredIndexes indexes;
 
   /**
    * Derives the schema from the state's class.
@@ -119,9 +123,12 @@ public final class Schema<S> {
     }
     ValueTypes values = new ValueTypes(codecs, discarded);
     for (int i = 0; i < components.size(); i++) {
+      if (DeclaredIndexes.isIndex(components, i)) {
+        continue;
+      }
       Container container = container(components.name(i), components.type(i), values);
+      positions.put(container.name(), containers.size());
       containers.add(container);
-      positions.put(container.name(), i);
       String path = "." + container.name();
       kinds.put(path, container.keyType() == null ? "StateValue" : "StateMap");
       if (container.keyType() != null) {
@@ -133,6 +140,7 @@ public final class Schema<S> {
       }
       describe(container.valueType(), path + "[*]", new ArrayList<>());
     }
+    this.indexes = new DeclaredIndexes(components, containers, isEvolving);
     records.put(type, List.of(""));
     kinds.forEach((path, kind) -> paths.put(TypePath.parse(path), kind));
     values.records().forEach(record -> classes.put(record.type(), record.stored()));
@@ -237,7 +245,23 @@ public final class Schema<S> {
     return containers;
   }
 
-  S create(Object[] views) {
+  Table[] emptyTables() {
+    return containers.stream().map(indexes::emptyTable).toArray(Table[]::new);
+  }
+
+  /** Creates the application's record from the rows at each position. */
+  S create(IntFunction<Rows> rowsAt) {
+    Object[] views = new Object[components.size()];
+    for (int i = 0; i < views.length; i++) {
+      String name = components.name(i);
+      int position = positionOf(name);
+      if (position < 0) {
+        views[i] = indexes.view(name, map -> rowsAt.apply(positionOf(map)));
+      } else {
+        ManagedMap<Object, Object> map = new ManagedMap<>(rowsAt.apply(position));
+        views[i] = containers.get(position).keyType() == null ? new ManagedValue<>(map) : map;
+      }
+    }
     return type.cast(components.create(views));
   }
 }

@@ -43,6 +43,13 @@ final class SealedType implements ValueType {
     return subtype == null ? null : subtype.encoding();
   }
 
+  /** Returns the encoding of each subtype, by name. */
+  Map<String, ValueType> subtypes() {
+    Map<String, ValueType> subtypes = new TreeMap<>();
+    byName.forEach((name, subtype) -> subtypes.put(name, subtype.encoding()));
+    return subtypes;
+  }
+
   /** Returns the name of a value's subtype. */
   String nameOf(Object value) {
     for (Map.Entry<String, Subtype> each : byName.entrySet()) {

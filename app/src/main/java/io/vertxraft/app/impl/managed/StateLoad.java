@@ -91,8 +91,9 @@ public final class StateLoad<S> implements RowFiles.Sink {
   /** Returns the state with all rows so far. */
   public ManagedState<S> finish() {
     if (!rows.isEmpty()) {
-      state.replace(container, Table.ofSorted(rows));
+      Table table = Table.ofSorted(rows);
       rows.clear();
+      state.load(container, table);
     }
     return state;
   }

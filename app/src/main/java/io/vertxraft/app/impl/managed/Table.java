@@ -17,13 +17,14 @@ import org.pcollections.TreePMap;
  *
  * @param bytes the length of all keys and values
  * @param checksum the sum of the rows' hashes, so it does not depend on the order of the writes
+ * @param indexes those of this release, which are no part of the bytes or the checksum
  */
-record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum) {
-  private static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
+record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum, TableIndexes indexes) {
+  static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
 
-  static final Table EMPTY = new Table(TreePMap.empty(ORDER), 0, 0);
+  static final Table EMPTY = new Table(TreePMap.empty(ORDER), 0, 0, TableIndexes.NONE);
 
-  /** Builds a table in linear time from rows that are in order. */
+  /** Builds a table without indexes in linear time from rows that are in order. */
   static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
     long bytes = 0;
     long checksum = 0;
@@ -31,7 +32,16 @@ record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum) {
       bytes += size(row.getKey(), row.getValue());
       checksum += hash(row.getKey(), row.getValue());
     }
-    return new Table(TreePMap.fromSortedMap(new Presorted(rows)), bytes, checksum);
+    return new Table(treeOf(rows), bytes, checksum, TableIndexes.NONE);
+  }
+
+  static <T> TreePMap<byte[], T> treeOf(List<Map.Entry<byte[], T>> sorted) {
+    return TreePMap.fromSortedMap(new Presorted<>(sorted));
+  }
+
+  /** Returns these rows with indexes like the given ones, which it builds. */
+  Table indexedLike(TableIndexes other) {
+    return new Table(rows, bytes, checksum, other.of(rows.entrySet()));
   }
 
   /**
@@ -41,15 +51,25 @@ record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum) {
    * @param next null removes the key
    */
   Table with(byte[] key, byte[] current, byte[] next) {
+    return with(key, current, next, false);
+  }
+
+  /** Like {@link #with}, but throws if an index refuses the row. */
+  Table withChecked(byte[] key, byte[] current, byte[] next) {
+    return with(key, current, next, true);
+  }
+
+  private Table with(byte[] key, byte[] current, byte[] next, boolean isChecked) {
     return new Table(
         next == null ? rows.minus(key) : rows.plus(key, next),
         bytes - size(key, current) + size(key, next),
-        checksum - hash(key, current) + hash(key, next));
+        checksum - hash(key, current) + hash(key, next),
+        indexes.with(key, current, next, isChecked));
   }
 
   /** Returns the rows from one key up to, but excluding, another; null is no bound. */
-  static TreePMap<byte[], byte[]> range(TreePMap<byte[], byte[]> all, byte[] low, byte[] high) {
-    TreePMap<byte[], byte[]> tail = low == null ? all : all.tailMap(low, true);
+  static <T> TreePMap<byte[], T> range(TreePMap<byte[], T> all, byte[] low, byte[] high) {
+    TreePMap<byte[], T> tail = low == null ? all : all.tailMap(low, true);
     return high == null ? tail : tail.headMap(high, false);
   }
 
@@ -57,7 +77,7 @@ record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum) {
   Table without(byte[] low, byte[] high) {
     TreePMap<byte[], byte[]> some = range(rows, low, high);
     if (!some.isEmpty() && some.size() == rows.size()) {
-      return EMPTY;
+      return EMPTY.indexedLike(indexes);
     }
     Table rest = this;
     for (Map.Entry<byte[], byte[]> row : some.entrySet()) {
@@ -84,19 +104,19 @@ record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum) {
 
   /** Offers the two methods that {@link TreePMap#fromSortedMap} calls. */
   @SuppressWarnings("serial")
-  private static final class Presorted extends TreeMap<byte[], byte[]> {
-    private final List<Map.Entry<byte[], byte[]>> rows;
+  private static final class Presorted<T> extends TreeMap<byte[], T> {
+    private final List<Map.Entry<byte[], T>> rows;
 
-    Presorted(List<Map.Entry<byte[], byte[]>> rows) {
+    Presorted(List<Map.Entry<byte[], T>> rows) {
       super(ORDER);
       this.rows = rows;
     }
 
     @Override
-    public Set<Map.Entry<byte[], byte[]>> entrySet() {
+    public Set<Map.Entry<byte[], T>> entrySet() {
       return new AbstractSet<>() {
         @Override
-        public Iterator<Map.Entry<byte[], byte[]>> iterator() {
+        public Iterator<Map.Entry<byte[], T>> iterator() {
           return rows.iterator();
         }
 

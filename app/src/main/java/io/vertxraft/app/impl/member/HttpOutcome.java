@@ -3,14 +3,16 @@ package io.vertxraft.app.impl.member;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
 import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.managed.Duplicates;
 
 /** The HTTP status and the error code of a failed call, as {@code HttpFailures} describes them. */
 public record HttpOutcome(int status, String code) {
   /** Returns null for a failure that is not one of a call. */
   public static HttpOutcome of(Throwable failure) {
     if (failure instanceof CommandRefusedException refused) {
+      int status = Duplicates.contains(refused) ? 409 : 422;
       return new HttpOutcome(
-          refused.kind().equals(WriteHandler.FAILED) ? 500 : 422, refused.kind());
+          refused.kind().equals(WriteHandler.FAILED) ? 500 : status, refused.kind());
     }
     if (failure instanceof RaftException.Rejected rejected) {
       int status =

@@ -139,6 +139,12 @@ public final class ModelStateMachine<S>
   }
 
   @Override
+  public String duplicates() {
+    ManagedState<?> rows = replica.managed();
+    return rows == null ? null : rows.duplicates();
+  }
+
+  @Override
   public List<Container> containers() {
     ManagedState<?> rows = replica.managed();
     return rows == null ? List.of() : rows.sizes();

@@ -38,7 +38,7 @@ class ApplicationGuideTest {
       import io.vertxraft.app.testkit.*;
       import io.vertxraft.grpc.GrpcTransport;
       import io.vertxraft.leveldb.*;
-      import java.time.Duration;
+      import java.time.*;
       import java.util.*;
       import org.junit.jupiter.api.Test;
       import org.junit.jupiter.api.extension.RegisterExtension;

@@ -1,0 +1,43 @@
+package io.vertxraft.app;
+
+import io.vertxraft.CommandRefusedException;
+
+/**
+ * The rows of a {@link StateMap}, ordered by the components that an {@link Index} names, and then
+ * by their keys. It shows the changes of the current write, and is undone with them.
+ *
+ * <pre>{@code
+ * User user = state.byEmail().find(email);
+ * List<Article> newest = state.byTag().withPrefix(tag).reversed().values().limit(20).toList();
+ * }</pre>
+ *
+ * <p>A prefix consists of the first indexed components, each of which must match as a whole. After
+ * the last one, it may continue with the row's key, or the first components of that. A bound by key
+ * alone, such as {@link #above}, must follow a {@link #withPrefix} with all indexed components.
+ * {@link #clear} removes the selected rows from the map.
+ *
+ * <p>A text of more than 4,096 characters is found like any other, but only that many determine its
+ * order. A {@code put} throws {@link IllegalArgumentException} if the entries of one row in one
+ * index would exceed 8 MiB.
+ *
+ * <p>Not to be implemented by applications.
+ *
+ * @param <K> the type of the map's keys
+ * @param <V> the type of the map's values
+ */
+public interface StateIndex<K, V> extends StateRange<K, V> {
+  /**
+   * The {@linkplain CommandRefusedException#kind() kind} of the refusal for a duplicate. Its detail
+   * is the JSON <code>{"uniqueIndex":"name"}</code>, and it never contains the value.
+   */
+  String DUPLICATE = "DUPLICATE";
+
+  /**
+   * Returns the value of the row that has these indexed components, or null.
+   *
+   * @param values one for each of the {@linkplain Index#by() components}
+   * @throws CommandRefusedException of the kind {@link #DUPLICATE} if several rows have them;
+   *     {@link #withPrefix} lists those
+   */
+  V find(Object... values);
+}

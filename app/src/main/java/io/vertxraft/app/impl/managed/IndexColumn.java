@@ -1,0 +1,197 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.vertxraft.app.impl.managed.CollectionTypes.OptionalNumberType;
+import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
+import io.vertxraft.impl.rows.KeyBytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One component by which an index orders rows. It reads the stored JSON, so it runs no code of the
+ * application, and accepts the constants and subtypes of other releases. Immutable once created.
+ */
+final class IndexColumn {
+  private static final String KEY = "key";
+  private static final String VALUE = "value";
+
+  /** Adds each value in a {@linkplain TableIndexes#parse parsed} JSON, as the parts of a key. */
+  private interface Reader {
+    void read(Object json, List<List<Object>> values);
+  }
+
+  private final String subject;
+  private final Reader reader;
+  private final boolean isOfKey;
+
+  /** The only property of a row that it reads; null if that is the key or the whole value. */
+  private String property;
+
+  private KeyType type;
+  private boolean isMultiValued;
+
+  /**
+   * Resolves a name of {@code Index.by}.
+   *
+   * @param index names the index in an error
+   * @throws IllegalArgumentException if it does not exist, or its type cannot be a key
+   */
+  IndexColumn(String index, String name, Container map, JavaType valueType) {
+    this.subject = format("the component '%s' of the index %s", name, index);
+    List<String> path = List.of(name.split("\\.", -1));
+    List<String> rest = path.subList(1, path.size());
+    Set<String> names = namesIn(map.valueType());
+    boolean isComponent = names.contains(path.get(0));
+    this.isOfKey = !isComponent && path.get(0).equals(KEY);
+    if (isComponent) {
+      this.property = map.valueType().writtenAs() instanceof RecordType ? path.get(0) : null;
+      this.reader = reader(valueType, map.valueType(), path);
+    } else if (isOfKey) {
+      this.reader = keyReader(map.keyType(), rest);
+    } else if (path.get(0).equals(VALUE)) {
+      this.reader = reader(valueType, map.valueType(), rest);
+    } else {
+      List<String> valid = new ArrayList<>(names.isEmpty() ? Set.of(VALUE) : names);
+      valid.add(KEY);
+      map.keyParts().forEach(part -> valid.add(KEY + "." + part));
+      throw missing(valid);
+    }
+  }
+
+  private IllegalArgumentException missing(Iterable<String> valid) {
+    String names = String.join(", ", valid);
+    return new IllegalArgumentException(
+        format(
+            "%s does not exist: %s",
+            subject, names.isEmpty() ? "name a component of a record" : "use one of " + names));
+  }
+
+  /** Returns the components of a record, or of the records that another type stands for. */
+  private static Set<String> namesIn(ValueType stored) {
+    Set<String> names = new TreeSet<>();
+    if (stored.writtenAs() instanceof RecordType record) {
+      names.addAll(record.names());
+    } else if (stored.writtenAs() instanceof SealedType sealed) {
+      sealed.subtypes().values().stream()
+          .filter(RecordType.class::isInstance)
+          .forEach(subtype -> names.addAll(namesIn(subtype)));
+    } else if (isCollection(stored)) {
+      names.addAll(namesIn(stored.parts().get("[*]")));
+    }
+    return names;
+  }
+
+  private static boolean isCollection(ValueType stored) {
+    return stored.parts().keySet().equals(Set.of("[*]"));
+  }
+
+  private Reader keyReader(KeyType key, List<String> path) {
+    type = key;
+    int offset = 0;
+    for (String name : path) {
+      if (!type.names().contains(name)) {
+        throw missing(key.partNames().stream().map(part -> KEY + "." + part).toList());
+      }
+      offset += type.partsBefore(name);
+      type = type.component(name);
+    }
+    int from = offset;
+    int to = from + type.partCount();
+    return (bytes, values) -> values.add(KeyBytes.parts((byte[]) bytes).subList(from, to));
+  }
+
+  private Reader reader(JavaType declared, ValueType stored, List<String> path) {
+    if (stored instanceof OptionalType optional) {
+      return reader(declared.containedTypeOrUnknown(0), optional.content(), path);
+    } else if (stored instanceof OptionalNumberType number) {
+      JavaType content = TypeFactory.defaultInstance().constructType(number.form().content());
+      return reader(content, number.content(), path);
+    } else if (isCollection(stored)) {
+      isMultiValued = true;
+      Reader each = reader(declared.containedTypeOrUnknown(0), stored.parts().get("[*]"), path);
+      return (json, values) -> {
+        if (json instanceof List<?> elements) {
+          elements.forEach(element -> each.read(element, values));
+        }
+      };
+    } else if (path.isEmpty()) {
+      return valueReader(declared, stored);
+    } else if (!namesIn(stored).contains(path.get(0))) {
+      throw missing(namesIn(stored));
+    } else if (stored instanceof RecordType record) {
+      String name = path.get(0);
+      List<String> rest = path.subList(1, path.size());
+      return within(name, reader(record.declaredType(name), record.typeOf(name), rest));
+    }
+    List<Reader> readers = new ArrayList<>();
+    ((SealedType) stored)
+        .subtypes()
+        .forEach(
+            (name, subtype) -> {
+              if (subtype instanceof RecordType record && record.names().contains(path.get(0))) {
+                readers.add(within(name, reader(declared, record, path)));
+              }
+            });
+    return (json, values) -> readers.forEach(each -> each.read(json, values));
+  }
+
+  private static Reader within(String name, Reader inner) {
+    return (json, values) -> {
+      if (json instanceof Map<?, ?> properties) {
+        inner.read(properties.get(name), values);
+      }
+    };
+  }
+
+  private Reader valueReader(JavaType declared, ValueType stored) {
+    KeyType key = KeyType.of(declared, subject);
+    if (hasCodec(stored)) {
+      throw new IllegalArgumentException(
+          format("%s is stored by a codec: index a component without one", subject));
+    } else if (type != null && type.rawClass() != key.rawClass()) {
+      throw new IllegalArgumentException(
+          format("%s has different types in the subtypes: give it the same type in all", subject));
+    }
+    type = key;
+    return (json, values) -> {
+      List<Object> parts = new ArrayList<>(2);
+      if (key.readStored(json, stored, parts)) {
+        values.add(parts);
+      }
+    };
+  }
+
+  private static boolean hasCodec(ValueType stored) {
+    return stored.kind().equals(Scalar.CODEC)
+        || stored.parts().values().stream().anyMatch(IndexColumn::hasCodec);
+  }
+
+  /** Returns a row's values: none for null, and several only if {@link #isMultiValued}. */
+  List<List<Object>> valuesOf(byte[] key, Object json) {
+    List<List<Object>> values = new ArrayList<>(1);
+    reader.read(isOfKey ? key : json, values);
+    return values;
+  }
+
+  KeyType type() {
+    return type;
+  }
+
+  boolean isMultiValued() {
+    return isMultiValued;
+  }
+
+  boolean isOfKey() {
+    return isOfKey;
+  }
+
+  String property() {
+    return property;
+  }
+}

@@ -1,0 +1,129 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.pcollections.TreePMap;
+
+/**
+ * The entries of one index at one time. Immutable.
+ *
+ * @param entries each term followed by its row's key, with the length of the term. They do not
+ *     refer to the row's value, so a change of other components leaves them as they are
+ * @param bytes the length of all entries
+ * @param duplicates in a unique index, the number of entries whose term an earlier one has
+ */
+record IndexTree(
+    IndexDefinition definition, TreePMap<byte[], Integer> entries, long bytes, int duplicates) {
+  /** Each element of a collection repeats the other components and the key. */
+  private static final int ROW_BYTES_MAX = 8 * 1024 * 1024;
+
+  /** Builds an index from its entries, which it sorts. Equal ones count once. */
+  static IndexTree of(IndexDefinition definition, List<Map.Entry<byte[], Integer>> entries) {
+    entries.sort(Map.Entry.comparingByKey(Table.ORDER));
+    List<Map.Entry<byte[], Integer>> distinct = new ArrayList<>(entries.size());
+    long bytes = 0;
+    int duplicates = 0;
+    byte[] previous = {};
+    for (Map.Entry<byte[], Integer> entry : entries) {
+      int common = Arrays.mismatch(previous, entry.getKey());
+      if (common >= 0) {
+        distinct.add(entry);
+        bytes += entry.getKey().length;
+        duplicates += definition.isUnique() && common >= entry.getValue() ? 1 : 0;
+        previous = entry.getKey();
+      }
+    }
+    return new IndexTree(definition, Table.treeOf(distinct), bytes, duplicates);
+  }
+
+  /**
+   * Returns the index after a change of one row.
+   *
+   * @param before the row's {@linkplain IndexDefinition#valuesOf values}; null if it is new
+   * @param after null if it is removed
+   * @param isChecked whether to refuse a new duplicate, or too many entries
+   */
+  IndexTree with(
+      byte[] key,
+      List<List<List<Object>>> before,
+      List<List<List<Object>>> after,
+      boolean isChecked) {
+    if (before != null && before.equals(after)) {
+      return this;
+    }
+    Set<byte[]> added = terms(key, after, isChecked);
+    IndexTree next = this;
+    for (byte[] term : terms(key, before, false)) {
+      if (!added.remove(term)) {
+        next = next.minus(term, key);
+      }
+    }
+    for (byte[] term : added) {
+      next = next.plus(term, key, isChecked);
+    }
+    return next;
+  }
+
+  private Set<byte[]> terms(byte[] key, List<List<List<Object>>> values, boolean isChecked) {
+    Set<byte[]> terms = new TreeSet<>(Table.ORDER);
+    long[] length = {0};
+    if (values != null) {
+      definition.forEachTerm(
+          values,
+          term -> {
+            length[0] += terms.add(term) ? term.length + key.length : 0;
+            if (isChecked && length[0] > ROW_BYTES_MAX) {
+              throw new IllegalArgumentException(
+                  format(
+                      "the entries of a row in the index %s have more than %d bytes: limit the"
+                          + " size of the collection in %s",
+                      definition.name(), ROW_BYTES_MAX, definition.by()));
+            }
+          });
+    }
+    return terms;
+  }
+
+  private IndexTree minus(byte[] term, byte[] key) {
+    byte[] entry = IndexDefinition.join(term, key);
+    TreePMap<byte[], Integer> rest = entries.minus(entry);
+    boolean wasDuplicate = duplicates > 0 && startsWith(rest.ceilingKey(term), term);
+    return new IndexTree(
+        definition, rest, bytes - entry.length, duplicates - (wasDuplicate ? 1 : 0));
+  }
+
+  private IndexTree plus(byte[] term, byte[] key, boolean isChecked) {
+    boolean isDuplicate = definition.isUnique() && startsWith(entries.ceilingKey(term), term);
+    if (isDuplicate && isChecked) {
+      throw Duplicates.ofPut(definition);
+    }
+    byte[] entry = IndexDefinition.join(term, key);
+    return new IndexTree(
+        definition,
+        entries.plus(entry, term.length),
+        bytes + entry.length,
+        duplicates + (isDuplicate ? 1 : 0));
+  }
+
+  /** Returns the key of the only row with a term, or null if there is none. */
+  byte[] find(byte[] term) {
+    byte[] first = entries.ceilingKey(term);
+    if (!startsWith(first, term)) {
+      return null;
+    }
+    if ((duplicates > 0 || !definition.isUnique()) && startsWith(entries.higherKey(first), term)) {
+      throw Duplicates.ofFind(definition);
+    }
+    return Arrays.copyOfRange(first, term.length, first.length);
+  }
+
+  private static boolean startsWith(byte[] entry, byte[] term) {
+    return entry != null && Arrays.mismatch(entry, term) == term.length;
+  }
+}

@@ -1,0 +1,104 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.app.StateIndex;
+import io.vertxraft.app.StateRange;
+import java.util.Arrays;
+import java.util.Map;
+import org.pcollections.TreePMap;
+
+/** The rows of a container in the order of an index, between two encoded entries. */
+final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<K, V> {
+  private final IndexDefinition definition;
+
+  /** The position among the indexes of the container. */
+  private final int position;
+
+  /** The term that all entries of this range have, or null. */
+  private final byte[] term;
+
+  ManagedIndex(Rows rows, IndexDefinition definition, int position) {
+    super(rows, Bounds.ALL);
+    this.definition = definition;
+    this.position = position;
+    this.term = null;
+  }
+
+  private ManagedIndex(ManagedIndex<K, V> wider, Bounds bounds, byte[] term) {
+    super(wider.rows, bounds);
+    this.definition = wider.definition;
+    this.position = wider.position;
+    this.term = term;
+  }
+
+  @Override
+  public V find(Object... values) {
+    if (values != null && values.length != definition.by().size()) {
+      throw new IllegalArgumentException(
+          format(
+              "find has %d values, but the index %s needs one for each of %s",
+              values.length, definition.name(), definition.by()));
+    }
+    Table table = rows.table();
+    byte[] key = table.indexes().trees().get(position).find(start(values));
+    return key == null ? null : rows.decodeValue(key, table.rows().get(key));
+  }
+
+  @Override
+  public StateRange<K, V> withPrefix(Object... prefix) {
+    byte[] start = start(prefix);
+    boolean isTerm = prefix.length == definition.by().size();
+    return new ManagedIndex<>(this, bounds.within(start), isTerm ? start : term);
+  }
+
+  @Override
+  ManagedRange<K, V> with(Bounds other) {
+    return new ManagedIndex<>(this, other, term);
+  }
+
+  @Override
+  byte[] start(Object[] prefix) {
+    return definition.prefix(prefix == null ? new Object[1] : prefix);
+  }
+
+  @Override
+  byte[] positionOf(K key) {
+    if (term == null) {
+      throw new IllegalStateException(
+          format(
+              "the index %s is not ordered by key: first call withPrefix with a value for each of"
+                  + " %s, or bound it by a prefix, as with abovePrefix",
+              definition.name(), definition.by()));
+    }
+    return IndexDefinition.join(term, super.positionOf(key));
+  }
+
+  @Override
+  TreePMap<byte[], ?> order(Table table) {
+    return table.indexes().trees().get(position).entries();
+  }
+
+  @Override
+  byte[] keyOf(Map.Entry<byte[], ?> entry) {
+    return Arrays.copyOfRange(entry.getKey(), (Integer) entry.getValue(), entry.getKey().length);
+  }
+
+  @Override
+  byte[] valueOf(Map.Entry<byte[], ?> entry, byte[] key, Table table) {
+    rows.state().budget().lookUp();
+    return table.rows().get(key);
+  }
+
+  /** Removes each row by its key, because other members may lack this index. */
+  @Override
+  public void clear() {
+    rows.state().requireWritable(rows.position());
+    bounds.of(order(rows.table())).entrySet().forEach(entry -> rows.remove(keyOf(entry)));
+  }
+
+  @Override
+  public String toString() {
+    return definition.name() + " (" + size() + " entries)";
+  }
+}
