@@ -26,6 +26,7 @@ public final class BenchMain {
         .addSubcommand("pieces", new PartCommand.Pieces())
         .addSubcommand("app", new PartCommand.App())
         .addSubcommand("bank", new PartCommand.Bank())
+        .addSubcommand("indexes", new PartCommand.Indexes())
         .addSubcommand("models", new ModelsCommand())
         .addSubcommand("start", new StartCommand())
         .addSubcommand("kv", new ServerCommand.LargeState())

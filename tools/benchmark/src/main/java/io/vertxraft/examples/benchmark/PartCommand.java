@@ -2,6 +2,7 @@ package io.vertxraft.examples.benchmark;
 
 import io.vertxraft.examples.benchmark.app.AppBenchmark;
 import io.vertxraft.examples.benchmark.app.BankBenchmark;
+import io.vertxraft.examples.benchmark.app.IndexBenchmark;
 import io.vertxraft.examples.benchmark.member.JavaCommand;
 import io.vertxraft.examples.benchmark.storage.EngineBenchmark;
 import io.vertxraft.examples.benchmark.storage.LogBenchmark;
@@ -112,6 +113,20 @@ abstract class PartCommand implements Callable<Integer> {
     @Override
     Class<?> main() {
       return BankBenchmark.class;
+    }
+  }
+
+  /** Declared indexes. */
+  @Command(
+      name = "indexes",
+      description = {
+        "Throughput, lookups, heap and restart with declared indexes, relative to hand-kept ones.",
+        "Arguments: DIRECTORY [ROWS] [ROUNDS]"
+      })
+  static final class Indexes extends PartCommand {
+    @Override
+    Class<?> main() {
+      return IndexBenchmark.class;
     }
   }
 

@@ -165,7 +165,7 @@ public final class BankMember {
     return Callers.run(vertx, inFlight, i -> deposit(), until);
   }
 
-  private static long heap() {
+  static long heap() {
     // The serial collector compacts completely only every fourth time.
     for (int i = 0; i < 4; i++) {
       System.gc();
