@@ -1,7 +1,9 @@
 package io.vertxraft.compatibility
 
+import io.vertxraft.app.Index
 import io.vertxraft.app.Query
 import io.vertxraft.app.RaftModel
+import io.vertxraft.app.StateIndex
 import io.vertxraft.app.StateMap
 import io.vertxraft.app.StateValue
 import io.vertxraft.app.Write
@@ -46,6 +48,32 @@ class ManagedKotlinTest {
 
   private val ada = UserId("ada")
   private val ticket = Ticket(ada, listOf(Status.Closed(null), Status.Open), 1L to "a", votes = 0)
+
+  data class Post(val author: UserId, val readers: List<UserId>, val slug: String?)
+
+  data class Posts(
+    val posts: StateMap<Key, Post>,
+    @Index(of = "posts", by = ["slug"], unique = true) val bySlug: StateIndex<Key, Post>,
+    @Index(of = "posts", by = ["author", "key.number"]) val byAuthor: StateIndex<Key, Post>,
+    @Index(of = "posts", by = ["readers"]) val byReader: StateIndex<Key, Post>,
+  )
+
+  @Test
+  fun aDataClassDeclaresIndexes() {
+    val post = Post(ada, listOf(UserId("bob")), "first")
+    val posts =
+      TestModel.of(
+        RaftModel.transactional(Posts::class.java).write("step", Step::class.java) { s, step, _ ->
+          s.posts.put(Key(ada, step.number), post)
+          step.number
+        }
+      )
+    posts.apply(Step(1))
+
+    assertThatThrownBy { posts.apply(Step(2)) }.hasMessageContaining("unique index bySlug")
+    assertThat(posts.state().byAuthor.find(ada, 1)).isEqualTo(post)
+    assertThat(posts.state().byReader.find(UserId("bob"))).isEqualTo(post)
+  }
 
   @Test
   fun dataClassesValueClassesAndObjectsAreStored() {
