@@ -18,6 +18,7 @@ public final class Attributes {
   private static final List<String> OWN =
       List.of(
           Observation.STOPPING,
+          Observation.STOP_INTENT,
           Observation.REFILLING,
           Observation.RECOVERING,
           Observation.UNRECOVERED,

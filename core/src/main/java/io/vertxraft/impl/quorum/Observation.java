@@ -18,6 +18,9 @@ public record Observation(
   /** The status attribute of a member or host that has begun to shut down. */
   public static final String STOPPING = "raft.stopping";
 
+  /** The status attribute of a member or host whose orchestrator waits to stop it. */
+  public static final String STOP_INTENT = "raft.stop-intent";
+
   /** The status attribute that says why a host with a new directory is not ready yet. */
   public static final String REFILLING = "raft.refilling";
 

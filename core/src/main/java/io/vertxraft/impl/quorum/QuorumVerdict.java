@@ -214,6 +214,11 @@ public final class QuorumVerdict {
     return members.values().stream().filter(test).map(MemberVerdict::nodeId).toList();
   }
 
+  /** Returns the facts to which the reports are reduced. */
+  public QuorumSummary summary() {
+    return summary;
+  }
+
   /** Returns the verdicts on all members, and on the observer if it is none. */
   public List<MemberVerdict> members() {
     return summary.members();

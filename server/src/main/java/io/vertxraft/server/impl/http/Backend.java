@@ -45,6 +45,12 @@ public interface Backend {
   /** Returns the check for {@code /health/live}. */
   Handler<Promise<Status>> liveness();
 
+  /** Takes a survey for {@code /health/stop}; {@code previous} is the one before, or null. */
+  Future<StopSurvey> survey(StopSurvey previous);
+
+  /** Sets an attribute of the node's status, or removes it for null. */
+  void advertise(String name, String value);
+
   /** Returns a builder of the console. */
   RaftConsoleBuilder console(Vertx vertx);
 

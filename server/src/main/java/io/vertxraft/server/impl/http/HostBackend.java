@@ -107,6 +107,16 @@ public final class HostBackend implements Backend {
   }
 
   @Override
+  public Future<StopSurvey> survey(StopSurvey previous) {
+    return StopSurvey.of(host);
+  }
+
+  @Override
+  public void advertise(String name, String value) {
+    host.advertise(name, value);
+  }
+
+  @Override
   public RaftConsoleBuilder console(Vertx vertx) {
     return RaftConsole.builder(vertx, host);
   }

@@ -196,6 +196,7 @@ public final class HttpVerticle extends VerticleBase {
     readOnly(router, "/health", health);
     readOnly(router, "/health/serving", health::serving);
     readOnly(router, "/health/live", health::live);
+    readOnly(router, "/health/stop", new StopRoute(context, backend, responses));
     readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));
     console = console(services);
     SnapshotRoute route = new SnapshotRoute(vertx, backend, responses, console);

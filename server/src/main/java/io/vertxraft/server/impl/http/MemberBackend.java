@@ -85,6 +85,16 @@ public final class MemberBackend implements Backend {
   }
 
   @Override
+  public Future<StopSurvey> survey(StopSurvey previous) {
+    return StopSurvey.of(node, previous);
+  }
+
+  @Override
+  public void advertise(String name, String value) {
+    node.advertise(name, value);
+  }
+
+  @Override
   public RaftConsoleBuilder console(Vertx vertx) {
     return RaftConsole.builder(vertx, node);
   }

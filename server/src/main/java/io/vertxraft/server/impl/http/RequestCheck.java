@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class RequestCheck {
   private static final Set<String> PROBES =
-      Set.of("/health", "/health/live", "/health/serving", "/metrics");
+      Set.of("/health", "/health/live", "/health/serving", "/health/stop", "/metrics");
 
   private final List<String> allowedHosts;
   private final String option;
