@@ -33,7 +33,8 @@ public @interface Index {
    *
    * <p>Each has a type that a key may have, or is an optional of one. One of them may be, or lie
    * within, a collection; the row then has an entry for each distinct element. A row has no entry
-   * if a component is null.
+   * if a component is null. The stored value counts, not a default that a constructor supplies for
+   * an older row.
    */
   String[] by();
 
@@ -44,6 +45,9 @@ public @interface Index {
    */
   boolean unique() default false;
 
-  /** Returns whether text is compared like {@link String#equalsIgnoreCase}, in every locale. */
+  /**
+   * Returns whether the text of all components is compared like {@link String#equalsIgnoreCase}, in
+   * every locale.
+   */
   boolean ignoreCase() default false;
 }

@@ -14,11 +14,11 @@ import io.vertxraft.CommandRefusedException;
  * <p>A prefix consists of the first indexed components, each of which must match as a whole. After
  * the last one, it may continue with the row's key, or the first components of that. A bound by key
  * alone, such as {@link #above}, must follow a {@link #withPrefix} with all indexed components.
- * {@link #clear} removes the selected rows from the map.
+ * {@link #clear} removes the selected rows from the map, and logs each key.
  *
  * <p>A text of more than 4,096 characters is found like any other, but only that many determine its
- * order. A {@code put} throws {@link IllegalArgumentException} if the entries of one row in one
- * index would exceed 8 MiB.
+ * order; in an index with a collection, 256 do. A {@code put} throws {@link
+ * IllegalArgumentException} if the entries of one row in one index would exceed 8 MiB.
  *
  * <p>Not to be implemented by applications.
  *

@@ -108,9 +108,20 @@ final class UpgradeCheck {
     } else if (machine.rows() != null) {
       try {
         machine.rows().requireDecodable();
+        checkIndexes(machine.rows().outdatedIndex());
       } catch (IllegalStateException e) {
         upgrade.put(STATE, e.getMessage());
       }
+    }
+  }
+
+  private void checkIndexes(String outdated) {
+    if (outdated != null) {
+      upgrade.put(
+          "index " + outdated,
+          format(
+              "the index %s has the stored values of existing rows, which a constructor replaces, for example by a default: put those rows again in a backfill before you read the index, and accept this problem",
+              outdated));
     }
   }
 

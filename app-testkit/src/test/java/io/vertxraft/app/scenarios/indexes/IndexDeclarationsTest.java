@@ -92,7 +92,7 @@ class IndexDeclarationsTest {
         arguments(Scalars.class, "use one of value, key"),
         arguments(NoKeyType.class, "which cannot be a key"),
         arguments(Empty.class, "has no component"),
-        arguments(Product.class, "has several collections"),
+        arguments(Product.class, "has several components of collections"),
         arguments(NoText.class, "remove ignoreCase"));
   }
 

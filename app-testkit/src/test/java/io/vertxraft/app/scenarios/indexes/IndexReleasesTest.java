@@ -170,6 +170,57 @@ class IndexReleasesTest {
     assertThat(older.index().keys()).containsExactly(3L, 2L, 1L);
   }
 
+  static final class Early {
+    sealed interface Login {}
+
+    record Local(String email) implements Login {}
+
+    record State(
+        StateMap<Long, Login> rows,
+        @Index(of = "rows", by = "email") StateIndex<Long, Login> index) {}
+  }
+
+  static final class Late {
+    sealed interface Login {}
+
+    record Local(String email, String role) implements Login {
+      Local {
+        role = role == null ? "user" : role;
+      }
+    }
+
+    record Federated(String email) implements Login {}
+
+    record State(
+        StateMap<Long, Login> rows,
+        @Index(of = "rows", by = "role") StateIndex<Long, Login> index) {}
+  }
+
+  private static final RaftModel<Early.State> EARLY =
+      RaftModel.transactional(Early.State.class)
+          .writeVoid("fill", Fill.class, (s, w, ctx) -> s.rows().put(1L, new Early.Local("a")));
+
+  private static final RaftModel<Late.State> LATE =
+      RaftModel.transactional(Late.State.class)
+          .writeVoid("fill", Fill.class, (s, w, ctx) -> s.rows().put(2L, new Late.Federated("b")));
+
+  @Test
+  void aSubtypeOfALaterReleaseIsIndexed() {
+    TestModel<Late.State> late = TestModel.of(LATE);
+    late.apply(new Fill());
+
+    assertThat(late.upgradeTo(EARLY).state().index().withPrefix("b").keys()).containsExactly(2L);
+  }
+
+  @Test
+  void theReleaseCheckReportsADefaultThatAnIndexLacks() {
+    TestModel<Early.State> early = TestModel.of(EARLY);
+    early.apply(new Fill());
+
+    assertThatThrownBy(() -> early.release().check(LATE).assertSafe())
+        .hasMessageContaining("the index index has the stored values");
+  }
+
   @Test
   void randomWritesAndReleasesKeepEveryIndexCompleteAndUnique() {
     for (long seed = 1; seed <= 20; seed++) {

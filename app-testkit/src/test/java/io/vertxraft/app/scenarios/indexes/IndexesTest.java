@@ -11,6 +11,8 @@ import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateRange;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.Schema;
 import io.vertxraft.app.impl.member.HttpOutcome;
 import io.vertxraft.app.testkit.TestModel;
 import java.math.BigDecimal;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -326,6 +329,22 @@ class IndexesTest {
               of = "rows",
               by = {"numbers", "title"})
           StateIndex<Long, Wide> index) {}
+
+  @Test
+  void theElementsOfACollectionRepeatLittleOfALongText() {
+    Wide wide =
+        new Wide(
+            IntStream.range(0, 80_000).map(i -> i % 1_000).boxed().toList(), "x".repeat(100_000));
+    ManagedState<Wides> rows =
+        new ManagedState<>(Schema.evolving(Wides.class, Map.of(), List.of()));
+    rows.begin();
+
+    rows.state().rows().put(1L, wide);
+
+    assertThat(rows.sizes().get(1).rows()).isEqualTo(1_000);
+    assertThat(rows.sizes().get(1).bytes()).isLessThan(300_000);
+    assertThat(rows.state().index().withPrefix(7, wide.title()).size()).isOne();
+  }
 
   @Test
   void aRowWithTooManyEntriesIsRefused() {

@@ -8,6 +8,7 @@ import io.vertxraft.app.impl.managed.CollectionTypes.OptionalNumberType;
 import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -129,16 +130,28 @@ final class IndexColumn {
       List<String> rest = path.subList(1, path.size());
       return within(name, reader(record.declaredType(name), record.typeOf(name), rest));
     }
-    List<Reader> readers = new ArrayList<>();
-    ((SealedType) stored)
-        .subtypes()
-        .forEach(
-            (name, subtype) -> {
-              if (subtype instanceof RecordType record && record.names().contains(path.get(0))) {
-                readers.add(within(name, reader(declared, record, path)));
-              }
-            });
-    return (json, values) -> readers.forEach(each -> each.read(json, values));
+    return subtypeReader(declared, ((SealedType) stored).subtypes(), path);
+  }
+
+  /** Reads the subtype of another release like one that has the component. */
+  private Reader subtypeReader(
+      JavaType declared, Map<String, ValueType> subtypes, List<String> path) {
+    Map<String, Reader> readers = new HashMap<>();
+    Reader any = null;
+    for (Map.Entry<String, ValueType> subtype : subtypes.entrySet()) {
+      if (subtype.getValue() instanceof RecordType record && record.names().contains(path.get(0))) {
+        any = reader(declared, record, path);
+        readers.put(subtype.getKey(), any);
+      } else {
+        readers.put(subtype.getKey(), (json, values) -> {});
+      }
+    }
+    Reader unknown = any;
+    return (json, values) -> {
+      if (json instanceof Map<?, ?> named) {
+        named.forEach((name, content) -> readers.getOrDefault(name, unknown).read(content, values));
+      }
+    };
   }
 
   private static Reader within(String name, Reader inner) {

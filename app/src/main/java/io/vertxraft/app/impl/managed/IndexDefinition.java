@@ -12,11 +12,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
  * A declared index, with the encoding of its <em>terms</em>: the indexed components of one entry,
  * as bytes that are in the order of the index. No term begins with another.
+ *
+ * @param textCharsMax a longer text is represented by this many characters and a hash
  */
 record IndexDefinition(
     String name,
@@ -25,9 +29,12 @@ record IndexDefinition(
     List<IndexColumn> columns,
     KeyType keyType,
     boolean isUnique,
-    boolean ignoresCase) {
-  /** A longer text is represented by this many characters and a hash. */
-  private static final int TEXT_CHARS_MAX = KeyBytes.BYTES_MAX;
+    boolean ignoresCase,
+    int textCharsMax) {
+  /** Each element of a collection repeats the other components, also in rows of other releases. */
+  private static final int MULTI_VALUED_CHARS_MAX = 256;
+
+  private static final int HASH_BYTES = 16;
 
   /**
    * Resolves a declaration.
@@ -38,11 +45,13 @@ record IndexDefinition(
     List<String> by = List.of(declared.by());
     List<IndexColumn> columns =
         by.stream().map(each -> new IndexColumn(name, each, map, valueType)).toList();
+    long collections = columns.stream().filter(IndexColumn::isMultiValued).count();
     String problem = null;
     if (columns.isEmpty()) {
       problem = "has no component: name at least one in 'by'";
-    } else if (columns.stream().filter(IndexColumn::isMultiValued).count() > 1) {
-      problem = format("has several collections in %s: declare an index for each", by);
+    } else if (collections > 1) {
+      problem =
+          format("has several components of collections in %s: declare an index for each", by);
     } else if (declared.ignoreCase() && columns.stream().noneMatch(each -> each.type().hasText())) {
       problem = format("has no string in %s: remove ignoreCase", by);
     }
@@ -50,7 +59,14 @@ record IndexDefinition(
       throw new IllegalArgumentException(format("the index %s %s", name, problem));
     }
     return new IndexDefinition(
-        name, map.name(), by, columns, map.keyType(), declared.unique(), declared.ignoreCase());
+        name,
+        map.name(),
+        by,
+        columns,
+        map.keyType(),
+        declared.unique(),
+        declared.ignoreCase(),
+        collections == 0 ? KeyBytes.BYTES_MAX : MULTI_VALUED_CHARS_MAX);
   }
 
   /** Returns the values of each column in a row. */
@@ -60,21 +76,27 @@ record IndexDefinition(
     return values;
   }
 
-  /** Passes the term of each combination of {@link #valuesOf values}; some may be equal. */
+  /** Passes each distinct term of a row's {@link #valuesOf values}. */
   void forEachTerm(List<List<List<Object>>> values, Consumer<byte[]> terms) {
-    combine(values, 0, new byte[0], terms);
+    List<Set<byte[]>> encoded = new ArrayList<>(values.size());
+    for (List<List<Object>> ofColumn : values) {
+      Set<byte[]> distinct = new TreeSet<>(Table.ORDER);
+      for (List<Object> parts : ofColumn) {
+        KeyBytes out = KeyBytes.unlimited();
+        parts.forEach(part -> add(part, out));
+        distinct.add(out.toArray());
+      }
+      encoded.add(distinct);
+    }
+    combine(encoded, 0, new byte[0], terms);
   }
 
-  private void combine(
-      List<List<List<Object>>> values, int column, byte[] start, Consumer<byte[]> terms) {
-    if (column == values.size()) {
+  private static void combine(
+      List<Set<byte[]>> encoded, int column, byte[] start, Consumer<byte[]> terms) {
+    if (column == encoded.size()) {
       terms.accept(start);
-      return;
-    }
-    for (List<Object> parts : values.get(column)) {
-      KeyBytes out = KeyBytes.unlimited();
-      parts.forEach(part -> add(part, out));
-      combine(values, column + 1, join(start, out.toArray()), terms);
+    } else {
+      encoded.get(column).forEach(next -> combine(encoded, column + 1, join(start, next), terms));
     }
   }
 
@@ -110,8 +132,8 @@ record IndexDefinition(
     return folded.toString();
   }
 
-  private static String shorten(String text) {
-    if (text.length() <= TEXT_CHARS_MAX) {
+  private String shorten(String text) {
+    if (text.length() <= textCharsMax) {
       return text;
     }
     // A charset would replace unpaired surrogates.
@@ -119,7 +141,7 @@ record IndexDefinition(
     units.asCharBuffer().put(text);
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(units.array());
-      return text.substring(0, TEXT_CHARS_MAX) + HexFormat.of().formatHex(hash);
+      return text.substring(0, textCharsMax) + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new LinkageError(e.getMessage(), e);
     }

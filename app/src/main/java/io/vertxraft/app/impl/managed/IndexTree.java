@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,23 +22,19 @@ record IndexTree(
   /** Each element of a collection repeats the other components and the key. */
   private static final int ROW_BYTES_MAX = 8 * 1024 * 1024;
 
-  /** Builds an index from its entries, which it sorts. Equal ones count once. */
+  /** Builds an index from its entries, which it sorts. */
   static IndexTree of(IndexDefinition definition, List<Map.Entry<byte[], Integer>> entries) {
     entries.sort(Map.Entry.comparingByKey(Table.ORDER));
-    List<Map.Entry<byte[], Integer>> distinct = new ArrayList<>(entries.size());
     long bytes = 0;
     int duplicates = 0;
     byte[] previous = {};
     for (Map.Entry<byte[], Integer> entry : entries) {
-      int common = Arrays.mismatch(previous, entry.getKey());
-      if (common >= 0) {
-        distinct.add(entry);
-        bytes += entry.getKey().length;
-        duplicates += definition.isUnique() && common >= entry.getValue() ? 1 : 0;
-        previous = entry.getKey();
-      }
+      boolean hasSameTerm = Arrays.mismatch(previous, entry.getKey()) >= entry.getValue();
+      duplicates += definition.isUnique() && hasSameTerm ? 1 : 0;
+      bytes += entry.getKey().length;
+      previous = entry.getKey();
     }
-    return new IndexTree(definition, Table.treeOf(distinct), bytes, duplicates);
+    return new IndexTree(definition, Table.treeOf(entries), bytes, duplicates);
   }
 
   /**
@@ -77,7 +72,8 @@ record IndexTree(
       definition.forEachTerm(
           values,
           term -> {
-            length[0] += terms.add(term) ? term.length + key.length : 0;
+            terms.add(term);
+            length[0] += term.length + key.length;
             if (isChecked && length[0] > ROW_BYTES_MAX) {
               throw new IllegalArgumentException(
                   format(
