@@ -43,9 +43,10 @@ final class Shop extends VerticleBase {
     Router router = Router.router(vertx);
     // Before the session handler, so that a probe creates no session.
     // A node of the cluster is never a witness, so it serves whenever it is ready.
-    router
-        .getWithRegex("/health(/serving)?/?")
-        .handler(HealthCheckHandler.createWithHealthChecks(readiness));
+    // No regular expression: the handler takes what follows the route's path for a check's name.
+    HealthCheckHandler health = HealthCheckHandler.createWithHealthChecks(readiness);
+    router.get("/health").handler(health);
+    router.get("/health/serving").handler(health);
     router.route().handler(sessions);
     router.get("/").handler(this::show);
     router.post("/cart").handler(this::add);
