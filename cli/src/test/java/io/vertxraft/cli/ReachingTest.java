@@ -10,11 +10,15 @@ import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
@@ -81,6 +85,22 @@ class ReachingTest extends LiveStory {
     assertThat(err())
         .contains("cannot connect to " + url, "connection refused at 127.0.0.1:" + port)
         .contains("is the address of its console", "--url or RAFTCTL_URL");
+  }
+
+  @Test
+  void a_proxy_that_closes_the_connection_is_no_fault_of_the_certificates() throws IOException {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      String host = "127.0.0.1:" + proxy.getLocalPort();
+      proxy.setSoTimeout((int) Await.TIMEOUT_MS);
+      CompletableFuture<Integer> exitCode =
+          CompletableFuture.supplyAsync(() -> raftctl("status", "--url", "https://" + host));
+
+      try (Socket connection = proxy.accept()) {
+        connection.shutdownOutput();
+        assertThat(exitCode.join()).isEqualTo(ExitCodes.UNREACHABLE);
+      }
+      assertThat(err()).contains(host + " closed the connection").doesNotContain("--cacert");
+    }
   }
 
   @Test

@@ -6,9 +6,11 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.output.PlainText;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -211,7 +213,8 @@ final class Endpoint {
   private ConsoleException failed(
       Request request, HttpExchange exchange, IOException cause, int seconds) {
     ConsoleException failure =
-        new ConsoleException(ExitCodes.UNREACHABLE, explain(cause, seconds), cause);
+        new ConsoleException(
+            ExitCodes.UNREACHABLE, explain(cause, exchange.wasSent(), seconds), cause);
     return request.action() != null && exchange.wasSent()
         ? failure.outcomeUnknown(request.action())
         : failure;
@@ -223,7 +226,7 @@ final class Endpoint {
         address, seconds);
   }
 
-  private String explain(IOException cause, int seconds) {
+  private String explain(IOException cause, boolean wasSent, int seconds) {
     String why = PlainText.text(cause.getMessage());
     if (cause instanceof SocketTimeoutException) {
       return late(seconds);
@@ -234,6 +237,12 @@ final class Endpoint {
           "cannot connect to %s: connection refused at %s. Check that the member is running, and that"
               + " --url or RAFTCTL_URL is the address of its console",
           address, address.host());
+    } else if (cause instanceof SSLException && !wasSent && isClosure(cause.getCause())) {
+      return format(
+          "%s closed the connection before the TLS handshake was complete: if a proxy such as"
+              + " Docker's publishes the port, wait until the member has started. Otherwise check the"
+              + " port, and whether it uses http or https",
+          address.host());
     } else if (cause instanceof SSLException) {
       return format(
           "TLS with %s failed (%s): check the trusted certificates (--cacert FILE) and the client"
@@ -243,6 +252,10 @@ final class Endpoint {
     return format(
         "the connection to %s failed: %s. Check the port, and whether it uses http or https",
         address, why);
+  }
+
+  private static boolean isClosure(Throwable cause) {
+    return cause instanceof EOFException || cause instanceof SocketException;
   }
 
   /** Returns the exception for a response that is not the expected one. */
