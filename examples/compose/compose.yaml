@@ -24,6 +24,8 @@ x-member: &member
     - --http-tls-key=/run/secrets/https.key
     - --credentials=/run/secrets/credentials
   read_only: true
+  # The offline commands of raftctl work on a copy of the log.
+  tmpfs: /tmp
   restart: unless-stopped
   stop_grace_period: 30s
   healthcheck:
