@@ -1136,7 +1136,7 @@
         <tests.verification/>
       </properties>
     </profile>
-    <!-- Power cuts, full and failing disks, and pods in network namespaces, as root on Linux. -->
+    <!-- Power cuts, and full and failing disks, as root on Linux. -->
     <profile>
       <id>root</id>
       <properties>

@@ -3,10 +3,8 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.ServerOptions;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,13 +27,6 @@ final class Secrets {
   /** Returns the first name of the HTTPS certificate. */
   static String hostName(String readme) {
     return command(readme).group(2).split(",", 2)[0];
-  }
-
-  /** Runs the README's command, with another directory. */
-  static void create(Path directory, String readme) throws IOException, InterruptedException {
-    Matcher command = command(readme);
-    Launcher.of("./create-secrets.sh", directory.toString(), command.group(1), command.group(2))
-        .runChecked();
   }
 
   /** Creates files with the names of those in {@code secrets/server}; each contains its name. */
