@@ -10,6 +10,12 @@ fi
 directory=$1 members=$2 hosts=$3
 raftctl=${RAFTCTL_JAR:-$(dirname "$0")/../../cli/target/raftctl.jar}
 
+# A new CA would separate the pods that load it first from the others.
+if [[ ${4:-} == --renew && ! -f $directory/ca/ca.key ]]; then
+  echo "$directory has no CA to renew with: name the directory that the deployment was created from" >&2
+  exit 2
+fi
+
 umask 077
 mkdir -p "$directory"/{ca,server,tokens}
 chmod 700 "$directory"

@@ -1,5 +1,14 @@
-# Three members of the key-value server, all with the same options. README.md shows how to create the Secret "kv",
-# and the group with "raftctl bootstrap".
+# Generated from chart and values/raft-kv.yaml by generate-manifests.sh.
+# README.md shows how to create the Secret "kv", and the group with "raftctl bootstrap".
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: kv
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: kv}
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -12,7 +21,7 @@ spec:
   ports:
     - {name: raft, port: 7101}
 ---
-# For clients: members that are ready.
+# For clients: pods that are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,15 +30,6 @@ spec:
   selector: {app: kv}
   ports:
     - {name: https, port: 443, targetPort: http}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: kv
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: kv}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -40,16 +40,15 @@ spec:
   replicas: 3
   # Start in parallel: the first member alone has no quorum and would never become ready.
   podManagementPolicy: Parallel
-  # upgrade.sh replaces the pods. A RollingUpdate would stop a member while another is down, and ignore the disruption
-  # budget. The null lets "kubectl apply" convert a StatefulSet that has that strategy.
-  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   selector:
     matchLabels: {app: kv}
   template:
     metadata:
       labels: {app: kv}
     spec:
-      terminationGracePeriodSeconds: 30
+      # The wait of the preStop hook, plus the longest time from SIGTERM to the exit.
+      terminationGracePeriodSeconds: 630
       # Service environment variables could be mistaken for options.
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -61,19 +60,39 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
         - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
+          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: kv}
+      # Unlike a second spread constraint, this also applies to nodes without a zone.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app: kv}
       containers:
         - name: kv
           image: raft-kv:1
-          command: [java, -Xms512m, -Xmx512m, -XX:+AlwaysPreTouch, -XX:+ExitOnOutOfMemoryError, -jar, /opt/raft-kv.jar]
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          command:
+            - java
+            - -Xms512m
+            - -Xmx512m
+            - -XX:+AlwaysPreTouch
+            - -XX:+ExitOnOutOfMemoryError
+            - -jar
+            - /opt/raft-kv.jar
           args:
             - --id=$(POD_NAME)
             - --members=kv-0,kv-1,kv-2
+            - --cluster-id=vertx-raft
             - --bootstrap=never
-            - --address-pattern={id}.kv:7101
+            - --address-pattern={id}.kv.$(POD_NAMESPACE).svc.cluster.local.:7101
             - --bind=0.0.0.0
             - --http=0.0.0.0:8101
             - --data=/data/raft
@@ -84,36 +103,46 @@ spec:
             - --http-tls-cert=/secrets/https.crt
             - --http-tls-key=/secrets/https.key
             - --credentials=/secrets/credentials
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef: {fieldPath: metadata.name}
-            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
-          ports:
-            - {name: raft, containerPort: 7101}
-            - {name: http, containerPort: 8101}
-          # A large data directory can take long to open. The limit, 600 s, is the default of --start-timeout-s.
+          # An update ignores the disruption budget. This delays SIGTERM while the group needs the member for its quorum.
+          lifecycle:
+            preStop:
+              httpGet: {path: "/health/stop?wait=600", port: http, scheme: HTTPS}
+          # A large data directory can take long to open.
           startupProbe:
             httpGet: {path: /health/live, port: http, scheme: HTTPS}
             periodSeconds: 5
             failureThreshold: 120
+            terminationGracePeriodSeconds: 30
           # Fails only if a restart is required; a member without a leader is still live.
           livenessProbe:
             httpGet: {path: /health/live, port: http, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            # A process that hangs does not answer the hook either.
+            terminationGracePeriodSeconds: 30
           # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
           readinessProbe:
             httpGet: {path: /health/serving, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 3
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
+          ports:
+            - {name: raft, containerPort: 7101}
+            - {name: http, containerPort: 8101}
           resources:
-            requests: {cpu: "1", memory: 1280Mi}
-            limits: {memory: 1280Mi}
+            limits:
+              memory: 1280Mi
+            requests:
+              cpu: 250m
+              memory: 1280Mi
           volumeMounts:
             - {name: data, mountPath: /data}
             # Without subPath, so that a changed Secret reaches running pods.

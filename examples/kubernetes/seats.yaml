@@ -1,5 +1,14 @@
-# Three members of a RaftApp, the example in ../seats. applications.md shows how to create the Secret "seats",
-# and the group with "raftctl bootstrap".
+# Generated from chart and values/seats.yaml by generate-manifests.sh.
+# README.md shows how to create the Secret "seats", and the group with "raftctl bootstrap".
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: seats
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: seats}
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -22,15 +31,6 @@ spec:
   ports:
     - {name: http, port: 80, targetPort: http}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: seats
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: seats}
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -40,17 +40,15 @@ spec:
   replicas: 3
   # Start in parallel: the first member alone has no quorum and would never become ready.
   podManagementPolicy: Parallel
-  # upgrade.sh replaces the pods. A RollingUpdate would stop a member while another is down, and ignore the disruption
-  # budget. The null lets "kubectl apply" convert a StatefulSet that has that strategy.
-  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   selector:
     matchLabels: {app: seats}
   template:
     metadata:
       labels: {app: seats}
     spec:
-      # More than STOP_DELAY_MS plus twice STOP_TIMEOUT_MS: once for the work, and once for all that stops after it.
-      terminationGracePeriodSeconds: 60
+      # The wait of the preStop hook, plus the longest time from SIGTERM to the exit.
+      terminationGracePeriodSeconds: 660
       # Service environment variables could be mistaken for options.
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -62,25 +60,72 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
         - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
+          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: seats}
+      # Unlike a second spread constraint, this also applies to nodes without a zone.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app: seats}
       containers:
         - name: seats
           image: seats:1
-          command: [java, -Xms512m, -Xmx512m, -XX:+ExitOnOutOfMemoryError, -XX:SharedArchiveFile=/opt/application.jsa,
-                    -cp, /opt/application.jar]
-          args: [io.vertxraft.examples.seats.SeatsService]
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          command:
+            - java
+            - -Xms512m
+            - -Xmx512m
+            - -XX:+ExitOnOutOfMemoryError
+            - -XX:SharedArchiveFile=/opt/application.jsa
+            - -cp
+            - /opt/application.jar
+          args:
+            - io.vertxraft.examples.seats.SeatsService
+          # An update ignores the disruption budget. This delays SIGTERM while the group needs the member for its quorum.
+          lifecycle:
+            preStop:
+              httpGet: {path: "/health/stop?wait=600", port: operations, scheme: HTTPS}
+          # A large data directory can take long to open.
+          startupProbe:
+            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
+            periodSeconds: 5
+            failureThreshold: 120
+            terminationGracePeriodSeconds: 60
+          # Fails only if a restart is required; a member without a leader is still live.
+          livenessProbe:
+            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+            # A process that hangs does not answer the hook either.
+            terminationGracePeriodSeconds: 60
+          # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
+          readinessProbe:
+            httpGet: {path: /health/serving, port: operations, scheme: HTTPS}
+            periodSeconds: 2
+            timeoutSeconds: 3
           env:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
+            - {name: RAFT_CLUSTER_ID, value: "vertx-raft"}
             - {name: RAFT_BOOTSTRAP, value: never}
             - {name: RAFT_NODE_ID, value: $(POD_NAME)}
             - name: RAFT_MEMBERS
-              value: seats-0=seats-0.seats:7101,seats-1=seats-1.seats:7101,seats-2=seats-2.seats:7101
-            - {name: RAFT_ADDRESS, value: "$(POD_NAME).seats:7101"}
+              value: seats-0=seats-0.seats.$(POD_NAMESPACE).svc.cluster.local.:7101,seats-1=seats-1.seats.$(POD_NAMESPACE).svc.cluster.local.:7101,seats-2=seats-2.seats.$(POD_NAMESPACE).svc.cluster.local.:7101
+            - {name: RAFT_ADDRESS, value: "$(POD_NAME).seats.$(POD_NAMESPACE).svc.cluster.local.:7101"}
             - {name: RAFT_DATA, value: /data/raft}
             - {name: RAFT_TRANSPORT_BIND_HOST, value: 0.0.0.0}
             - {name: RAFT_TRANSPORT_KEY_CERT_OPTIONS_CERT_PATH, value: /secrets/$(POD_NAME).crt}
@@ -93,41 +138,24 @@ spec:
             - {name: RAFT_CONSOLE_TLS_KEY, value: /secrets/https.key}
             - {name: RAFT_CONSOLE_CREDENTIALS, value: /secrets/credentials}
             - {name: RAFT_CONSOLE_ACTIONS, value: "true"}
-            # SeatsService reads these itself.
-            - {name: HTTP_HOST, value: 0.0.0.0}
-            - {name: HTTP_PORT, value: "8080"}
-            # How long a terminating pod keeps serving, until no Service or ingress routes to it.
-            - {name: STOP_DELAY_MS, value: "5000"}
-            # The time limit for the work, and for each later part of the stop.
-            - {name: STOP_TIMEOUT_MS, value: "25000"}
-            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
+            - name: HTTP_HOST
+              value: 0.0.0.0
+            - name: HTTP_PORT
+              value: "8080"
+            - name: STOP_DELAY_MS
+              value: "5000"
+            - name: STOP_TIMEOUT_MS
+              value: "25000"
           ports:
             - {name: raft, containerPort: 7101}
             - {name: http, containerPort: 8080}
             - {name: operations, containerPort: 8101}
-          # A large data directory can take long to open.
-          startupProbe:
-            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
-            periodSeconds: 5
-            failureThreshold: 120
-          # Fails only if a restart is required; a member without a leader is still live.
-          livenessProbe:
-            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          # The application listens before its member starts, so the member's readiness covers both.
-          # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
-          readinessProbe:
-            httpGet: {path: /health/serving, port: operations, scheme: HTTPS}
-            periodSeconds: 2
-            timeoutSeconds: 3
           resources:
-            requests: {cpu: "1", memory: 1280Mi}
-            limits: {memory: 1280Mi}
+            limits:
+              memory: 1280Mi
+            requests:
+              cpu: 250m
+              memory: 1280Mi
           volumeMounts:
             - {name: data, mountPath: /data}
             # Without subPath, so that a changed Secret reaches running pods.

@@ -1,5 +1,14 @@
-# Three nodes of a clustered Vert.x application, the shop in ../cluster, each with an embedded voter.
-# applications.md shows how to create the Secret "shop", and the group with "raftctl bootstrap".
+# Generated from chart and values/shop.yaml by generate-manifests.sh.
+# README.md shows how to create the Secret "shop", and the group with "raftctl bootstrap".
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: shop}
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -22,15 +31,6 @@ spec:
   ports:
     - {name: http, port: 80, targetPort: http}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: shop
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: shop}
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -40,17 +40,15 @@ spec:
   replicas: 3
   # Start in parallel: the first member alone has no quorum and would never become ready.
   podManagementPolicy: Parallel
-  # upgrade.sh replaces the pods. A RollingUpdate would stop a member while another is down, and ignore the disruption
-  # budget. The null lets "kubectl apply" convert a StatefulSet that has that strategy.
-  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   selector:
     matchLabels: {app: shop}
   template:
     metadata:
       labels: {app: shop}
     spec:
-      # More than STOP_DELAY_MS plus twice STOP_TIMEOUT_MS: once for the work, and once for all that stops after it.
-      terminationGracePeriodSeconds: 130
+      # The wait of the preStop hook, plus the longest time from SIGTERM to the exit.
+      terminationGracePeriodSeconds: 730
       # Service environment variables could be mistaken for options.
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -62,38 +60,77 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
         - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
+          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: shop}
+      # Unlike a second spread constraint, this also applies to nodes without a zone.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app: shop}
       containers:
         - name: shop
           image: shop:1
-          command: [java, -Xms512m, -Xmx512m, -XX:+ExitOnOutOfMemoryError, -XX:SharedArchiveFile=/opt/application.jsa,
-                    -cp, /opt/application.jar]
-          args: [io.vertxraft.examples.cluster.ShopService]
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          command:
+            - java
+            - -Xms512m
+            - -Xmx512m
+            - -XX:+ExitOnOutOfMemoryError
+            - -XX:SharedArchiveFile=/opt/application.jsa
+            - -cp
+            - /opt/application.jar
+          args:
+            - io.vertxraft.examples.cluster.ShopService
+          # An update ignores the disruption budget. This delays SIGTERM while the group needs the member for its quorum.
+          lifecycle:
+            preStop:
+              httpGet: {path: "/health/stop?wait=600", port: operations, scheme: HTTPS}
+          # A large data directory can take long to open.
+          startupProbe:
+            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
+            periodSeconds: 5
+            failureThreshold: 120
+            terminationGracePeriodSeconds: 130
+          # Fails only if a restart is required; a member without a leader is still live.
+          livenessProbe:
+            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+            # A process that hangs does not answer the hook either.
+            terminationGracePeriodSeconds: 130
+          # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
+          readinessProbe:
+            httpGet: {path: /health/serving, port: http, scheme: HTTP}
+            periodSeconds: 2
+            timeoutSeconds: 3
           env:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            - {name: VERTX_RAFT_MODE, value: production}
-            - {name: VERTX_RAFT_CLUSTER_NAME, value: shop}
-            # A pod waits for a quorum while the others are scheduled, instead of exiting after a minute.
-            - {name: VERTX_RAFT_JOIN_TIMEOUT_MS, value: "600000"}
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
+            - {name: VERTX_RAFT_CLUSTER_ID, value: "vertx-raft"}
             - {name: VERTX_RAFT_BOOTSTRAP, value: never}
             - {name: VERTX_RAFT_NODE_ID, value: $(POD_NAME)}
             - name: VERTX_RAFT_MEMBERS
-              value: shop-0=shop-0.shop:7101,shop-1=shop-1.shop:7101,shop-2=shop-2.shop:7101
-            - {name: VERTX_RAFT_ADDRESS, value: "$(POD_NAME).shop:7101"}
+              value: shop-0=shop-0.shop.$(POD_NAMESPACE).svc.cluster.local.:7101,shop-1=shop-1.shop.$(POD_NAMESPACE).svc.cluster.local.:7101,shop-2=shop-2.shop.$(POD_NAMESPACE).svc.cluster.local.:7101
+            - {name: VERTX_RAFT_ADDRESS, value: "$(POD_NAME).shop.$(POD_NAMESPACE).svc.cluster.local.:7101"}
             - {name: VERTX_RAFT_DATA, value: /data/raft}
             - {name: VERTX_RAFT_TRANSPORT_BIND_HOST, value: 0.0.0.0}
             - {name: VERTX_RAFT_TRANSPORT_KEY_CERT_OPTIONS_CERT_PATH, value: /secrets/$(POD_NAME).crt}
             - {name: VERTX_RAFT_TRANSPORT_KEY_CERT_OPTIONS_KEY_PATH, value: /secrets/$(POD_NAME).key}
             - {name: VERTX_RAFT_TRANSPORT_TRUST_OPTIONS_CERT_PATHS, value: /secrets/ca.crt}
-            # The node's session, which may use any voter.
-            - {name: VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS_CERT_PATH, value: /secrets/client.crt}
-            - {name: VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS_KEY_PATH, value: /secrets/client.key}
-            - {name: VERTX_RAFT_CLIENT_TRUST_OPTIONS_CERT_PATHS, value: /secrets/ca.crt}
             # The operations port: health checks, metrics, the console and raftctl.
             - {name: VERTX_RAFT_CONSOLE_HOST, value: 0.0.0.0}
             - {name: VERTX_RAFT_CONSOLE_PORT, value: "8101"}
@@ -101,46 +138,38 @@ spec:
             - {name: VERTX_RAFT_CONSOLE_TLS_KEY, value: /secrets/https.key}
             - {name: VERTX_RAFT_CONSOLE_CREDENTIALS, value: /secrets/credentials}
             - {name: VERTX_RAFT_CONSOLE_ACTIONS, value: "true"}
-            # ShopService reads these itself.
-            - {name: HTTP_HOST, value: 0.0.0.0}
-            - {name: HTTP_PORT, value: "8080"}
-            # An address, because the pod's DNS name may not exist yet, or still lead to its predecessor.
+            - {name: VERTX_RAFT_MODE, value: production}
+            - {name: VERTX_RAFT_CLUSTER_NAME, value: shop}
+            # A pod waits for a quorum while the others are scheduled, instead of exiting after a minute.
+            - {name: VERTX_RAFT_JOIN_TIMEOUT_MS, value: "600000"}
+            # The node's session, which may use any voter.
+            - {name: VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS_CERT_PATH, value: /secrets/client.crt}
+            - {name: VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS_KEY_PATH, value: /secrets/client.key}
+            - {name: VERTX_RAFT_CLIENT_TRUST_OPTIONS_CERT_PATHS, value: /secrets/ca.crt}
+            # For the entry class. An address, because the pod's DNS name may not exist yet, or still lead to its predecessor.
             - name: EVENT_BUS_HOST
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
             - {name: EVENT_BUS_PORT, value: "7102"}
-            # How long a terminating pod keeps serving, until no Service or ingress routes to it.
-            - {name: STOP_DELAY_MS, value: "5000"}
-            # The time limit for the work, and for each later part of the stop. Choose more than your longest job takes.
-            - {name: STOP_TIMEOUT_MS, value: "60000"}
-            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
+            - name: HTTP_HOST
+              value: 0.0.0.0
+            - name: HTTP_PORT
+              value: "8080"
+            - name: STOP_DELAY_MS
+              value: "5000"
+            - name: STOP_TIMEOUT_MS
+              value: "60000"
           ports:
             - {name: raft, containerPort: 7101}
             - {name: event-bus, containerPort: 7102}
             - {name: http, containerPort: 8080}
             - {name: operations, containerPort: 8101}
-          # A large data directory can take long to open.
-          startupProbe:
-            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
-            periodSeconds: 5
-            failureThreshold: 120
-          # Fails only if a restart is required; a member without a leader is still live.
-          livenessProbe:
-            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          # On the application's port, because the voter is ready before the node has joined and deployed its verticles.
-          readinessProbe:
-            httpGet: {path: /health/serving, port: http, scheme: HTTP}
-            periodSeconds: 2
-            timeoutSeconds: 3
           resources:
-            requests: {cpu: "1", memory: 1280Mi}
-            limits: {memory: 1280Mi}
+            limits:
+              memory: 1280Mi
+            requests:
+              cpu: 250m
+              memory: 1280Mi
           volumeMounts:
             - {name: data, mountPath: /data}
             # Without subPath, so that a changed Secret reaches running pods.

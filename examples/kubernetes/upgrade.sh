@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Replaces the pods of a StatefulSet that differ from its template, one at a time, and each only once
 # "raftctl safe-to-stop" allows it. It may be interrupted and run again. Do not run two at once.
+# Only the update strategy OnDelete, which the manifests of earlier releases have, needs it.
 set -euo pipefail
 
 statefulset=${STATEFULSET:-kv}

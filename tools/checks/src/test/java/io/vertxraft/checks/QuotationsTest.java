@@ -54,6 +54,7 @@ class QuotationsTest {
           "coAwait",
           "getHazelcastInstance",
           "podManagementPolicy",
+          "preStop",
           "rebatchRequests",
           "rxNode",
           "serialFilter",

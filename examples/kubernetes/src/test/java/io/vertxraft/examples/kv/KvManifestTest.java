@@ -2,22 +2,15 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.server.impl.ServerMain;
 import io.vertxraft.server.impl.config.ServerOptions;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 class KvManifestTest extends ManifestContract {
   /** After its delay, the server may take this long to answer the requests in flight. */
@@ -65,19 +58,11 @@ class KvManifestTest extends ManifestContract {
   }
 
   @Test
-  void the_sharded_variant_repairs_itself() throws IOException {
-    Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
-    JsonObject variant =
-        new JsonObject(Json.encode(yaml.load(Files.readString(Path.of("kustomization.yaml")))));
-    String patch = variant.getJsonArray("patches").getJsonObject(0).getString("patch");
-    for (Object each : new JsonArray(Json.encode(yaml.load(patch)))) {
-      JsonObject addition = (JsonObject) each;
-      String list =
-          addition.getString("path").replaceFirst("/spec/template/spec/containers/0/(.*)/-", "$1");
-      manifest.container().getJsonArray(list).add(addition.getValue("value"));
-    }
+  void the_sharded_variant_repairs_itself() {
+    Manifest sharded = Manifest.read("kv", "raft-kv-sharded.yaml");
 
-    assertThat(options(start(manifest, 0)).library().multiRaft().getReplaceAfterMs())
+    assertThat(Path.of("kustomization.yaml")).content().contains("[raft-kv-sharded.yaml]");
+    assertThat(options(start(sharded, 0)).library().multiRaft().getReplaceAfterMs())
         .isEqualTo(15 * 60_000);
   }
 

@@ -39,7 +39,11 @@ final class Manifest {
 
   /** Reads the manifest of the StatefulSet {@code kv}, {@code seats} or {@code shop}. */
   static Manifest read(String name) {
-    return new Manifest(name, content(name.equals("kv") ? "raft-kv.yaml" : name + ".yaml"));
+    return read(name, name.equals("kv") ? "raft-kv.yaml" : name + ".yaml");
+  }
+
+  static Manifest read(String name, String file) {
+    return new Manifest(name, content(file));
   }
 
   private static String content(String file) {
@@ -58,11 +62,9 @@ final class Manifest {
     return name + "-" + ordinal;
   }
 
-  /** Returns the page with the commands for this manifest. */
+  /** Returns the pages with the commands for this manifest. */
   String instructions() {
-    return name.equals("kv")
-        ? content("README.md")
-        : content("applications.md").replace("$app", name);
+    return (content("README.md") + content("applications.md")).replace("$app", name);
   }
 
   /** Returns the jar that the instructions put into the image. */
@@ -115,7 +117,12 @@ final class Manifest {
 
   /** Returns the request of a probe. */
   URI probe(String probe) {
-    JsonObject request = container().getJsonObject(probe).getJsonObject("httpGet");
+    return request(container(), probe);
+  }
+
+  /** Returns the request of a probe or hook. */
+  URI request(JsonObject parent, String handler) {
+    JsonObject request = parent.getJsonObject(handler).getJsonObject("httpGet");
     String scheme = request.getString("scheme").toLowerCase(Locale.ROOT);
     return url(scheme, request.getString("port"), request.getString("path"));
   }
@@ -131,7 +138,8 @@ final class Manifest {
 
   /** Resolves what the kubelet would, with the Secret and the volume in local directories. */
   Start start(String pod, String address, Path secrets, Path volume) {
-    Map<String, String> fields = Map.of("metadata.name", pod, "status.podIP", address);
+    Map<String, String> fields =
+        Map.of("metadata.name", pod, "metadata.namespace", "test", "status.podIP", address);
     Map<String, String> variables = new LinkedHashMap<>();
     UnaryOperator<String> resolve =
         value -> {

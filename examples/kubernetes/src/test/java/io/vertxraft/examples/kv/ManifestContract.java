@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -56,7 +57,7 @@ abstract class ManifestContract {
     List<Member> members =
         IntStream.range(0, replicas)
             .mapToObj(manifest::pod)
-            .map(pod -> new Member(pod, pod + "." + service, port))
+            .map(pod -> new Member(pod, pod + "." + service + ".test.svc.cluster.local.", port))
             .toList();
 
     assertThat(manifest.statefulSet().getString("podManagementPolicy")).isEqualTo("Parallel");
@@ -72,6 +73,7 @@ abstract class ManifestContract {
   @Test
   void no_pod_creates_a_group_by_itself() {
     assertThat(settings(0).raft().getBootstrap()).isEqualTo(Bootstrap.NEVER);
+    assertThat(manifest.text()).as("a later apply would run it again").doesNotContain("kind: Job");
   }
 
   @Test
@@ -115,24 +117,27 @@ abstract class ManifestContract {
     assertThat(mount.getString("mountPath")).isEqualTo(Manifest.SECRETS);
     assertThat(mount.getString("name")).isEqualTo(volume.getString("name"));
     assertThat(manifest.instructions())
-        .contains("kubectl create secret generic " + name + " --from-file=secrets/server");
+        .contains("kubectl create secret generic " + name + " --from-file=$secrets/server");
     assertThat(manifest.text()).doesNotContain("kind: Secret");
   }
 
-  /** The CI stage {@code kubernetes} tests the effect of these settings. */
   @Test
-  void only_the_upgrade_script_replaces_pods_and_they_have_no_privileges() {
+  void the_pods_have_no_privileges() {
     JsonObject security = manifest.container().getJsonObject("securityContext");
 
-    assertThat(manifest.statefulSet().getJsonObject("updateStrategy").getString("type"))
-        .isEqualTo("OnDelete");
     assertThat(security.getBoolean("allowPrivilegeEscalation")).isFalse();
     assertThat(security.getJsonObject("capabilities").getJsonArray("drop")).containsExactly("ALL");
   }
 
   @Test
-  void the_grace_period_exceeds_the_longest_stop() {
+  void an_update_waits_for_the_member_and_leaves_time_for_the_longest_stop() {
+    URI hook = manifest.request(manifest.container().getJsonObject("lifecycle"), "preStop");
+    long waitMs = Long.parseLong(hook.getQuery().replace("wait=", "")) * 1_000;
+
+    assertThat(manifest.statefulSet().getJsonObject("updateStrategy").getString("type"))
+        .isEqualTo("RollingUpdate");
+    assertThat(hook).hasPort(settings(0).operationsPort()).hasPath("/health/stop");
     assertThat(manifest.podSpec().getLong("terminationGracePeriodSeconds") * 1_000)
-        .isGreaterThan(settings(0).stopMs());
+        .isGreaterThan(waitMs + settings(0).stopMs());
   }
 }

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /** The secrets that the command in the text of a README creates. */
 final class Secrets {
-  private static final Pattern COMMAND = Pattern.compile("create-secrets.sh secrets (\\S+) (\\S+)");
+  private static final Pattern COMMAND =
+      Pattern.compile("create-secrets.sh \\$?secrets (\\S+) (\\S+)");
 
   private Secrets() {}
 

@@ -1,0 +1,3 @@
+# The key-value server. ../chart/values.yaml explains all values.
+image: raft-kv:1
+replicas: 3

@@ -1,0 +1,17 @@
+# A RaftApp, the example in ../../seats. It listens before its member starts, so the member's readiness covers both.
+program: raft-app
+image: seats:1
+replicas: 3
+command: [java, -Xms512m, -Xmx512m, -XX:+ExitOnOutOfMemoryError, -XX:SharedArchiveFile=/opt/application.jsa,
+          -cp, /opt/application.jar]
+args: [io.vertxraft.examples.seats.SeatsService]
+# SeatsService reads these itself.
+env:
+  - {name: HTTP_HOST, value: 0.0.0.0}
+  - {name: HTTP_PORT, value: "8080"}
+  # How long a terminating pod keeps serving, until no Service or ingress routes to it.
+  - {name: STOP_DELAY_MS, value: "5000"}
+  # The time limit for the work, and for each later part of the stop.
+  - {name: STOP_TIMEOUT_MS, value: "25000"}
+# More than STOP_DELAY_MS plus twice STOP_TIMEOUT_MS: once for the work, and once for all that stops after it.
+stop: {seconds: 60}
