@@ -426,9 +426,9 @@ public class RaftHostOptions {
 
   /**
    * Returns the percentage of this node's heap that must be free for each replica that a repair,
-   * decommission or rebalance is adding to it; 0 turns the check off. Set it above the share of the
-   * largest replica. While a step waits for heap, the node runs full garbage collections at growing
-   * intervals. {@link RaftHost#moveReplica} makes no such check.
+   * decommission or rebalance is adding to it; 0 turns the check off. A replica whose stored size
+   * approaches that share needs several. While a step waits for heap, the node runs full garbage
+   * collections at growing intervals. {@link RaftHost#moveReplica} makes no such check.
    */
   public int getFreeHeapPercentMin() {
     return freeHeapPercentMin;

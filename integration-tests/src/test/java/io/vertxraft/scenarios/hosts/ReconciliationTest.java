@@ -362,6 +362,39 @@ class ReconciliationTest {
   }
 
   @Test
+  void aReplicaThatExceedsTheFreeHeapOfItsTargetWaits() {
+    startFilled("----", 0);
+    storeTwelveMib(id(0));
+    heap("n4", 40, () -> 28, () -> 28);
+    hosts.await(hosts.api("n1").decommission(new DrainOptions().setWaitMs(0)));
+
+    hosts.run(30_000);
+
+    assertThat(steps())
+        .singleElement()
+        .extracting(Step::problem)
+        .asString()
+        .startsWith("n4 is short of heap: 28 of 40 MiB are in use, and 16 MiB");
+  }
+
+  @Test
+  void aLogThatExceedsTheHeapOfItsHoldersDelaysNoMove() {
+    startFilled("----", 0);
+    storeTwelveMib(id(0));
+    List.of("n1", "n2", "n3").forEach(id -> heap(id, 40, () -> 10, () -> 10));
+    heap("n4", 40, () -> 28, () -> 28);
+
+    assertThat(emptyIntoN4()).isOne();
+  }
+
+  private void storeTwelveMib(String groupId) {
+    for (int i = 0; i < 5; i++) {
+      hosts.await(hosts.api("n2").group(groupId).apply(Buffer.buffer(new byte[2 << 20])));
+    }
+    hosts.run(3_000);
+  }
+
+  @Test
   void aSlowCopyKeepsItsShareOfTheHeapAcrossPlans() {
     startFilled("----", 0);
     heap("n4", 100, () -> 70, () -> 70);

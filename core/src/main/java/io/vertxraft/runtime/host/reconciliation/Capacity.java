@@ -15,16 +15,20 @@ import java.util.Objects;
  *
  * <p>A replica's stored size predicts its disk space, which the plan reserves, but not its heap. A
  * node therefore receives one replica for each share of its heap that is free, and is then measured
- * again.
+ * again. Only a replica that may exceed a share by itself takes several.
  */
 public final class Capacity {
   /** The received snapshot, and the next one beside it. */
   private static final int DISK_PER_STORED_BYTE = 2;
 
+  /** The part of a share that is left for the overhead of a state on the heap. */
+  private static final int SHARE_SPARE_PERCENT = 20;
+
   private final Map<String, ReplicaMirror> nodes;
+  private final Map<String, Long> loadedSizes = new HashMap<>();
   private final Map<String, Long> diskNeeds = new HashMap<>();
   private final Map<String, Long> diskReserved = new HashMap<>();
-  private final Map<String, Integer> arriving = new HashMap<>();
+  private final Map<String, Long> arriving = new HashMap<>();
 
   /** Takes the nodes that have answered a census. */
   public Capacity(Map<String, ReplicaMirror> nodes) {
@@ -50,8 +54,30 @@ public final class Capacity {
   }
 
   /** Counts a replica that a node is receiving, and that its heap may not include yet. */
-  void arrives(String nodeId) {
-    arriving.merge(nodeId, 1, Integer::sum);
+  void arrives(String nodeId, String groupId) {
+    arriving.merge(nodeId, sharesOf(groupId, resources(nodeId)), Long::sum);
+  }
+
+  /**
+   * Returns a replica's stored size, or 0 if that exceeds the live heap of the nodes that hold it:
+   * then it mostly consists of overwritten values, or of a state on disk.
+   */
+  private long loadedSize(String groupId) {
+    long size = 0;
+    for (ReplicaMirror node : nodes.values()) {
+      ReplicaRow row = node.rows().get(groupId);
+      if (row != null && row.bytes() <= node.resources().heapLive()) {
+        size = Math.max(size, row.bytes());
+      }
+    }
+    return size;
+  }
+
+  private long sharesOf(String groupId, Resources target) {
+    long bytesPerShare = target.heapLow() / 100 * (100 - SHARE_SPARE_PERCENT);
+    return bytesPerShare <= 0
+        ? 1
+        : 1 + loadedSizes.computeIfAbsent(groupId, this::loadedSize) / bytesPerShare;
   }
 
   private Resources resources(String nodeId) {
@@ -70,16 +96,16 @@ public final class Capacity {
     return Math.max(free, isYoungGarbage ? 1 : 0);
   }
 
-  /** Returns how many further replicas each node may receive before it is measured again. */
-  Map<String, Long> slots() {
-    Map<String, Long> slots = new HashMap<>();
-    nodes.forEach(
-        (id, node) -> slots.put(id, shares(node.resources()) - arriving.getOrDefault(id, 0)));
-    return slots;
+  /** Returns whether a node has been measured, and can receive a replica beside those arriving. */
+  boolean canReceiveNow(String nodeId, String groupId) {
+    Resources node = resources(nodeId);
+    return nodes.containsKey(nodeId)
+        && shares(node) - arriving.getOrDefault(nodeId, 0L) >= sharesOf(groupId, node);
   }
 
-  boolean lacksHeap(String nodeId) {
-    return shares(resources(nodeId)) == 0;
+  boolean lacksHeap(String nodeId, String groupId) {
+    Resources node = resources(nodeId);
+    return shares(node) < sharesOf(groupId, node);
   }
 
   private long diskWith(String nodeId, String groupId) {
@@ -88,17 +114,20 @@ public final class Capacity {
 
   boolean fits(String nodeId, String groupId) {
     Resources node = resources(nodeId);
-    return !lacksHeap(nodeId)
+    return !lacksHeap(nodeId, groupId)
         && (node.diskFree() < 0 || node.diskFree() - diskWith(nodeId, groupId) >= node.diskLow());
   }
 
   /** Says why a replica does not {@linkplain #fits fit}, with the remedy. */
   String shortage(String nodeId, String groupId) {
     Resources node = resources(nodeId);
-    return lacksHeap(nodeId)
+    return lacksHeap(nodeId, groupId)
         ? format(
-            "%s is short of heap: %d of %d MiB are in use, and %d MiB must be free: add a node, raise its heap limit, lower its freeHeapPercentMin, or override the check with 'raftctl groups move'",
-            nodeId, mib(node.heapUsed()), mib(node.heapMax()), mib(node.heapLow()))
+            "%s is short of heap: %d of %d MiB are in use, and %d MiB must be free: add a node, raise its heap limit, or override the check with freeHeapPercentMin=0 or 'raftctl groups move'",
+            nodeId,
+            mib(node.heapUsed()),
+            mib(node.heapMax()),
+            mib(node.heapLow() * sharesOf(groupId, node)))
         : format(
             "%s is short of disk space: %d MiB are free, its new replicas need about %d MiB, and %d MiB must stay free: add a node, or free some space",
             nodeId, mib(node.diskFree()), mib(diskWith(nodeId, groupId)), mib(node.diskLow()));

@@ -70,7 +70,7 @@ public final class MovePlan {
       joining.forEach(member -> capacity.reserve(member, group.groupId()));
       if (group.leaderId() != null) {
         // A change without a leader copies nothing, and must not hold up the other groups.
-        joining.forEach(capacity::arrives);
+        joining.forEach(member -> capacity.arrives(member, group.groupId()));
       }
       members.forEach(member -> placement.addReplicas(member, 1));
     }

@@ -72,8 +72,8 @@ public final class Mover {
   /** The number of voters of each group, as of the latest plan. */
   private Map<String, Integer> voters = Map.of();
 
-  /** How many more replicas each node may receive until the next plan has measured its heap. */
-  private Map<String, Long> slots = new TreeMap<>();
+  /** What the nodes may receive until the next plan has measured their heaps. */
+  private Capacity capacity = new Capacity(Map.of());
 
   /** The membership changes in progress that this mover has not started. */
   private int adopted;
@@ -148,7 +148,7 @@ public final class Mover {
         .forEach(survey::reserve);
     adopted = survey.adopted(operations);
     voters = survey.voters();
-    slots = survey.slots();
+    capacity = survey.capacity();
     Set<String> planned = new TreeSet<>(inFlight.keySet());
     for (Operation operation : due) {
       if (operations.contains(operation)) {
@@ -219,9 +219,8 @@ public final class Mover {
         && (failure == null || parts.scheduler().nanoTime() - failure.at() >= pause);
   }
 
-  /** A node that has not answered the census has not been measured. */
   private boolean hasSlot(Step step) {
-    return slots.getOrDefault(step.to(), 0L) > 0;
+    return capacity.canReceiveNow(step.to(), step.groupId());
   }
 
   private void begin(Change change) {
@@ -229,7 +228,7 @@ public final class Mover {
     String from = change.steps().get(0).from();
     List<String> to = change.steps().stream().map(Step::to).toList();
     inFlight.put(id, change);
-    to.forEach(target -> slots.merge(target, -1L, Long::sum));
+    to.forEach(target -> capacity.arrives(target, id));
     GuardedCalls.guarded(
             () ->
                 from == null

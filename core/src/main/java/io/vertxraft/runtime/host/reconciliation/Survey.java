@@ -58,14 +58,13 @@ final class Survey {
     this.moves = new MovePlan(groups.groups(), placement, capacity, begun);
   }
 
-  /** See {@link Capacity#slots}. */
-  Map<String, Long> slots() {
-    return capacity.slots();
+  Capacity capacity() {
+    return capacity;
   }
 
   /** Returns whether a step waits for the heap of its target. */
   boolean lacksHeap(Step step) {
-    return step.to() != null && capacity.lacksHeap(step.to());
+    return step.to() != null && capacity.lacksHeap(step.to(), step.groupId());
   }
 
   /** Counts a replica that its node's free disk space may not reflect yet. */
