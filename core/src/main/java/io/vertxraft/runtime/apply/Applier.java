@@ -14,6 +14,7 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Envelope;
@@ -84,6 +85,9 @@ public final class Applier {
      */
     Future<SessionTable> load(long index, boolean stateToo);
   }
+
+  /** A batch of a replay must not block an event loop that other groups share. */
+  private static final long REPLAY_BYTES_MAX = 128 * 1024;
 
   private final RaftScheduler scheduler;
   private final CallContext stateMachineContext;
@@ -527,16 +531,23 @@ public final class Applier {
       reading = true;
       long epoch = readEpoch;
       // Entries evicted from the cache are durable; later ones may not be, and are still cached.
+      long bytesMax =
+          Math.min(options.getApplyBytesMax(), keepsState ? Long.MAX_VALUE : REPLAY_BYTES_MAX);
       stored
-          .read(
-              from,
-              entriesMax,
-              options.getApplyBytesMax(),
-              Math.min(commitIndex, log.durableIndex()))
-          .onComplete(done -> read(epoch, done.result(), done.cause()));
+          .read(from, entriesMax, bytesMax, Math.min(commitIndex, log.durableIndex()))
+          .onComplete(done -> afterIo(() -> read(epoch, done.result(), done.cause())));
     } else {
       stored.forget();
       guarded(() -> apply(cached));
+    }
+  }
+
+  /** An event loop that always has a further task would not poll its sockets. */
+  private void afterIo(Runnable task) {
+    if (scheduler instanceof VertxExecutor eventLoop) {
+      eventLoop.executeAfterIo(task);
+    } else {
+      task.run();
     }
   }
 

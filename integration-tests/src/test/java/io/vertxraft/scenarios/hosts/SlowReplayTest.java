@@ -44,7 +44,14 @@ class SlowReplayTest {
   }
 
   private GroupInfo listed() {
-    return hosts.await(hosts.api("n4").listGroups(new GroupFilter())).groups().get(0);
+    return listed("g");
+  }
+
+  private GroupInfo listed(String groupId) {
+    return hosts.await(hosts.api("n4").listGroups(new GroupFilter())).groups().stream()
+        .filter(group -> group.groupId().equals(groupId))
+        .findAny()
+        .orElseThrow();
   }
 
   private Map<String, String> attributes(String nodeId) {
@@ -102,6 +109,24 @@ class SlowReplayTest {
 
     assertThat(listed().inSync()).containsExactlyElementsOf(VOTERS);
     assertThat(hosts.write("n4", "g").count()).isEqualTo(2);
+  }
+
+  @Test
+  void aHostTakesOverNoLeadersForBalanceWhileOneOfItsReplicasReplays() {
+    List<String> small = List.of("a", "b", "c", "d", "e", "f");
+    small.forEach(id -> hosts.create(id, "n1", "n2", "n3"));
+    String slow = followers.get(0);
+    hosts.host(slow).kill();
+    hosts.run(10_000);
+    hosts.host(slow).slowReplays(4 * REPLAY_MS);
+    hosts.host(slow).start();
+
+    hosts.run(3 * REPLAY_MS);
+    assertThat(listed("a").inSync()).contains(slow);
+    assertThat(small).noneMatch(id -> hosts.leader(id).nodeId().equals(slow));
+
+    hosts.run(4 * REPLAY_MS);
+    assertThat(small).anyMatch(id -> hosts.leader(id).nodeId().equals(slow));
   }
 
   @Test

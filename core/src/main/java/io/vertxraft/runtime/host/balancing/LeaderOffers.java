@@ -174,7 +174,8 @@ public final class LeaderOffers {
     // A repeated offer gets the same answer.
     ready.forEach(awaited::remove);
     int own = parts.liveness().leaders() + awaited.size();
-    int count = senderLeaders == Offer.DRAIN ? ready.size() : (senderLeaders - own) / 2;
+    int surplus = isRecovering() ? 0 : (senderLeaders - own) / 2;
+    int count = senderLeaders == Offer.DRAIN ? ready.size() : surplus;
     List<String> accepted = new ArrayList<>();
     for (String id : ready) {
       if (accepted.size() < count && !isRefusing && !parts.liveness().isDraining(parts.nodeId())) {
@@ -184,6 +185,12 @@ public final class LeaderOffers {
       }
     }
     return accepted;
+  }
+
+  /** A node that replays logs is too busy to take over leaders for the sake of balance. */
+  private boolean isRecovering() {
+    return parts.replicas().all().values().stream()
+        .anyMatch(each -> each.isRecovering() && each.view().replaying().contains(parts.nodeId()));
   }
 
   /** Declines all further offers, because this node is about to stop. */
