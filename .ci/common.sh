@@ -42,6 +42,8 @@ await() {
 
 has() { command -v "$1" >/dev/null; }
 
+quietly() { "$@" >/dev/null 2>&1; }
+
 # need COMMAND PACKAGE...: installs Debian packages for a missing command, or fails with their names.
 need() {
   local command=$1

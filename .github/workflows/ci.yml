@@ -29,7 +29,7 @@ jobs:
           java-version: |
             25
             17
-      # Root can mount small disks, create network namespaces and install packages.
+      # Root can mount small disks and install packages.
       - run: |
           sudo git config --system --add safe.directory '*'
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JDK25_HOME=$JAVA_HOME_25_X64" .ci/run

@@ -21,7 +21,7 @@ jobs:
           - long
           - root java-engine cluster browser
           - endurance
-          - runbook fuzz kubernetes
+          - runbook fuzz containers
           - arm64 windows oldest-vertx
     steps:
       - uses: actions/checkout@v5
@@ -35,9 +35,9 @@ jobs:
           java-version: |
             25
             17
-      - if: contains(matrix.stages, 'kubernetes') || contains(matrix.stages, 'windows')
+      - if: contains(matrix.stages, 'containers') || contains(matrix.stages, 'windows')
         uses: mamba-org/setup-micromamba@v2
-      # Root can mount small disks, create network namespaces and install packages.
+      # Root can mount small disks and install packages.
       - run: |
           sudo git config --system --add safe.directory '*'
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JDK25_HOME=$JAVA_HOME_25_X64" \
