@@ -2,6 +2,7 @@ package io.vertxraft.examples.benchmark;
 
 import io.vertxraft.examples.benchmark.app.StartCommand;
 import io.vertxraft.examples.benchmark.cluster.ClusterCommand;
+import io.vertxraft.examples.benchmark.database.DatabaseCommand;
 import io.vertxraft.examples.benchmark.groups.GroupsCommand;
 import io.vertxraft.examples.harness.WorkDirectory;
 import picocli.CommandLine;
@@ -28,6 +29,7 @@ public final class BenchMain {
         .addSubcommand("bank", new PartCommand.Bank())
         .addSubcommand("indexes", new PartCommand.Indexes())
         .addSubcommand("models", new ModelsCommand())
+        .addSubcommand("database", new DatabaseCommand())
         .addSubcommand("start", new StartCommand())
         .addSubcommand("kv", new ServerCommand.LargeState())
         .addSubcommand("members", new ServerCommand.Members())

@@ -38,6 +38,12 @@ import java.util.List;
  * also print to standard output.
  */
 public final class MemberMain {
+  /** Starts the members of a process. */
+  @FunctionalInterface
+  public interface Start {
+    /** Adds each member as soon as it must be closed. */
+    void addTo(List<RaftMember> members) throws Exception;
+  }
 
   private final PrintStream answers;
   private final List<RaftMember> members = new ArrayList<>();
@@ -52,12 +58,18 @@ public final class MemberMain {
    * bind, snapshot plan.
    */
   public static void main(String[] arguments) throws Exception {
+    serve(members -> start(arguments, members));
+  }
+
+  /** Starts members, answers commands for them, and then ends the process. */
+  public static void serve(Start start) {
     PrintStream answers = System.out;
     System.setOut(System.err);
     MemberMain main = new MemberMain(answers);
     try {
-      main.start(arguments);
-      main.serve();
+      start.addTo(main.members);
+      main.answer(STARTED, "");
+      main.answerCommands();
     } catch (Exception | LinkageError trouble) {
       trouble.printStackTrace();
       main.answer(TROUBLE, trouble.toString().replaceAll("\\s+", " "));
@@ -66,7 +78,7 @@ public final class MemberMain {
     Runtime.getRuntime().halt(0);
   }
 
-  private void start(String[] arguments) throws Exception {
+  private static void start(String[] arguments, List<RaftMember> members) throws Exception {
     Library library = Library.of(arguments[0]).orElseThrow();
     List<Integer> ports = numbers(arguments[1]);
     int groups = Integer.parseInt(arguments[4]);
@@ -84,14 +96,13 @@ public final class MemberMain {
     for (RaftMember member : members) {
       member.awaitRunning();
     }
-    answer(STARTED, "");
   }
 
   private static List<Integer> numbers(String list) {
     return Arrays.stream(list.split(",", -1)).map(Integer::parseInt).toList();
   }
 
-  private void serve() throws IOException {
+  private void answerCommands() throws IOException {
     BufferedReader orders =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = orders.readLine(); line != null; line = orders.readLine()) {
@@ -108,7 +119,7 @@ public final class MemberMain {
             answer(Words.LOG_BYTES, Double.toString(members.get(0).logBytesPerCommand()));
         case LOAD -> load(leaders(), LoadPlan.decode(words[1]));
         case PROBE -> probe.start(words[1], number -> answer(ACKNOWLEDGED, number));
-        default -> throw new IllegalArgumentException("unknown command: " + line);
+        default -> answer(words[0], members.get(0).answer(line));
       }
     }
   }

@@ -59,6 +59,11 @@ public interface RaftMember {
     return 0;
   }
 
+  /** Answers a command that only this kind of member knows. May block. */
+  default String answer(String command) {
+    throw new IllegalArgumentException("unknown command: " + command);
+  }
+
   /** Stops anything that would outlive this process. */
   default void close() {}
 }
