@@ -206,6 +206,7 @@ final class MemberLink {
   private void opened(WriteStream<Buffer> opened) {
     openedAtNanos = System.nanoTime();
     health.connected();
+    connection.flushOncePerTurn();
     stream = opened;
     writingBytes = 0;
     owner.opened();

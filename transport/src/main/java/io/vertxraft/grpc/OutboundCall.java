@@ -19,6 +19,7 @@ import io.vertxraft.peer.DenyList;
 import io.vertxraft.peer.Dialer.Ending;
 import io.vertxraft.peer.NameLookup;
 import io.vertxraft.peer.Reasons;
+import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.spi.PeerAddress;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -236,6 +237,11 @@ final class OutboundCall implements CallLife.Call {
 
   private String denial() {
     return denyList.denial(request.connection()::peerCertificates);
+  }
+
+  /** See {@link Flushes}. Call it once the stream is open. */
+  void flushOncePerTurn() {
+    Flushes.oncePerTurn(EventLoops.channelOf(request.connection()));
   }
 
   /** Ends the call without notifying the listener. */

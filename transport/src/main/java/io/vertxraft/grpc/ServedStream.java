@@ -113,6 +113,7 @@ final class ServedStream extends Caller {
     if (channel != null) {
       channel.pipeline().addFirst(new Arrivals());
     }
+    Flushes.oncePerTurn(channel);
     request.invalidMessageHandler(e -> tooLarge());
     request.messageHandler(this::arrived);
     request.exceptionHandler(e -> end());

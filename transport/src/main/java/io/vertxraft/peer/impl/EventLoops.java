@@ -1,15 +1,19 @@
 package io.vertxraft.peer.impl;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
 import java.util.concurrent.Callable;
@@ -28,9 +32,22 @@ public final class EventLoops {
     return ((VertxInternal) vertx).createEventLoopContext();
   }
 
-  /** Creates a context whose sockets stay open while Vert.x runs its close hooks. */
+  /**
+   * Creates a context whose sockets stay open while Vert.x runs its close hooks. It shares the
+   * event loop on which a client of the same caller runs, so that a call needs no thread switch.
+   */
   public static Context newLastingContext(Vertx vertx) {
-    return ((VertxInternal) vertx).contextBuilder().withCloseFuture(new CloseFuture()).build();
+    ContextBuilder builder =
+        ((VertxInternal) vertx).contextBuilder().withCloseFuture(new CloseFuture());
+    Context caller = Contexts.longLived(vertx);
+    return caller.isEventLoopContext()
+        ? builder.withEventLoop(internal(caller).nettyEventLoop()).build()
+        : builder.build();
+  }
+
+  /** Returns the channel of a connection, or null if Vert.x does not reveal it. */
+  public static Channel channelOf(HttpConnection connection) {
+    return connection instanceof ConnectionBase base ? base.channel() : null;
   }
 
   /** Creates a context on the next event loop, whose sockets close with those of another. */
