@@ -576,7 +576,7 @@ components:
       additionalProperties: true
       properties:
         containers:
-          description: Only for a managed state, and not from earlier releases.
+          description: Only for a row state, and not from earlier releases.
           type: array
           items:
             type: object

@@ -27,6 +27,24 @@ import java.util.function.ToLongFunction;
  *     .query("balance", Balance.class, (s, q) -> s.balances().getOrDefault(q.account(), 0L));
  * }</pre>
  *
+ * <p>Start with {@link #transactional(Class)}. The other kinds exist for earlier programs and
+ * special needs; methods that apply only to some kinds say so first, and throw for the others.
+ *
+ * <table>
+ *   <caption>The kinds of model</caption>
+ *   <tr><th>Kind<th>State<th>Handlers run on<th>Use it for
+ *   <tr><td>{@link #transactional(Class) transactional}<td>rows<td>the leader<td>every new model
+ *   <tr><td>{@link #managed(Class) managed}<td>rows<td>every member
+ *       <td>small writes that change very many rows, and conversions of the kinds below
+ *   <tr><td>{@link #of of}<td>any object, which you save<td>every member
+ *       <td>a data structure of your own
+ *   <tr><td>{@link #json(Class, Supplier) json}<td>objects, saved as JSON<td>every member
+ *       <td>existing models only; deprecated
+ * </table>
+ *
+ * <p>A <em>row state</em> is that of the first two kinds: a record of {@link StateMap}s and {@link
+ * StateValue}s, which the library stores.
+ *
  * <p>A model is immutable and thread-safe: each method returns a new one. Tags identify types in
  * the log and on the network, so classes can be renamed but tags cannot. A tag has 1 to 64
  * characters of {@code A-Z a-z 0-9 . _ -}. Writes, queries, replies and events are mapped to JSON
@@ -70,8 +88,11 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Like {@link #transactional(Class)}, with a mapper for writes, queries, replies and events, as
-   * in {@link #json(ObjectMapper, Class, Supplier)}. It has no effect on the state.
+   * Like {@link #transactional(Class)}, with a mapper for writes, queries, replies and events,
+   * whose modules and settings apply, except those that would drop unknown data. It has no effect
+   * on the state.
+   *
+   * @param mapper is copied and not modified; it must write JSON
    */
   static <S> RaftModel<S> transactional(ObjectMapper mapper, Class<S> type) {
     return Model.transactional(new JsonFormat(mapper), type);
@@ -90,7 +111,7 @@ public interface RaftModel<S> {
 
   /**
    * Like {@link #managed(Class)}, with a mapper for writes, queries, replies and events, as in
-   * {@link #json(ObjectMapper, Class, Supplier)}. It has no effect on the state.
+   * {@link #transactional(ObjectMapper, Class)}.
    */
   static <S> RaftModel<S> managed(ObjectMapper mapper, Class<S> type) {
     return Model.managed(new JsonFormat(mapper), type);
@@ -98,11 +119,15 @@ public interface RaftModel<S> {
 
   /**
    * Creates a model whose state is a graph of objects, which snapshots and checksums read as JSON
-   * while writes wait. Prefer {@link #transactional(Class)} for a new model.
+   * while writes wait.
    *
    * @param type the state's class
    * @param initial returns a new initial state, the same each time and on every member
+   * @deprecated A JSON state keeps working, but will not learn to save further types. Use {@link
+   *     #transactional(Class)} for a new model, and {@link #after(RaftModel, BiConsumer)} to
+   *     convert.
    */
+  @Deprecated
   static <S> RaftModel<S> json(Class<S> type, Supplier<S> initial) {
     return Model.json(JsonFormat.standard(), type, initial);
   }
@@ -112,7 +137,11 @@ public interface RaftModel<S> {
    * that would drop unknown data.
    *
    * @param mapper is copied and not modified; it must write JSON
+   * @deprecated A JSON state keeps working, but will not learn to save further types. Use {@link
+   *     #transactional(Class)} for a new model, and {@link #after(RaftModel, BiConsumer)} to
+   *     convert.
    */
+  @Deprecated
   static <S> RaftModel<S> json(ObjectMapper mapper, Class<S> type, Supplier<S> initial) {
     return Model.json(new JsonFormat(mapper), type, initial);
   }
@@ -137,10 +166,10 @@ public interface RaftModel<S> {
 
   /**
    * Registers a query and its handler, which must neither change the state nor block. The result is
-   * encoded at once, so it may refer to the state. An exception fails only that read. With a
-   * managed state, a query that reads more than a few hundred rows starts again on a worker thread,
-   * where it sees the same rows while writes continue. It is rejected as {@code OVERLOADED} if the
-   * rows that they replace meanwhile exceed an eighth of the heap, or a sixteenth on a host.
+   * encoded at once, so it may refer to the state. An exception fails only that read. With a row
+   * state, a query that reads more than a few hundred rows starts again on a worker thread, where
+   * it sees the same rows while writes continue. It is rejected as {@code OVERLOADED} if the rows
+   * that they replace meanwhile exceed an eighth of the heap, or a sixteenth on a host.
    */
   <R, Q extends Query<R>> RaftModel<S> query(
       String tag, Class<Q> type, BiFunction<S, Q, R> handler);
@@ -174,10 +203,11 @@ public interface RaftModel<S> {
   RaftModel<S> since(int version);
 
   /**
-   * Makes this managed model the successor of one with another state, from the {@link #version}
-   * that was set before this call. Until the group switches to that version, the earlier model runs
-   * and saves, so members can be rolled back. At the switch every member converts its state at the
-   * same log index, while calls wait. Timers, events and revisions continue.
+   * Only for {@link #managed(Class) managed} models: makes this one the successor of one with
+   * another state, from the {@link #version} that was set before this call. Until the group
+   * switches to that version, the earlier model runs and saves, so members can be rolled back. At
+   * the switch every member converts its state at the same log index, while calls wait. Timers,
+   * events and revisions continue.
    *
    * <p>This model must register every write of the earlier one, and {@link #onSessionEnd} if that
    * has it. Its other writes are rejected until the switch. The call can be removed once every
@@ -196,9 +226,10 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Makes this transactional model the successor of a managed one, from the {@link #version} that
-   * was set before this call. Until all members support that version, the managed model runs, so
-   * they can be rolled back. The rows, timers, events and revisions then continue without a pause.
+   * Only for {@link #transactional(Class) transactional} models: makes this one the successor of a
+   * managed one, from the {@link #version} that was set before this call. Until all members support
+   * that version, the managed model runs, so they can be rolled back. The rows, timers, events and
+   * revisions then continue without a pause.
    *
    * <p>The rules of {@link #after(RaftModel, BiConsumer)} for registrations and for removing the
    * call apply. Later releases keep the version.
@@ -208,9 +239,9 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Declares that the values of a removed component of a transactional state are no longer needed.
-   * Otherwise rows keep them, so that an earlier release can return. Keep the declaration in later
-   * releases.
+   * Only for {@link #transactional(Class) transactional} models: declares that the values of a
+   * removed component are no longer needed. Otherwise rows keep them, so that an earlier release
+   * can return. Keep the declaration in later releases.
    *
    * <p>From the first write that this release leads, it deletes the values in the background. Once
    * that has ended, a release that has the component again finds it unset. Pending timers and the
@@ -234,17 +265,21 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Sets the conversion of JSON snapshots that a model with a lower {@link #version} has written.
-   * Older members cannot read the new form, so this model takes no snapshots until the group has
-   * switched to its version.
+   * Only for a JSON state: sets the conversion of snapshots that a model with a lower {@link
+   * #version} has written. Older members cannot read the new form, so this model takes no snapshots
+   * until the group has switched to its version.
+   *
+   * @deprecated like {@link #json(Class, Supplier)}
    */
+  @Deprecated
   RaftModel<S> migrate(Migration migration);
 
   /**
-   * Sets the function that rebuilds derived data, such as an index in a {@code transient} field. It
-   * runs once on every new state object before a handler gets it: on the initial state, and on a
-   * worker thread after each load of a snapshot. It must not change saved fields, because members
-   * load at different times. An exception stops the member.
+   * Only for {@link #of} and a JSON state; a row state has {@link Index}. Sets the function that
+   * rebuilds derived data, such as an index in a {@code transient} field. It runs once on every new
+   * state object before a handler gets it: on the initial state, and on a worker thread after each
+   * load of a snapshot. It must not change saved fields, because members load at different times.
+   * An exception stops the member.
    */
   default RaftModel<S> afterLoad(Consumer<S> rebuild) {
     throw new UnsupportedOperationException("this model does not support afterLoad");
@@ -252,15 +287,15 @@ public interface RaftModel<S> {
 
   /**
    * Replaces JSON for one class of write, query, reply or event, for example with protobuf. Call it
-   * before registering anything that uses the class. A managed state stores values of the class
-   * with it too, so it must then give equal values the same bytes, on every member. Within another
-   * class, a managed model's calls use it only if Jackson cannot read the class.
+   * before registering anything that uses the class. A row state stores values of the class with it
+   * too, so it must then give equal values the same bytes, on every member. Within another class, a
+   * managed model's calls use it only if Jackson cannot read the class.
    */
   <T> RaftModel<S> codec(Class<T> type, Codec<T> codec);
 
   /**
-   * Sets how the state of a model from {@link #of} is saved and loaded. Timers, events and the
-   * revision are saved automatically, in files whose names begin with {@code raft-app}.
+   * Only for {@link #of}: sets how the state is saved and loaded. Timers, events and the revision
+   * are saved automatically, in files whose names begin with {@code raft-app}.
    *
    * @param save has the contract of {@link StateMachine#saveSnapshot}: it captures the state before
    *     it returns, and writes it while later writes are applied
@@ -270,8 +305,9 @@ public interface RaftModel<S> {
       BiFunction<S, SnapshotWriter, Future<Void>> save, Function<SnapshotReader, Future<S>> load);
 
   /**
-   * Sets the checksum by which members detect divergence, instead of a hash of the state's values.
-   * It runs on a worker thread while writes wait. Equal states must give equal checksums.
+   * Only for {@link #of} and a JSON state: sets the checksum by which members detect divergence,
+   * instead of a hash of the state's values. It runs on a worker thread while writes wait. Equal
+   * states must give equal checksums.
    */
   RaftModel<S> checksum(ToLongFunction<S> checksum);
 

@@ -9,8 +9,9 @@ import java.util.Random;
  */
 public interface WriteContext {
   /**
-   * Returns the log index of the write, which the writes of one {@link AppClient#applyEach} share.
-   * A timer has the index of the write that scheduled it.
+   * Not for transactional models, which have {@link #revision()}: returns the log index of the
+   * write, which the writes of one {@link AppClient#applyEach} share. A timer has the index of the
+   * write that scheduled it.
    *
    * @throws IllegalStateException in a transactional model, whose handlers run before the log
    */

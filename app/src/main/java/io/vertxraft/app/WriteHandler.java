@@ -25,8 +25,7 @@ public interface WriteHandler<S, W, R> {
    *
    * @return the reply, which is encoded at once and so may refer to the state
    * @throws CommandRefusedException to fail only this call. Its timers and events are discarded,
-   *     and so are its changes to a transactional or managed state. Any other state keeps them, so
-   *     validate first
+   *     and so are its changes to a row state. Any other state keeps them, so validate first
    */
   R handle(S state, W write, WriteContext context);
 

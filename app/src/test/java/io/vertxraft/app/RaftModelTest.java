@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Mistakes in a model are reported when it is built, with the type and the property. */
+@SuppressWarnings("deprecation") // the JSON state
 class RaftModelTest {
   static class State {
     long count;

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints the rows of managed states from storage directories and backups. */
+/** Prints the rows of row states from storage directories and backups. */
 class SnapshotRowsTest {
   private static final List<String> SHOP =
       List.of(
@@ -210,7 +210,7 @@ class SnapshotRowsTest {
       assertPrints(SHOP, source, "--group", "shop");
       assertFails(2, "--group is missing: use one of [json, shop]", source);
       assertFails(2, "no snapshot of group 'x': use one of [json, shop]", source, "--group", "x");
-      assertFails(2, "group 'json' holds no managed state", source, "--group", "json");
+      assertFails(2, "group 'json' holds no row state", source, "--group", "json");
     }
     assertFails(2, "--index is set", cluster, "--index", 20);
   }

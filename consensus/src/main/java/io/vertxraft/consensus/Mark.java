@@ -197,7 +197,7 @@ public enum Mark {
   EVALUATION_CHAIN_BROKEN,
   /** A leader queued a retry without evaluating it, because its chain has the command. */
   DUPLICATE_NOT_EVALUATED,
-  /** A slice of evaluations ended during a leadership transfer, and waits. */
+  /** A batch of evaluations ended during a leadership transfer, and waits. */
   SLICE_HELD,
   /** A leader rejected a queued command, because its term had ended. */
   EVALUATION_ABANDONED

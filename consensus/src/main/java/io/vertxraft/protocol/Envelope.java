@@ -379,6 +379,11 @@ public record Envelope(
         bodyAt);
   }
 
+  /** Views an unsealed entry of the type {@code COMMAND} as an envelope without a session. */
+  public static Envelope ofPlainCommand(byte[] entry) {
+    return new Envelope(Kind.COMMAND, false, false, 0, 0, 0, 0, entry, EntryCodec.HEADER_BYTES);
+  }
+
   /** Returns the stored length of the body in bytes. */
   public int bodyBytes() {
     return bytes.length - bodyAt;

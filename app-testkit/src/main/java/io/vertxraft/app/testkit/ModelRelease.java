@@ -50,7 +50,7 @@ public final class ModelRelease {
   /** The name of the state among the {@link #types}. */
   static final String STATE = "state";
 
-  /** The kind of a managed state among the {@link #types}. */
+  /** The kind of a row state among the {@link #types}. */
   private static final String MANAGED = "managed";
 
   private static final String TRANSACTIONAL = "transactional";

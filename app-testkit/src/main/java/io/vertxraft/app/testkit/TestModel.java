@@ -26,10 +26,10 @@ import java.util.List;
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
  * through their codecs, as they do in a group. Not thread-safe.
  *
- * <p>With a transactional or managed state, a write fails if it changes a value in place without
- * storing it. With a JSON state, it checks after a write that a snapshot would load as the same
- * state, and repeats writes and queries on a loaded copy whose hash tables iterate in reverse. The
- * larger that state, the more calls of one kind pass between these checks.
+ * <p>With a row state, a write fails if it changes a value in place without storing it. With a JSON
+ * state, it checks after a write that a snapshot would load as the same state, and repeats writes
+ * and queries on a loaded copy whose hash tables iterate in reverse. The larger that state, the
+ * more calls of one kind pass between these checks.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);

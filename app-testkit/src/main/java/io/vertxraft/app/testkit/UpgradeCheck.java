@@ -241,9 +241,7 @@ final class UpgradeCheck {
             compare(name, before, types.get(name));
           } else if (name.equals(STATE) && release.isManaged() != next.isManaged()) {
             changes.add("state changes its form");
-            both(
-                STATE,
-                "only one of the releases has a managed state: convert the state with after");
+            both(STATE, "only one of the releases has a row state: convert the state with after");
           } else if (name.equals(STATE) && hadJsonState() && !next.isJson()) {
             gainsOwnFormat();
           } else if (types.containsKey(name)) {

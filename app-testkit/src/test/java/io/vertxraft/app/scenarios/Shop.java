@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A model that uses every feature of the handler context. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Shop {
   public record Add(String key, long amount) implements Write<Long> {}
 

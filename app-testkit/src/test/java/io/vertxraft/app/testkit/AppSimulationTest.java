@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation passes a correct model, and finds faults without further configuration. */
+@SuppressWarnings("deprecation") // the JSON state
 class AppSimulationTest {
   record Bump() implements Write<Void> {}
 

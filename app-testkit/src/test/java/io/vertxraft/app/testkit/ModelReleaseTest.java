@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recorded release says whether the next one can be rolled out and back. */
+@SuppressWarnings("deprecation") // the JSON state
 class ModelReleaseTest {
   record Deposit(String account, long amount) implements Write<Receipt> {}
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The content of {@link #FILE}, which says what the row files of a managed state hold.
+ * The content of {@link #FILE}, which says what the row files of a row state hold.
  *
  * @param containers in the order of their rows
  * @param types the kind of value at each path, such as {@code .accounts[*].balance}

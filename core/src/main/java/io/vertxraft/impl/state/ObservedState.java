@@ -52,7 +52,7 @@ public interface ObservedState {
     return null;
   }
 
-  /** Returns the containers and indexes of a managed state; otherwise none. */
+  /** Returns the containers and indexes of a row state; otherwise none. */
   default List<Container> containers() {
     return List.of();
   }

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Has a leader's commands evaluated by an {@link EvaluatingState}, and appends their effects.
+ * Has a leader's commands evaluated by an {@entry EvaluatingState}, and appends their effects.
  * Confined to the node's context.
  *
  * <p>The entries that were evaluated on one fork form a <em>chain</em>: each has the index of its
@@ -48,7 +48,7 @@ public final class Evaluations {
   private record CommandId(long sessionId, long sequence) {}
 
   /** An appended entry of the chain; {@code id} is null without a session. */
-  private record Link(long index, CommandId id) {}
+  private record ChainEntry(long index, CommandId id) {}
 
   private static final class Queued {
     final Proposal proposal;
@@ -60,7 +60,7 @@ public final class Evaluations {
     final CommandId id;
 
     /** Whether it is a duplicate, or follows an entry that has broken the chain. */
-    boolean isVoid;
+    boolean isSkipped;
 
     Queued(Proposal proposal, byte[] entry, Envelope command) {
       this.proposal = proposal;
@@ -82,9 +82,9 @@ public final class Evaluations {
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
 
   /** The entries of the chain that are not applied yet. */
-  private final ArrayDeque<Link> chain = new ArrayDeque<>();
+  private final ArrayDeque<ChainEntry> chain = new ArrayDeque<>();
 
-  /** The commands in {@link #chain}, and those in the queue that will join it. */
+  /** The commands in {@entry #chain}, and those in the queue that will join it. */
   private final Set<CommandId> ids = new HashSet<>();
 
   private AppendWindow window;
@@ -95,10 +95,10 @@ public final class Evaluations {
   /** The base of the next entry. */
   private long tip = NO_CHAIN;
 
-  /** The slice that is running or waits to be appended, or null. */
-  private Slice slice;
+  /** The batch that is running or waits to be appended, or null. */
+  private Batch batch;
 
-  private boolean isSliceDone;
+  private boolean isBatchDone;
   private boolean isDue;
 
   /**
@@ -130,7 +130,7 @@ public final class Evaluations {
   /**
    * Connects the queue to the router.
    *
-   * @param progress is called when {@link #advance} has work to do
+   * @param progress is called when {@entry #advance} has work to do
    * @param background whether this member may append entries that no caller has asked for
    */
   void start(
@@ -182,21 +182,18 @@ public final class Evaluations {
   void add(Proposal proposal, byte[] entry) {
     enterTerm();
     Envelope envelope =
-        EntryCodec.typeOf(entry) == EntryType.COMMAND ? plain(entry) : Envelope.ofUnsealed(entry);
+        EntryCodec.typeOf(entry) == EntryType.COMMAND
+            ? Envelope.ofPlainCommand(entry)
+            : Envelope.ofUnsealed(entry);
     Queued next =
         new Queued(proposal, entry, envelope.kind() == Envelope.Kind.COMMAND ? envelope : null);
-    next.isVoid = next.id != null && applied.isSettled(next.id.sessionId(), next.id.sequence());
-    if (next.id != null && !next.isVoid && !ids.add(next.id)) {
+    next.isSkipped = next.id != null && applied.isSettled(next.id.sessionId(), next.id.sequence());
+    if (next.id != null && !next.isSkipped && !ids.add(next.id)) {
       parts.probe().reached(Mark.DUPLICATE_NOT_EVALUATED);
-      next.isVoid = true;
+      next.isSkipped = true;
     }
     moment = queue.isEmpty() ? null : moment;
     queue.add(next);
-  }
-
-  private static Envelope plain(byte[] entry) {
-    return new Envelope(
-        Envelope.Kind.COMMAND, false, false, 0, 0, 0, 0, entry, EntryCodec.HEADER_BYTES);
   }
 
   private void wakeUp() {
@@ -211,13 +208,13 @@ public final class Evaluations {
     }
   }
 
-  /** Appends the finished slice, and starts the next. The leader must be able to append. */
+  /** Appends the finished batch, and starts the next. The leader must be able to append. */
   void advance() {
     enterTerm();
-    if (isSliceDone) {
+    if (isBatchDone) {
       append();
     }
-    if (slice == null
+    if (batch == null
         && (isDue || !queue.isEmpty() || startsBackgroundWork())
         && window.freeBytes() > 0
         && core.leadership().mayAppend()
@@ -251,13 +248,13 @@ public final class Evaluations {
     }
     List<Envelope> commands = new ArrayList<>();
     for (Queued each : queue) {
-      if (commands.size() == Slice.CALLS_MAX) {
+      if (commands.size() == Batch.CALLS_MAX) {
         break;
       }
-      commands.add(each.isVoid ? null : each.command);
+      commands.add(each.isSkipped ? null : each.command);
     }
-    Slice started = new Slice(moment, encoder, commands, isDue, hasBackgroundWork());
-    slice = started;
+    Batch started = new Batch(moment, encoder, commands, isDue, hasBackgroundWork());
+    batch = started;
     isDue = false;
     parts.stateMachineContext().call(() -> run(started, restarts));
   }
@@ -267,7 +264,7 @@ public final class Evaluations {
   }
 
   /** Runs on the state machine's context. */
-  private void run(Slice started, boolean restarts) {
+  private void run(Batch started, boolean restarts) {
     try {
       links
           .calls()
@@ -289,9 +286,9 @@ public final class Evaluations {
     }
   }
 
-  private void evaluated(Slice finished) {
-    if (finished == slice) {
-      isSliceDone = true;
+  private void evaluated(Batch finished) {
+    if (finished == batch) {
+      isBatchDone = true;
       if (core.leadership().holdsProposals()) {
         parts.probe().reached(Mark.SLICE_HELD);
       }
@@ -299,8 +296,8 @@ public final class Evaluations {
     }
   }
 
-  private void failed(Slice finished, Throwable cause) {
-    if (finished == slice) {
+  private void failed(Batch finished, Throwable cause) {
+    if (finished == batch) {
       links.failed().accept(cause);
     }
   }
@@ -309,19 +306,19 @@ public final class Evaluations {
     long first = core.log().lastIndex() + 1;
     List<byte[]> entries = new ArrayList<>();
     List<Proposal> taken = new ArrayList<>();
-    for (byte[] effects : slice.due()) {
+    for (byte[] effects : batch.due()) {
       entries.add(linked(effects, first + entries.size(), null));
     }
-    for (byte[] effects : slice.results()) {
+    for (byte[] effects : batch.results()) {
       Queued next = queue.remove();
       taken.add(next.proposal);
       entries.add(
           effects == null ? unevaluated(next) : linked(effects, first + entries.size(), next.id));
     }
-    isDue |= slice.hasMoreDue();
-    moment = slice.hasMoreDue() || !queue.isEmpty() ? moment : null;
-    slice = null;
-    isSliceDone = false;
+    isDue |= batch.hasMoreDue();
+    moment = batch.hasMoreDue() || !queue.isEmpty() ? moment : null;
+    batch = null;
+    isBatchDone = false;
     if (!entries.isEmpty()) {
       long timeMs = time.nowMs();
       long bytes = 0;
@@ -337,7 +334,7 @@ public final class Evaluations {
 
   private byte[] linked(byte[] effects, long index, CommandId id) {
     byte[] entry = Envelope.evaluated(effects, tip);
-    chain.add(new Link(index, id));
+    chain.add(new ChainEntry(index, id));
     tip = index;
     return entry;
   }
@@ -363,9 +360,9 @@ public final class Evaluations {
   void applied(long index) {
     long last = NO_CHAIN;
     while (!chain.isEmpty() && chain.peek().index() <= index) {
-      Link link = chain.remove();
-      ids.remove(link.id());
-      last = link.index();
+      ChainEntry entry = chain.remove();
+      ids.remove(entry.id());
+      last = entry.index();
     }
     if (last != NO_CHAIN && last != applied.lastEvaluatedIndex()) {
       parts.probe().reached(Mark.EVALUATION_CHAIN_BROKEN);
@@ -378,13 +375,13 @@ public final class Evaluations {
 
   /** No queued command may take effect now, because it could overtake a rejected one. */
   void breakChain() {
-    queue.forEach(each -> each.isVoid = true);
+    queue.forEach(each -> each.isSkipped = true);
     links.forgetSessionOrder().run();
     chain.clear();
     ids.clear();
     tip = NO_CHAIN;
-    slice = null;
-    isSliceDone = false;
+    batch = null;
+    isBatchDone = false;
     moment = null;
   }
 
@@ -405,6 +402,6 @@ public final class Evaluations {
 
   /** Returns whether nothing waits for its evaluation. */
   boolean isIdle() {
-    return queue.isEmpty() && slice == null && !isDue && !hasBackgroundWork();
+    return queue.isEmpty() && batch == null && !isDue && !hasBackgroundWork();
   }
 }

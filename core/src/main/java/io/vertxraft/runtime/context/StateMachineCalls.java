@@ -161,12 +161,12 @@ public final class StateMachineCalls extends DelegatingStateMachine {
     }
   }
 
-  /** Runs a slice of evaluations. */
-  public void evaluate(Supplier<String> subject, Runnable slice) {
+  /** Runs a batch of evaluations. */
+  public void evaluate(Supplier<String> subject, Runnable batch) {
     Call call = begin(Kind.EVALUATE, lastIndex);
     call.subject = subject;
     try {
-      slice.run();
+      batch.run();
     } finally {
       end(call);
     }

@@ -136,7 +136,7 @@ class EvaluationsTest {
         .contains("the handler of Deposit has not returned on the leader");
   }
 
-  /** Has more due work than fits into two slices, and answers a command with its time. */
+  /** Has more due work than fits into two batchs, and answers a command with its time. */
   private static final class Timers extends Handlers {
     private int due;
 
@@ -160,7 +160,7 @@ class EvaluationsTest {
 
     @Override
     public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
-      due = command.toString().equals("schedule") ? 4 * Slice.CALLS_MAX : 0;
+      due = command.toString().equals("schedule") ? 4 * Batch.CALLS_MAX : 0;
       return Buffer.buffer().appendLong(at.timeMs());
     }
   }
@@ -171,7 +171,7 @@ class EvaluationsTest {
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     fixture.stateMachineContext = tasks::add;
     Future<Buffer> scheduled = fixture.apply(node, "schedule");
-    while (fixture.diskLast() < Slice.CALLS_MAX) {
+    while (fixture.diskLast() < Batch.CALLS_MAX) {
       if (!tasks.isEmpty()) {
         tasks.remove().run();
       }
@@ -187,21 +187,21 @@ class EvaluationsTest {
   }
 
   @Test
-  void aSliceEndsAfterAFewMillisecondsButRunsAtLeastOneCall() {
+  void aBatchEndsAfterAFewMillisecondsButRunsAtLeastOneCall() {
     long[] now = {0};
     Handlers slow =
-        new Handlers(StateMachine.witness(), 0, () -> now[0] += Slice.NANOS_MAX / 2) {
+        new Handlers(StateMachine.witness(), 0, () -> now[0] += Batch.NANOS_MAX / 2) {
           int due = 3;
 
           @Override
           public Buffer evaluateBackground(Moment at) {
-            now[0] += 2 * Slice.NANOS_MAX;
+            now[0] += 2 * Batch.NANOS_MAX;
             return Buffer.buffer("background");
           }
 
           @Override
           public Buffer evaluateDue(Moment at) {
-            now[0] += due > 0 ? Slice.NANOS_MAX / 2 : 0;
+            now[0] += due > 0 ? Batch.NANOS_MAX / 2 : 0;
             return due-- > 0 ? Buffer.buffer("timer") : null;
           }
         };
@@ -210,15 +210,15 @@ class EvaluationsTest {
     List<String> done = new ArrayList<>();
 
     for (boolean hasBackgroundWork : List.of(false, false, false, true)) {
-      Slice slice =
-          new Slice(
+      Batch batch =
+          new Batch(
               new EvaluatingState.Moment(1, 0, 0, 0, 1_000),
               new CommandEncoder(NodeFixture.options(1)),
               List.of(command, command, command),
               false,
               hasBackgroundWork);
-      slice.run(slow, () -> now[0]);
-      done.add(slice.due().size() + " due, " + slice.results().size() + " commands");
+      batch.run(slow, () -> now[0]);
+      done.add(batch.due().size() + " due, " + batch.results().size() + " commands");
     }
 
     assertThat(done)

@@ -28,6 +28,7 @@ import java.util.UUID;
  * The application whose directories are recorded. Its state has the types that need special care in
  * JSON. Names, fields and handlers are part of the baselines: add new ones, and change none.
  */
+@SuppressWarnings("deprecation") // the JSON state
 final class Orders {
   enum Size {
     SMALL,

@@ -1,4 +1,4 @@
-// The sizes of a managed state's containers. Other state machines and earlier releases report none.
+// The sizes of a row state's containers. Other state machines and earlier releases report none.
 
 import { h, table } from './dom.js';
 import { bytes, count, isAnswering } from './format.js';

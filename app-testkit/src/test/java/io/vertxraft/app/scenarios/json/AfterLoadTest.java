@@ -21,6 +21,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Derived data is rebuilt after a load, and a test notices if it is not. */
+@SuppressWarnings("deprecation") // the JSON state
 class AfterLoadTest {
   record Create(String document, String owner) implements Write<Void> {}
 

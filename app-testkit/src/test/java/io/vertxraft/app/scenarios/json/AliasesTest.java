@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An unsaved field that refers into the saved state refers to the loaded one afterwards. */
+@SuppressWarnings("deprecation") // the JSON state
 class AliasesTest {
   @ParameterizedTest
   @ValueSource(

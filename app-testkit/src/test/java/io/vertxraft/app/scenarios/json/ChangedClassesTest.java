@@ -21,6 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What a snapshot records about Java classes does not mislead a release with other classes. */
+@SuppressWarnings("deprecation") // the JSON state
 class ChangedClassesTest {
   static class Placeholders {
     List<String> first = List.of();

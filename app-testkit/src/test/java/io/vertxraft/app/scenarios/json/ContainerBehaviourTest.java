@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** A loaded container treats further elements as the saved one would, or the save is refused. */
+@SuppressWarnings("deprecation") // the JSON state
 class ContainerBehaviourTest {
   record Job(long priority, long sequence) {}
 

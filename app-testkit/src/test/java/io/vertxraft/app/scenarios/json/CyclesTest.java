@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cycles load as cycles, and sharing takes no more time or space than its objects. */
+@SuppressWarnings("deprecation") // the JSON state
 class CyclesTest {
   sealed interface Item {}
 

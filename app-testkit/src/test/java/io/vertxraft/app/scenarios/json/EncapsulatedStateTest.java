@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Classes that guard their containers with copies and wrappers survive restarts. */
+@SuppressWarnings("deprecation") // the JSON state
 class EncapsulatedStateTest {
   @ParameterizedTest
   @ValueSource(

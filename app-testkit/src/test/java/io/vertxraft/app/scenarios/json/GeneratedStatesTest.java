@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** For random types and values: a state is rejected, or it behaves the same after a load. */
 @Tag("integration")
+@SuppressWarnings("deprecation") // the JSON state
 class GeneratedStatesTest {
   private static final int TYPES = RandomTypes.PINNED + 20;
   private static final int VALUES_PER_TYPE = 8;

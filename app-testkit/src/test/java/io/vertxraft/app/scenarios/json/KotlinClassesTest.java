@@ -14,6 +14,7 @@ import kotlin.Metadata;
 import org.junit.jupiter.api.Test;
 
 /** Classes with the members that Kotlin's compiler generates. */
+@SuppressWarnings("deprecation") // the JSON state
 class KotlinClassesTest {
   /** {@code data class Seat(val row: String, val number: Int) : Write<Int>}. */
   @Metadata

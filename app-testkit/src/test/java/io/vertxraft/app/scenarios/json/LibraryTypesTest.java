@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Classes in the style of Lombok and Guava work, or are refused with a remedy that works. */
+@SuppressWarnings("deprecation") // the JSON state
 class LibraryTypesTest {
   record Put(String name) implements Write<Void> {}
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Data that JSON omits fails a test, and raises an alarm in a group, which keeps running. */
+@SuppressWarnings("deprecation") // the JSON state
 class LossesTest {
   record Register(String name, String hash) implements Write<Void> {}
 

@@ -22,6 +22,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** A write that lacks an optional field often stores a null key. */
+@SuppressWarnings("deprecation") // the JSON state
 class NullKeysTest {
   private static final String RESERVED = "\0null";
 

@@ -61,6 +61,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot keeps the identities and classes that JSON alone would lose. */
+@SuppressWarnings("deprecation") // the JSON state
 class ObjectGraphTest {
   enum Flag {
     GIFT

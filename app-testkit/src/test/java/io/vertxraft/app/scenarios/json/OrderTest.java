@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes keep their order, and a handler must not depend on that of a hash table. */
+@SuppressWarnings("deprecation") // the JSON state
 class OrderTest {
   static class Pool {
     final HashMap<Integer, Long> load = new HashMap<>(Map.of(1, 0L, 2, 0L, 3, 0L));

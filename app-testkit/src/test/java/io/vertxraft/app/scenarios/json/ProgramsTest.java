@@ -49,6 +49,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /**
  * A program that restarts after each step replies as in plain Java, or is refused with a remedy.
  */
+@SuppressWarnings("deprecation") // the JSON state
 class ProgramsTest {
   interface Program {
     Object step(int i);

@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A loaded state behaves like the saved one, or it is rejected with the property's name. */
+@SuppressWarnings("deprecation") // the JSON state
 class StateFidelityTest {
   record Job(int id, JsonObject payload) {}
 

@@ -59,6 +59,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each row of {@link ValueTypes} loads with its class and with all that its methods show. */
+@SuppressWarnings("deprecation") // the JSON state
 class SupportedTypesTest {
   private static final ZonedDateTime TIME =
       ZonedDateTime.parse("2021-10-31T02:30:05.123456789+01:00[Europe/Berlin]");

@@ -31,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Writes, queries and replies arrive as they were sent, or the call says why not. */
+@SuppressWarnings("deprecation") // the JSON state
 class ValuesTest {
   sealed interface Payment {}
 

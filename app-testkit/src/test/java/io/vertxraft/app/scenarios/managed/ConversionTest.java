@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Conversions that keep the classes, so that only a recorded fact shows whether they have run. */
+@SuppressWarnings("deprecation") // the JSON state
 class ConversionTest {
   record Deposit(long amount) implements Write<Void> {}
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A managed model on running members, and its snapshots beside writes. */
+@SuppressWarnings("deprecation") // the JSON state
 class ManagedClusterTest {
   record Put(int key, int length) implements Write<Integer> {}
 

@@ -25,6 +25,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Changes of a managed model's classes, as a load and the release check see them. */
+@SuppressWarnings("deprecation") // the JSON state
 class ManagedVersionsTest {
   enum Tier {
     BASIC,

@@ -265,7 +265,7 @@ class ManagedWritesTest {
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(words));
     assertThatThrownBy(() -> model.model.checksum(state -> 0))
-        .hasMessageContaining("does not apply to a managed state");
+        .hasMessageContaining("does not apply to a managed model");
   }
 
   sealed interface Result<T> {}

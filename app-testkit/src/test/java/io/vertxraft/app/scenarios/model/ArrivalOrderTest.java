@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The order in which the containers of timers and replies arrive. */
+@SuppressWarnings("deprecation") // the JSON state
 class ArrivalOrderTest {
   record Remind() implements Write<Void> {}
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Event streams deliver every event once, or report the gap. */
+@SuppressWarnings("deprecation") // the JSON state
 class EventsTest {
   record Burst(int count) implements Write<Void> {}
 

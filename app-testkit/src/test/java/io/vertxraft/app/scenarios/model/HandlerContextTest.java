@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Time, timers, revisions, randomness and events, in virtual time. */
+@SuppressWarnings("deprecation") // the JSON state
 class HandlerContextTest {
   record Tick(long everyMs, int left) implements Write<Void> {}
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No value or map key of a payload or a state appears in an error, its causes or the log. */
+@SuppressWarnings("deprecation") // the JSON state
 class PayloadsInErrorsTest {
   record Deposit(long amount, LocalDate day, Map<String, Integer> shares)
       implements Write<Deposit> {}

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The revisions of a restored or force-recovered group follow its term. */
+@SuppressWarnings("deprecation") // the JSON state
 class RestoredRevisionsTest {
   record Grant() implements Write<Void> {}
 

@@ -45,6 +45,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots and checksums are canonical and consistent, and keep their format. */
+@SuppressWarnings("deprecation") // the JSON state
 class SnapshotTest {
   private static final Path GOLDEN = Path.of("src/test/resources/format-1");
   private static final String STATE = "raft-app-state.json";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A member rejects a query that its model does not know, like such a write. */
+@SuppressWarnings("deprecation") // the JSON state
 class UnknownQueriesTest {
   record State(StateMap<String, Long> stock) {}
 

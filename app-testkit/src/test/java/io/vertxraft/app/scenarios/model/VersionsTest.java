@@ -23,6 +23,7 @@ import io.vertxraft.app.testkit.TestModel;
 import org.junit.jupiter.api.Test;
 
 /** Rolling upgrades of a model. */
+@SuppressWarnings("deprecation") // the JSON state
 class VersionsTest {
   record Add(long amount) implements Write<Long> {}
 

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /** Keeps stock per article and warehouse, with reservations of several lines that expire. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Inventory implements Service {
   record Bin(String sku, String warehouse) {}
 

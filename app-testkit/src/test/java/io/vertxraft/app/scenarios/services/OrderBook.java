@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /** Matches limit orders by price, and then by the time of their arrival. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class OrderBook implements Service {
   enum Side {
     BUY,

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /** Runs workflows of several steps. Workers claim a step from its queue, under a lease. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Workflows implements Service {
   sealed interface Stage {}
 

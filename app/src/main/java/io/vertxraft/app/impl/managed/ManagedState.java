@@ -133,7 +133,7 @@ public final class ManagedState<S> implements RowChanges {
   }
 
   /**
-   * Shares all rows and types of the managed state that this transactional one succeeds, and builds
+   * Shares all rows and types of the managed model that this transactional one succeeds, and builds
    * the indexes.
    */
   public void inherit(ManagedState<?> earlier) {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /**
- * The containers of a managed state, and their types. Immutable and thread-safe.
+ * The containers of a row state, and their types. Immutable and thread-safe.
  *
  * @param <S> the type of the state
  */

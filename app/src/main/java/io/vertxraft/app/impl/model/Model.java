@@ -478,16 +478,23 @@ public final class Model<S> implements RaftModel<S> {
         });
   }
 
-  private void requireUnmanaged(String method, String remedy) {
+  private void requireNoRows(String method, String remedy) {
     if (isManaged()) {
       throw new IllegalArgumentException(
-          format("%s does not apply to a managed state: %s", method, remedy));
+          format(
+              "%s does not apply to a %s model: %s",
+              method, isTransactional() ? "transactional" : "managed", remedy));
     }
   }
 
   @Override
+  @Deprecated
   public RaftModel<S> migrate(Migration newMigration) {
-    requireUnmanaged("migrate", "convert it with after");
+    requireNoRows(
+        "migrate",
+        isTransactional()
+            ? "change its records, and fill them by a backfill"
+            : "convert it with after");
     if (modelKind != ModelKind.JSON) {
       throw new IllegalArgumentException(
           "migrate converts JSON snapshots, which this model does not have: convert older"
@@ -498,7 +505,7 @@ public final class Model<S> implements RaftModel<S> {
 
   @Override
   public RaftModel<S> afterLoad(Consumer<S> rebuild) {
-    requireUnmanaged("afterLoad", "keep derived data in a StateMap of its own");
+    requireNoRows("afterLoad", "declare an @Index, or keep derived data in a StateMap of its own");
     return with(copy -> copy.afterLoad = requireNonNull(rebuild, "rebuild"));
   }
 
@@ -506,7 +513,7 @@ public final class Model<S> implements RaftModel<S> {
   public RaftModel<S> snapshots(
       BiFunction<S, SnapshotWriter, Future<Void>> newSave,
       Function<SnapshotReader, Future<S>> newLoad) {
-    requireUnmanaged("snapshots", "remove the call, because the library saves it");
+    requireNoRows("snapshots", "remove the call, because the library saves it");
     return with(
         copy -> {
           copy.save = requireNonNull(newSave, "save");
@@ -516,7 +523,7 @@ public final class Model<S> implements RaftModel<S> {
 
   @Override
   public RaftModel<S> checksum(ToLongFunction<S> newChecksum) {
-    requireUnmanaged("checksum", "remove the call, because the library keeps one");
+    requireNoRows("checksum", "remove the call, because the library keeps one");
     return with(copy -> copy.checksum = requireNonNull(newChecksum, "checksum"));
   }
 
@@ -639,7 +646,7 @@ public final class Model<S> implements RaftModel<S> {
     return modelKind == ModelKind.JSON && save == null;
   }
 
-  /** Returns the types of a managed state; otherwise null. */
+  /** Returns the types of a row state; otherwise null. */
   public Schema<S> schema() {
     return schema;
   }

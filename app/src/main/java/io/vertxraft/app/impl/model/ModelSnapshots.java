@@ -195,12 +195,12 @@ record ModelSnapshots(Worker worker) {
     } else if (hasRows) {
       return failure(
           format(
-              "version %d has saved a managed state, which this model does not have: run that version",
+              "version %d has saved a row state, which this model does not have: run that version",
               writtenBy));
     } else if (model.isManaged()) {
       return failure(
           format(
-              "the state that version %d has saved is not managed: give this model a higher version,"
+              "the state that version %d has saved is no row state: give this model a higher version,"
                   + " and pass the earlier model to after",
               writtenBy));
     }

@@ -47,8 +47,8 @@ final class QueryCall<S> {
   }
 
   /**
-   * Answers from the current rows of a managed state. A query that exhausts its budget starts again
-   * on a worker thread, so a short one pays for no thread switch.
+   * Answers from the current rows of a row state. A query that exhausts its budget starts again on
+   * a worker thread, so a short one pays for no thread switch.
    */
   Future<Buffer> answerFromRows(Worker worker) {
     ReadBudget budget = ReadBudget.ofShortQuery();

@@ -212,7 +212,7 @@ final class Replica<S> {
     managed = null;
   }
 
-  /** Returns the rows of a managed state, otherwise null; may be called on any thread. */
+  /** Returns the rows of a row state, otherwise null; may be called on any thread. */
   ManagedState<S> managed() {
     return managed;
   }

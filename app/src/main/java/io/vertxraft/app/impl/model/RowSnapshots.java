@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Saves and loads the rows and timers of a managed state, on the worker. */
+/** Saves and loads the rows and timers of a row state, on the worker. */
 record RowSnapshots(Worker worker) {
   /** Captures the replica before it returns, in constant time. */
   Future<Void> save(Replica<?> replica, SnapshotWriter writer) {

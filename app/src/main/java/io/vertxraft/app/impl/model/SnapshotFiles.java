@@ -86,7 +86,7 @@ final class SnapshotFiles {
    * The content of {@link #MODEL_FILE}.
    *
    * @param groupVersion the group's application version, which determines the conversions that a
-   *     managed state has been through; 0 for any other state, which has been through none
+   *     row state has been through; 0 for any other state, which has been through none
    * @param state the structure of the state's JSON; null for a state in the model's own format
    * @param containers the kinds of the state's maps and collections
    * @param graph the identities and classes of its values; see {@link Marks}

@@ -8,7 +8,7 @@ import io.vertxraft.impl.rows.RowIndex;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Formats a row of a managed state as a line of JSON. The value is copied without parsing it. */
+/** Formats a row of a row state as a line of JSON. The value is copied without parsing it. */
 public final class RowJson {
   private RowJson() {}
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints the rows of a managed state, without the application's classes. */
+/** Prints the rows of a row state, without the application's classes. */
 @Command(
     name = "rows",
     description = {
@@ -123,7 +123,7 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
     if (found.isEmpty()) {
       throw new IllegalArgumentException(
           format(
-              "the snapshot of group '%s' holds no managed state: only transactional and managed models save rows."
+              "the snapshot of group '%s' holds no row state: only transactional and managed models save rows."
                   + " If the group has converted to it since, take a new snapshot or backup",
               snapshot.groupId()));
     }

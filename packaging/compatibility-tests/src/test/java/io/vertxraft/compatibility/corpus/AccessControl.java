@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Gives users the constant permissions of a role, and copies these to change them. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class AccessControl implements Sample {
   enum Permission {
     READ,

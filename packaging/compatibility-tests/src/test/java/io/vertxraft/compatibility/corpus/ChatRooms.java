@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 
 /** Delivers one message object to the history of a room and to the inbox of each member. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class ChatRooms implements Sample {
   static class Message {
     long id;

@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /** Keeps flags as Vert.x JSON, each merged from common defaults. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class FeatureFlags implements Sample {
   static class State {
     JsonObject defaults =

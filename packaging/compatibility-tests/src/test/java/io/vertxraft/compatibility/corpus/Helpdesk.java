@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.Stack;
 
 /** Keeps tickets in JavaBeans with the older classes of the JDK. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Helpdesk implements Sample {
   static class Entity {
     private long id;

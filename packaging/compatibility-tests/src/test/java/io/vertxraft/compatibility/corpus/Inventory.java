@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps stock per warehouse and article, with a journal of timestamped movements. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Inventory implements Sample {
   record Bin(String warehouse, String sku) {}
 

@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Hands out jobs by priority, and retries failed ones. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class JobQueue implements Sample {
   record Job(long id, int priority, byte[] payload, int attempts) {}
 

@@ -12,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** Ranks the players of each game, and caches the podium as map entries. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Leaderboard implements Sample {
   record Score(String player, long points) {}
 

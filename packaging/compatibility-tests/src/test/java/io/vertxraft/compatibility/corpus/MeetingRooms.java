@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Books rooms in the time zones of their users, and releases them with timers. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class MeetingRooms implements Sample {
   record Booking(
       String owner, ZonedDateTime start, Duration length, List<String> guests, long timer) {}

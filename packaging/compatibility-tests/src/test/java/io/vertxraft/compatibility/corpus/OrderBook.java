@@ -16,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Matches limit orders by price and time. An order is in its level and in an index. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class OrderBook implements Sample {
   enum Side {
     BUY,

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Links each employee to a manager and to the direct reports. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class OrgChart implements Sample {
   static class Employee {
     String name;

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Stores the annotated classes of a REST API as they are. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Payments implements Sample {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
   @JsonSubTypes({

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Limits each client by a token bucket, whose plan is a constant that clients share. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class RateLimiter implements Sample {
   static class Plan {
     static final Plan FREE = new Plan(2, Duration.ofSeconds(3));

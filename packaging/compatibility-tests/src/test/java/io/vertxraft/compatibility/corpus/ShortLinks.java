@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Uses only records, strings and the most common collections. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class ShortLinks implements Sample {
   record Link(String target, long clicks, Set<String> labels) {}
 

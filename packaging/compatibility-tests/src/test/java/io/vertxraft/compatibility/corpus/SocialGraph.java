@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Holds users in each other's hash sets; a user's identity is the name. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class SocialGraph implements Sample {
   static final class User {
     private String name;

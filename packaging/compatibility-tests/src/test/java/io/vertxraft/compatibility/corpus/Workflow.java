@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Moves documents through approval, and keeps each version of the immutable record. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class Workflow implements Sample {
   sealed interface Stage {}
 

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The process of {@link LargeStateTest}: an application that measures its own JVM. */
+@SuppressWarnings("deprecation") // the JSON state
 public final class LargeStateMember {
   record Open(String id, Account account) implements Write<Integer> {}
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The application API accepts the argument order of the low-level API. */
+@SuppressWarnings("deprecation") // the JSON state
 class ChoosingGuideTest {
   record Increment() implements Write<Long> {}
 

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * Compares small JSON writes through {@link RaftApp} with byte commands in a session. Each side is
  * a group of three in this process, with LevelDB, fsync and loopback, and is called at its leader.
  */
+@SuppressWarnings("deprecation") // the JSON state
 public final class AppBenchmark {
   private static final int IN_FLIGHT = 512;
   private static final int ACCOUNTS = 1_000;

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** The same sorted accounts in each kind of state. */
+@SuppressWarnings("deprecation") // the JSON state
 enum Bank {
   JSON {
     @Override

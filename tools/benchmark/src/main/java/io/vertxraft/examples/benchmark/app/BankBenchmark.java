@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Compares a managed state with a JSON state. Each measurement is a group of one member with
- * LevelDB and fsync, in a JVM of its own, so that heaps and compiled code are not shared.
+ * Compares a row state with a JSON state. Each measurement is a group of one member with LevelDB
+ * and fsync, in a JVM of its own, so that heaps and compiled code are not shared.
  */
 public final class BankBenchmark {
   private static final List<String> JVM = List.of("-Xmx3g", "-Dvertx.disableDnsResolver=true");

@@ -176,7 +176,7 @@ final class Deployment {
     return "the witnesses " + group.witnesses() + " are added";
   }
 
-  /** Checks timers and events, and describes them; empty if the deployment has no managed state. */
+  /** Checks timers and events, and describes them; empty if the deployment has no row state. */
   Optional<String> audit() throws InterruptedException {
     return model != null ? Optional.of(AppAudit.check(group, model)) : Optional.empty();
   }

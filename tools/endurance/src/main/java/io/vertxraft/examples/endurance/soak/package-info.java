@@ -3,10 +3,10 @@
  * resources must level off.
  *
  * <p>Each deployment starts on the earlier release, and is upgraded and finalized. Both {@code
- * RaftApp}s then convert to a managed state, one goes on to a transactional model, and the voters
- * gain two witnesses. Then they take turns with {@code kill}, {@code pause}, {@code full-disk},
- * {@code lost-disk}, an older volume under {@code STRICT}, a partition in one or both directions, a
- * move of a replica or the leadership, the replacement of a lost host, a quorum that needs both
+ * RaftApp}s then convert to a row state, one goes on to a transactional model, and the voters gain
+ * two witnesses. Then they take turns with {@code kill}, {@code pause}, {@code full-disk}, {@code
+ * lost-disk}, an older volume under {@code STRICT}, a partition in one or both directions, a move
+ * of a replica or the leadership, the replacement of a lost host, a quorum that needs both
  * witnesses, and a backup that is restored as a new group. The checks follow each event, with a
  * limit of 60 election timeouts, and also cover timers and events.
  *

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A store in a {@link RaftApp}. Each write also emits an event and replaces its key's timer. */
+@SuppressWarnings("deprecation") // the JSON state
 final class AppStore implements Store {
   /** How long after a key's last write its timer fires. */
   static final Duration IDLE = Duration.ofSeconds(10);

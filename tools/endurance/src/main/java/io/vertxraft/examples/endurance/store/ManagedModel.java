@@ -15,8 +15,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * The successors of {@link AppStore#MODEL}, with a managed state. Earlier releases lack that API,
- * so they must not initialize this class.
+ * The successors of {@link AppStore#MODEL}, with a row state. Earlier releases lack that API, so
+ * they must not initialize this class.
  */
 final class ManagedModel {
   static final RaftModel<State> MODEL =

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * then commands, until it has done enough to let other tasks run. Its results are read on the
  * node's context afterwards.
  */
-final class Slice {
+final class Batch {
   static final int CALLS_MAX = 256;
   private static final int BYTES_MAX = 1024 * 1024;
 
@@ -36,7 +36,7 @@ final class Slice {
   private long bytes;
   private boolean isOverdue;
 
-  Slice(
+  Batch(
       Moment at,
       CommandEncoder encoder,
       List<Envelope> commands,
