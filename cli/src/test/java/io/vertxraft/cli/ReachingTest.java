@@ -91,7 +91,7 @@ class ReachingTest extends LiveStory {
   void a_proxy_that_closes_the_connection_is_no_fault_of_the_certificates() throws IOException {
     try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String host = "127.0.0.1:" + proxy.getLocalPort();
-      proxy.setSoTimeout((int) Await.TIMEOUT_MS);
+      proxy.setSoTimeout(Await.TIMEOUT_MS);
       CompletableFuture<Integer> exitCode =
           CompletableFuture.supplyAsync(() -> raftctl("status", "--url", "https://" + host));
 
