@@ -31,7 +31,7 @@ public final class StateCapture implements Iterator<Map.Entry<byte[], byte[]>> {
                       ? state.types().keyParts(name)
                       : state.container(position).keyParts();
               containers.add(new RowIndex.Container(name, table.rows().size(), keyParts));
-              rest.add(table.rows().entrySet().iterator());
+              rest.add(table.rows().iterator());
             });
     containers.add(new RowIndex.Container(RowIndex.TIMERS, timers, List.of()));
     rest.add(timerRows);
