@@ -1,5 +1,9 @@
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.HttpException;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.app.HttpFailures;
 import io.vertxraft.app.Query;
@@ -7,41 +11,55 @@ import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.WriteContext;
 
 public class Bank {
+  record Accounts(StateMap<String, Long> balances) {} // the replicated state
+
   record Deposit(String account, long amount) implements Write<Long> {}
 
   record Balance(String account) implements Query<Long> {}
 
-  record Accounts(StateMap<String, Long> balances) {}
-
-  static final RaftModel<Accounts> BANK =
+  static final RaftModel<Accounts> MODEL =
       RaftModel.transactional(Accounts.class)
-          .write(
-              "deposit",
-              Deposit.class,
-              (s, d, ctx) -> s.balances().merge(d.account(), d.amount(), Long::sum))
-          .query("balance", Balance.class, (s, q) -> s.balances().getOrDefault(q.account(), 0L));
+          .write("deposit", Deposit.class, Bank::deposit)
+          .query("balance", Balance.class, Bank::balance);
+
+  static long deposit(Accounts accounts, Deposit deposit, WriteContext context) {
+    if (deposit.amount() <= 0) {
+      throw new CommandRefusedException("NOT_POSITIVE", "the amount must be positive");
+    }
+    return accounts.balances().merge(deposit.account(), deposit.amount(), Math::addExact);
+  }
+
+  static long balance(Accounts accounts, Balance query) {
+    return accounts.balances().getOrDefault(query.account(), 0L);
+  }
 
   public static void main(String[] args) {
-    var vertx = Vertx.vertx();
-    var bank = new RaftApp<>(BANK); // reads the RAFT_ environment variables
-    var http = Router.router(vertx);
-    http.post("/:id/:n")
-        .respond(r -> bank.apply(new Deposit(r.pathParam("id"), Long.parseLong(r.pathParam("n")))));
-    http.get("/:id").respond(r -> bank.read(new Balance(r.pathParam("id"))));
-    http.route()
-        .failureHandler(HttpFailures::respond)
-        .failureHandler(r -> r.response().setStatusCode(400).end());
-    var server = vertx.createHttpServer().requestHandler(http);
-    GracefulStop.install(vertx, server); // finishes requests on SIGTERM
+    int port = Integer.parseInt(args[0]);
+    Vertx vertx = Vertx.vertx();
+    RaftApp<Accounts> bank = new RaftApp<>(MODEL); // reads the RAFT_ environment variables
+
+    Router router = Router.router(vertx);
+    router.get("/accounts/:id").respond(http -> bank.read(new Balance(http.pathParam("id"))));
+    router.post("/accounts/:id/:amount").respond(http -> bank.apply(parseDeposit(http)));
+    router.route().failureHandler(HttpFailures::respond);
+
+    HttpServer server = vertx.createHttpServer().requestHandler(router);
+    GracefulStop.install(vertx, server); // finishes open requests on SIGTERM
     vertx
         .deployVerticle(bank)
-        .compose(id -> server.listen(Integer.parseInt(args[0]), "127.0.0.1"))
-        .onFailure(
-            e -> {
-              e.printStackTrace();
-              System.exit(1);
-            });
+        .compose(deployed -> server.listen(port, "127.0.0.1"))
+        .onFailure(Throwable::printStackTrace)
+        .onFailure(failure -> System.exit(1));
+  }
+
+  static Deposit parseDeposit(RoutingContext http) {
+    try {
+      return new Deposit(http.pathParam("id"), Long.parseLong(http.pathParam("amount")));
+    } catch (NumberFormatException notANumber) {
+      throw new HttpException(400, notANumber);
+    }
   }
 }

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a newcomer does: clones the repository, installs the library as the README says, copies an
- * example out of the tree, builds it there, and runs it.
+ * What a newcomer does: clones the repository, installs the library and starts the demo as the
+ * README says, copies an example out of the tree, builds it there, and runs it.
  */
 @Tag("long")
 @Tag("extended")
@@ -52,6 +52,9 @@ class CopiedExampleTest {
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links and SIGTERM")
   void theExamplesBuildAndRunAgainstTheInstalledLibrary() throws Exception {
     InstalledLibrary library = new InstalledLibrary(directory);
+
+    String demo = found("(?m)^(\\S+) +# .*the demo", Files.readString(root().resolve("README.md")));
+    assertThat(library.script(demo, "--seconds", "2")).contains("lost 0");
 
     Path bank = copy(root().resolve("examples/bank"), directory.resolve("bank"));
     library.maven(bank, "-q", "package");
@@ -91,7 +94,7 @@ class CopiedExampleTest {
                     "RAFT_DATA", "data"))
             .directory(bank)
             .start(bank.resolve("n1.log"))) {
-      assertThat(answer(member, port + "/ada/5", "")).isEqualTo(5);
+      assertThat(answer(member, port + "/accounts/ada/5", "")).isEqualTo(5);
     }
   }
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,10 +21,11 @@ final class InstalledLibrary {
   private static final Set<String> NOT_COPIED = Set.of("target", ".git", "data", "node_modules");
 
   private final Path repository;
+  private final Path tree;
 
   InstalledLibrary(Path directory) throws Exception {
     repository = repositoryOfItsOwn(directory);
-    Path tree = checkOut(directory.resolve("tree"));
+    tree = checkOut(directory.resolve("tree"));
     String install = found("`mvn ([^`]*install)`", Files.readString(root().resolve("README.md")));
     maven(tree, install.split(" ", -1));
     assertThat(repository.resolve("io/vertxraft/vertx-raft-bom")).exists();
@@ -41,6 +43,15 @@ final class InstalledLibrary {
         .arguments("-DargLine=" + String.join(" ", Launcher.LIGHT_JVM))
         .arguments(arguments)
         .directory(project)
+        .runChecked();
+  }
+
+  /** Runs a script of the clone, whose Maven uses the private repository. Returns its output. */
+  String script(String path, String... arguments) throws Exception {
+    return Launcher.of(tree.resolve(path).toString())
+        .arguments(arguments)
+        .environment(Map.of("MAVEN_OPTS", "-Dmaven.repo.local=" + repository))
+        .directory(tree)
         .runChecked();
   }
 
