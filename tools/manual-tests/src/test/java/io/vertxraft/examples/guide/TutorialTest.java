@@ -133,6 +133,7 @@ class TutorialTest {
     assertThat(call("POST", "n1", "/leases/printer/ada/3600")).isEqualTo("acquired");
     assertThat(call("POST", "n2", "/leases/printer/bob/3600"))
         .isEqualTo("{\"error\":\"HELD\",\"message\":\"held by ada\"}");
+    assertThat(call("GET", "n3", "/owners/ada")).isEqualTo("[\"printer\"]");
     awaitAnswer("GET", "n3", "/leader", "n");
 
     assertThat(call("POST", "n1", "/leases/door/bob/1")).isEqualTo("acquired");
