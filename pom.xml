@@ -431,7 +431,7 @@
             <groups>
               <group>
                 <title>Application API</title>
-                <packages>io.vertxraft.app*</packages>
+                <packages>io.vertxraft.app*:io.vertxraft.spring</packages>
               </group>
               <group>
                 <title>Coordination and clustering</title>

@@ -1,7 +1,7 @@
 import { useData } from 'vitepress';
 import DefaultTheme from 'vitepress/theme';
 import { h, onMounted, ref, watchEffect } from 'vue';
-import './tables.css';
+import './layout.css';
 
 let diagrams = 0;
 
@@ -15,7 +15,7 @@ const MermaidDiagram = {
       watchEffect(async () => {
         const theme = isDark.value ? 'dark' : 'neutral';
         const { default: mermaid } = await import('mermaid');
-        mermaid.initialize({ startOnLoad: false, theme });
+        mermaid.initialize({ startOnLoad: false, theme, flowchart: { wrappingWidth: 400 } });
         svg.value = (await mermaid.render(`diagram-${diagrams++}`, props.source)).svg;
       }),
     );
