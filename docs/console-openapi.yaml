@@ -282,6 +282,28 @@ paths:
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Table'}}}}
         default: {$ref: '#/components/responses/Error'}
+  /rows/{operation}:
+    post:
+      summary: Reads or corrects rows, or runs a call of the application
+      description: |
+        Needs the role admin and the headers of an action; 404 without console.rows. Keys, values and calls are strings
+        that contain their JSON, so that no number is rounded.
+
+        | Operation | Fields |
+        |---|---|
+        | `read` | none, to list the containers; or `container`, optionally with `key` or `prefix`, `reverse`, `after` and `limit` (100, at most 1,000) |
+        | `put` | `container`, `key`, `value`, and `expected` unless the row is new |
+        | `remove` | `container`, `key`, `expected` |
+        | `call` | `tag`, optionally `json` |
+
+        A failure has the status of HttpFailures, or 409 with the code ROW_CHANGED if the row is not the expected one.
+      parameters:
+        - {name: operation, in: path, required: true, schema: {type: string, enum: [read, put, remove, call]}}
+        - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
+      requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Rows'}}}}
+        default: {$ref: '#/components/responses/Error'}
   /actions/{name}:
     post:
       summary: Runs an action
@@ -458,6 +480,8 @@ components:
       properties:
         error: {type: string, description: The cause and the remedy.}
         parameter: {type: string, description: 'With 400, the invalid parameter.'}
+        code: {type: string, description: 'For rows, the error code or the kind of the refusal.'}
+        outcome: {type: string, enum: [REFUSED, UNKNOWN], description: 'For rows; with UNKNOWN, a change may have taken effect.'}
         firstIndex: {type: integer, format: int64, description: 'With 410, the first entry that is not compacted.'}
         consoles:
           type: object
@@ -1191,6 +1215,24 @@ components:
                     bytes: {type: integer, format: int64}
                     payload: {description: Only with showPayloads.}
                     payloadError: {type: string, description: The decoder's failure.}
+    Rows:
+      description: The fields depend on the operation.
+      type: object
+      properties:
+        revision: {type: integer, format: int64, description: The revision at which the rows were read.}
+        containers:
+          type: array
+          items: {type: object, description: 'name, rows, bytes, the form of its key, and for an index indexOf.'}
+        calls: {type: array, items: {type: object, description: 'tag, and kind: query or write.'}}
+        transactional: {type: boolean, description: Whether rows can be changed.}
+        container: {type: string, description: 'The container of the rows, also for an index.'}
+        total: {type: integer, format: int64, description: The rows on all pages.}
+        rows: {type: array, items: {type: object, description: 'key and value. A page ends at about 256 KiB.'}}
+        next: {type: [string, 'null'], description: The value of after for the next page.}
+        outcome: {type: string, enum: [DONE]}
+        key: {type: [string, 'null']}
+        value: {type: [string, 'null'], description: The value as it is now stored.}
+        reply: {type: string}
     Tables:
       type: object
       properties:

@@ -29,6 +29,7 @@ public class AppConsoleOptions {
   private int connectionsMax = HttpOptions.DEFAULT_CONNECTIONS_MAX;
   private long idleTimeoutMs = HttpOptions.DEFAULT_IDLE_TIMEOUT_MS;
   private boolean actions;
+  private boolean rows;
   private boolean showPayloads;
   private RaftConsoleOptions page = new RaftConsoleOptions();
 
@@ -62,6 +63,7 @@ public class AppConsoleOptions {
     connectionsMax = values.connectionsMax();
     idleTimeoutMs = values.idleTimeoutMs();
     actions = values.actions();
+    rows = values.rows();
     showPayloads = values.showPayloads();
     page = values.page();
   }
@@ -80,6 +82,7 @@ public class AppConsoleOptions {
         connectionsMax,
         idleTimeoutMs,
         actions,
+        rows,
         showPayloads,
         page);
   }
@@ -100,6 +103,7 @@ public class AppConsoleOptions {
             .put("connectionsMax", connectionsMax)
             .put("idleTimeoutMs", idleTimeoutMs)
             .put("actions", actions)
+            .put("rows", rows)
             .put("showPayloads", showPayloads)
             .put("page", page.toJson());
     json.getMap().values().removeIf(Objects::isNull);
@@ -258,6 +262,20 @@ public class AppConsoleOptions {
   /** Sets {@link #isActions()}. */
   public AppConsoleOptions setActions(boolean actions) {
     this.actions = actions;
+    return this;
+  }
+
+  /**
+   * Returns whether admins may read and correct rows, and run queries and writes. Beyond loopback
+   * it needs {@link #getCredentials() credentials}.
+   */
+  public boolean isRows() {
+    return rows;
+  }
+
+  /** Sets {@link #isRows()}. */
+  public AppConsoleOptions setRows(boolean rows) {
+    this.rows = rows;
     return this;
   }
 

@@ -17,6 +17,7 @@ import io.vertxraft.cli.impl.cluster.ReadOnlyCommand;
 import io.vertxraft.cli.impl.cluster.ReplicasCommand;
 import io.vertxraft.cli.impl.cluster.SafeToStopCommand;
 import io.vertxraft.cli.impl.cluster.SettingsCommand;
+import io.vertxraft.cli.impl.cluster.StateRowsCommand;
 import io.vertxraft.cli.impl.cluster.StatusCommand;
 import io.vertxraft.cli.impl.cluster.TableCommand;
 import io.vertxraft.cli.impl.cluster.TransferCommand;
@@ -41,6 +42,7 @@ final class Commands {
           "groups",
           "nodes",
           "table",
+          "rows",
           "coordination",
           "log",
           "what-if",
@@ -79,6 +81,7 @@ final class Commands {
       case "groups" -> GroupsCommand.class;
       case "nodes" -> NodesCommand.class;
       case "table" -> TableCommand.class;
+      case "rows" -> StateRowsCommand.class;
       case "coordination" -> CoordinationCommand.class;
       case "log" -> EntriesCommand.class;
       case "what-if" -> WhatIfCommand.class;

@@ -164,6 +164,8 @@ public final class RaftCtl implements Runnable {
     for (String name : names) {
       raftctl.addSubcommand(name, Commands.type(name));
     }
+    // A key may begin with @, and that command reads JSON from @FILE itself.
+    raftctl.setExpandAtFiles(!names.equals(List.of("rows")));
     raftctl.registerConverter(Path.class, RaftCtl::path);
     explainFailures(raftctl, message -> "");
     return raftctl;

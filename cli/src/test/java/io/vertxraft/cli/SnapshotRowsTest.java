@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.cli.impl.output.RowJson;
 import io.vertxraft.cli.impl.output.StandardStreams;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.impl.rows.KeyBytes;
 import io.vertxraft.impl.rows.RowFiles;
 import io.vertxraft.impl.rows.RowIndex;
+import io.vertxraft.impl.rows.RowJson;
 import io.vertxraft.leveldb.ClusterArchive;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -73,7 +73,7 @@ class SnapshotRowsTest {
   }
 
   private static Buffer index(RowIndex.Container... containers) {
-    return new RowIndex(List.of(containers), Map.of()).toBuffer();
+    return new RowIndex(List.of(containers), Map.of(".balances[key]", "String")).toBuffer();
   }
 
   /** Saves the files in the order of a model: the rows, and then their index unless it is null. */
@@ -148,6 +148,26 @@ class SnapshotRowsTest {
     assertThat(run(new ScriptedStreams(), "snapshot", "export", member(), file, "--group", group))
         .isZero();
     return file;
+  }
+
+  @Test
+  void filtersSelectAndPageInBothDirections() {
+    publishShop();
+    String balances = "--container=balances";
+
+    assertPrints(SHOP.subList(1, 2), member(), balances, "--row", "bob");
+    assertPrints(List.of(), member(), balances, "--row", "bo");
+    assertPrints(SHOP.subList(0, 1), member(), balances, "--prefix", "al");
+    assertPrints(List.of(SHOP.get(1), SHOP.get(0)), member(), balances, "--reverse");
+    for (int first = 0; first < 2; first++) {
+      String order = "--reverse=" + (first == 1);
+      rows(member(), balances, order, "--limit=1");
+      assertThat(lines).containsExactly(SHOP.get(first));
+      String after = err.strip().replaceFirst(".* ", "");
+      assertPrints(List.of(SHOP.get(1 - first)), member(), balances, order, "--after", after);
+    }
+    assertFails(2, "add --container", member(), "--row", "bob");
+    assertFails(2, "omit the key", member(), "--container=settings", "--row", "bob");
   }
 
   @Test

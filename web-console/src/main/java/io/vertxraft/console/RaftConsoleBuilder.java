@@ -12,6 +12,7 @@ import io.vertxraft.console.impl.http.ConsoleImpl;
 import io.vertxraft.console.impl.http.ConsoleSecurity;
 import io.vertxraft.console.impl.http.ConsoleSetup;
 import io.vertxraft.console.impl.http.GroupsConsole;
+import io.vertxraft.console.impl.http.RowService;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,6 +40,7 @@ public final class RaftConsoleBuilder {
   private Path auditFile;
   private Supplier<List<String>> warnings = List::of;
   private boolean backups;
+  private RowService rows;
 
   private RaftConsoleBuilder(Function<ConsoleSetup, RaftConsole> factory) {
     this.factory = factory;
@@ -111,6 +113,12 @@ public final class RaftConsoleBuilder {
    */
   public RaftConsoleBuilder enableBackups() {
     this.backups = true;
+    return this;
+  }
+
+  /** Internal, and may change: applications set {@code console.rows} of a {@code RaftApp}. */
+  public RaftConsoleBuilder enableRows(RowService service) {
+    this.rows = Objects.requireNonNull(service, "service");
     return this;
   }
 
@@ -224,6 +232,7 @@ public final class RaftConsoleBuilder {
             List.copyOf(actions),
             backups && authorizer != null,
             decoder,
+            rows,
             Map.copyOf(settings),
             List.copyOf(tables.values()),
             new ConsoleSecurity(access, auditFile, warnings),

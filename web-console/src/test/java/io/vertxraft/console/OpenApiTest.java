@@ -25,6 +25,7 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.StateMachine;
+import io.vertxraft.console.impl.http.RowService;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.context.PausingClock;
@@ -152,8 +153,35 @@ class OpenApiTest {
         .options(ConsoleServer.quick().setRecordAlways(true))
         .enableActions((request, action) -> Future.succeededFuture("ana"))
         .enableBackups()
+        .enableRows(new SampleRows())
         .showPayloads(Buffer::toJsonObject)
         .table("Locks", new LocksTable().with("a", "ann"));
+  }
+
+  /** Answers with every field; the module app tests the content. */
+  private static final class SampleRows implements RowService {
+    private static Future<Result> result(int status, String json) {
+      return Future.succeededFuture(
+          new Result(status, new JsonObject(json.replace('\'', '"')), null));
+    }
+
+    @Override
+    public Future<Result> read(RaftNode node, JsonObject request) {
+      return result(
+          200,
+          "{'revision': 1, 'containers': [{}], 'calls': [{}], 'transactional': true,"
+              + " 'container': 'users', 'total': 2, 'rows': [{}], 'next': '00'}");
+    }
+
+    @Override
+    public Future<Result> correct(RaftNode node, JsonObject request) {
+      return result(409, "{'error': 'changed', 'code': 'ROW_CHANGED', 'outcome': 'REFUSED'}");
+    }
+
+    @Override
+    public Future<Result> call(RaftNode node, JsonObject request) {
+      return result(200, "{'outcome': 'DONE', 'key': '1', 'value': '1', 'reply': '1'}");
+    }
   }
 
   /** n2 has replaced n3 as the leader, and adds n3 as a voter. */
@@ -167,7 +195,8 @@ class OpenApiTest {
             .setChanging(true));
     leader.getFollowers().get(0).setIncarnation("1f");
     leader.setAttributes(Map.of(RaftStatus.WARNING, "no TLS"));
-    leader.setContainers(JsonArray.of(JsonObject.of("name", "orders", "rows", 2, "bytes", 160)));
+    leader.setContainers(
+        JsonArray.of(JsonObject.of("name", "byDay", "rows", 2, "bytes", 160, "indexOf", "orders")));
     leader.getProcess().setHeapMaxBytes(1_000).setHeapUsedBytes(980).setHeapLiveBytes(950);
     ScriptedNode node = new ScriptedNode("n1");
     node.says(Reports.follower("n1", "n2", 7)).says(leader).says(Reports.follower("n3", "n2", 7));
@@ -238,6 +267,9 @@ class OpenApiTest {
     HttpRequest.Builder slow = action("actions/snapshot", "{}");
     get("runs/" + send(slow.header("Prefer", "respond-async, wait=0")).getString("runId"));
     post("backup", "{}");
+    post("rows/read", "{}");
+    post("rows/put", "{'container': 'users', 'value': '1'}");
+    post("rows/call", "{}");
     get("audit");
   }
 

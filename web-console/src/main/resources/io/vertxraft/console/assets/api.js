@@ -9,6 +9,8 @@ export class Refused extends Error {
     super(body?.error ?? `the member responded with HTTP ${status}`);
     this.status = status;
     this.body = body ?? {};
+    /** Whether a request that changes something may have taken effect. */
+    this.isUnknown = this.body.outcome !== 'REFUSED' && (status < 400 || status >= 500);
   }
 }
 
@@ -45,6 +47,12 @@ export async function get(path, parameters = {}) {
   return read(await request(`api/v1/${path}${text ? `?${text}` : ''}`, { headers: { Accept: 'application/json' } }));
 }
 
+/** Posts JSON to `api/v1/` + path, and returns the response. */
+export async function post(path, body, headers = {}) {
+  return read(await request(`api/v1/${path}`, {
+    method: 'POST', headers: { 'Content-Type': 'application/json', 'X-Raft-Console': '1', ...headers }, body: JSON.stringify(body) }));
+}
+
 /**
  * Awaits a response, and calls `onSilence` with a message if it is overdue. A request to a paused or partitioned member
  * does not fail. It is not aborted, because a slow member's response is still of use.
@@ -62,14 +70,9 @@ function pause(ms) {
 
 /** Runs an action or its dry run. Refused and failed outcomes are returned, not thrown. */
 export async function act(name, parameters, isDryRun) {
-  const response = await request(
-    `api/v1/actions/${encodeURIComponent(name)}${isDryRun ? '?dryRun=true' : ''}`, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json', 'X-Raft-Console': '1', Prefer: 'respond-async, wait=1' },
-      body: JSON.stringify(parameters),
-    });
   try {
-    let answer = await read(response);
+    let answer = await post(
+      `actions/${encodeURIComponent(name)}${isDryRun ? '?dryRun=true' : ''}`, parameters, { Prefer: 'respond-async, wait=1' });
     while (answer.outcome === 'RUNNING') {
       await pause(POLL_MS);
       answer = await get(`runs/${answer.runId}`);

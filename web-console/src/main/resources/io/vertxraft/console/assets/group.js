@@ -23,6 +23,7 @@ import { Overview } from './overview.js';
 import { Recording } from './recording.js';
 import { Replication } from './replication.js';
 import { replaceRoute, route } from './route.js';
+import { Rows } from './rows.js';
 import { Runbook } from './runbook.js';
 import { seriesOfFrames } from './series.js';
 import { delegate, files } from './shell.js';
@@ -72,6 +73,7 @@ export class GroupPage {
     this.views = {
       overview: new Overview(this), metrics: new Metrics(this), replication: new Replication(), incidents: this.outages,
       events: new EventLog(this), log: new LogView(this), admin: new Admin(this), runbook: new Runbook(), tables: new AppTables(this),
+      rows: new Rows(this),
     };
     this.keys = new Keys(this.shortcuts());
     delegate(this.handlers());
@@ -99,6 +101,7 @@ export class GroupPage {
   handlers() {
     const { travel, views, menu } = this;
     return {
+      ...views.rows.handlers(),
       skip: () => byId('main').focus(),
       live: () => travel.live(),
       back: () => travel.step(-1),

@@ -13,6 +13,7 @@ export function tabsOf({ endpoints, tables }) {
   return [
     ...['Overview', 'Metrics', 'Replication', 'Incidents', 'Events'].map(tab),
     ...endpoints.includes('log') ? [tab('Log')] : [],
+    ...endpoints.includes('rows') ? [tab('Rows')] : [],
     ...appTabs(tables),
     tab('Admin'),
   ];

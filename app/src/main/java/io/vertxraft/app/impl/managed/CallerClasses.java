@@ -48,6 +48,11 @@ public final class CallerClasses {
     return name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
   }
 
+  /** Returns whether the decoder has ignored any property. */
+  public boolean hasFurther() {
+    return !withFurther.isEmpty();
+  }
+
   /** Returns whether the caller lacks any component. */
   public boolean lacksAny() {
     return !missing.isEmpty();

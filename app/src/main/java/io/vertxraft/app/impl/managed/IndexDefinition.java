@@ -119,7 +119,12 @@ record IndexDefinition(
   }
 
   private void add(Object part, KeyBytes out) {
-    out.add(part instanceof String text ? shorten(ignoresCase ? fold(text) : text) : part);
+    out.add(part instanceof String text ? normalize(text) : part);
+  }
+
+  /** Returns the text that stands for another in a term. */
+  String normalize(String text) {
+    return shorten(ignoresCase ? fold(text) : text);
   }
 
   /** Maps each character like {@link String#equalsIgnoreCase}, which uses no locale. */
@@ -139,9 +144,13 @@ record IndexDefinition(
     // A charset would replace unpaired surrogates.
     ByteBuffer units = ByteBuffer.allocate(Character.BYTES * text.length());
     units.asCharBuffer().put(text);
+    byte[] hash = sha256(units.array());
+    return text.substring(0, textCharsMax) + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+  }
+
+  static byte[] sha256(byte[] bytes) {
     try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(units.array());
-      return text.substring(0, textCharsMax) + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+      return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException e) {
       throw new LinkageError(e.getMessage(), e);
     }

@@ -307,7 +307,7 @@ public final class ManagedState<S> implements RowChanges {
     return sizes;
   }
 
-  private List<IndexTree> indexes() {
+  List<IndexTree> indexes() {
     return Arrays.stream(tables).flatMap(table -> table.indexes().trees().stream()).toList();
   }
 
@@ -335,6 +335,12 @@ public final class ManagedState<S> implements RowChanges {
     }
     all.putAll(unknown);
     return all;
+  }
+
+  /** Returns the names of the parts of a container's keys, also of one that the classes lack. */
+  List<String> keyParts(String name) {
+    int position = schema.positionOf(name);
+    return position < 0 ? types.keyParts(name) : container(position).keyParts();
   }
 
   Table table(String name) {

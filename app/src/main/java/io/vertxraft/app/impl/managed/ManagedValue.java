@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 
 /** The only row of a container without keys. */
 final class ManagedValue<V> implements StateValue<V> {
-  private final ManagedMap<Object, V> map;
+  final ManagedMap<Object, V> map;
 
   ManagedValue(ManagedMap<Object, V> map) {
     this.map = map;

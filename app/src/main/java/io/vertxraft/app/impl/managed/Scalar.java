@@ -1,5 +1,7 @@
 package io.vertxraft.app.impl.managed;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.io.NumberInput;
 import com.fasterxml.jackson.core.io.NumberOutput;
@@ -54,11 +56,12 @@ record Scalar(
   static final String CODEC = "codec";
 
   private static final Map<Class<?>, Scalar> KNOWN = new HashMap<>();
+  private static final Map<String, Boolean> BOOLEANS = Map.of("true", true, "false", false);
   private static final Scalar CONSTANT =
       new Scalar("constant", true, null, null, null, null, Map.of());
 
   static {
-    bare(Boolean.class, Boolean::valueOf);
+    bare(Boolean.class, text -> requireNonNull(BOOLEANS.get(text)));
     bare(Byte.class, Byte::valueOf);
     bare(Short.class, Short::valueOf);
     bare(Integer.class, Integer::valueOf);

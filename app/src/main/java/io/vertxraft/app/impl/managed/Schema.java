@@ -249,6 +249,18 @@ public final class Schema<S> {
     return containers.stream().map(indexes::emptyTable).toArray(Table[]::new);
   }
 
+  /** Returns the rows of a record that {@link #create} has returned. */
+  public ManagedState<?> rowsOf(S state) {
+    for (int i = 0; i < components.size(); i++) {
+      Object view = components.get(state, i);
+      if ((view instanceof ManagedValue<?> value ? value.map : view)
+          instanceof ManagedRange<?, ?> range) {
+        return range.rows.state();
+      }
+    }
+    return new ManagedState<>(this);
+  }
+
   /** Creates the application's record from the rows at each position. */
   S create(IntFunction<Rows> rowsAt) {
     Object[] views = new Object[components.size()];

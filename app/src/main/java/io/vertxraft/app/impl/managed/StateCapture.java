@@ -25,11 +25,7 @@ public final class StateCapture implements Iterator<Map.Entry<byte[], byte[]>> {
     new TreeMap<>(state.byName())
         .forEach(
             (name, table) -> {
-              int position = state.schema().positionOf(name);
-              List<String> keyParts =
-                  position < 0
-                      ? state.types().keyParts(name)
-                      : state.container(position).keyParts();
+              List<String> keyParts = state.keyParts(name);
               containers.add(new RowIndex.Container(name, table.rows().size(), keyParts));
               rest.add(table.rows().iterator());
             });

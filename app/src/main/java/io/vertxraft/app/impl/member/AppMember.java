@@ -3,10 +3,12 @@ package io.vertxraft.app.impl.member;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.micrometer.backends.BackendRegistries;
 import io.vertxraft.Member;
+import io.vertxraft.RaftClient;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
@@ -61,9 +63,10 @@ public final class AppMember {
 
   private final Vertx vertx;
   private final Context context;
-  private final Model<?> model;
   private final Subscriptions subscriptions = new Subscriptions();
 
+  private final Promise<Void> started = Promise.promise();
+  private Model<?> model;
   private RaftAppOptions options;
   private MemberAssembly member;
   private ModelClient client;
@@ -138,12 +141,16 @@ public final class AppMember {
             serving -> {
               hostClient = host().client(options.getClient());
               closeFirst(() -> subscriptions.closeAfterWrites(hostClient::close));
+              started.complete();
               return publishMetrics(() -> RaftMetrics.bind(vertx, host(), options.getMetrics()));
             });
   }
 
   private void configure(RaftAppOptions given) {
     options = given;
+    if (given.getConsole() != null && given.getConsole().isRows()) {
+      model = model.withOperatorCalls();
+    }
     member = new MemberAssembly(context, given.getRaft());
   }
 
@@ -167,6 +174,7 @@ public final class AppMember {
             serving -> {
               client = new ModelClient(vertx, model, node().client(options.getClient()));
               closeFirst(client::close);
+              started.complete();
               return publishMetrics(() -> RaftMetrics.bind(vertx, node(), options.getMetrics()));
             });
   }
@@ -180,16 +188,36 @@ public final class AppMember {
             member,
             PortOptions.of(options.getConsole().toJson()),
             MemberKind.APPLICATION,
-            this::showPayloads)
+            this::extendConsole)
         .serve(context, start, backend)
         .andThen(url -> consoleUrl = url.result())
         .mapEmpty();
   }
 
-  private void showPayloads(RaftConsoleBuilder console) {
+  private void extendConsole(RaftConsoleBuilder console) {
     if (options.getConsole().isShowPayloads()) {
       console.showPayloads(Payloads::describe);
     }
+    if (options.getConsole().isRows()) {
+      console.enableRows(new ConsoleRows(model, this::clientOf));
+    }
+  }
+
+  /** The console listens shortly before the client exists. */
+  private Future<AppClient> clientOf(RaftNode replica) {
+    return started
+        .future()
+        .compose(now -> replica.status())
+        .map(
+            status -> {
+              if (hostClient == null) {
+                return client;
+              }
+              String id = status.getGroupId();
+              RaftClient group = hostClient.group(id);
+              return new ModelClient(
+                  vertx, model, group, group, group::close, subscriptions.of(id));
+            });
   }
 
   /** Finishes the calls in flight and ends the sessions. Without a quorum they expire instead. */

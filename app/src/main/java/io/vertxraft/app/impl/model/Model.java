@@ -298,6 +298,11 @@ public final class Model<S> implements RaftModel<S> {
         });
   }
 
+  /** Returns this complete model with the {@link OperatorCalls}. */
+  public Model<S> withOperatorCalls() {
+    return with(copy -> OperatorCalls.of(this).forEach(copy::index));
+  }
+
   private void put(Registered<S> registered) {
     index(registered);
     last = registered;

@@ -35,7 +35,7 @@ class ConsoleExposureTest {
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.0.0.2", "::1", "localhost"})
   void loopbackNeedsNoCredentials(String host) {
-    assertThat(warnings(on(host).setActions(true))).isEmpty();
+    assertThat(warnings(on(host).setActions(true).setRows(true))).isEmpty();
   }
 
   @ParameterizedTest
@@ -45,6 +45,8 @@ class ConsoleExposureTest {
         .contains("read the console", "Set console.credentials and console.tlsCert.");
     assertThatThrownBy(() -> warnings(on(host).setActions(true)))
         .hasMessageContainingAll("remove members", "console.actions=false");
+    assertThatThrownBy(() -> warnings(on(host).setRows(true)))
+        .hasMessageContainingAll("console.rows", "Set console.credentials");
     assertThat(warnings(on(host).setActions(true).setCredentials("file")).toString())
         .contains("has no TLS", "Set console.tlsCert and console.tlsKey.");
   }

@@ -225,6 +225,29 @@ public final class ConsoleClient {
     throw mayHaveRun ? failure.outcomeUnknown(request.action()) : failure;
   }
 
+  /** Sends a request for rows. One that may change them is not repeated once it was sent. */
+  public JsonObject rows(String operation, JsonObject body, boolean mayChange) {
+    String route = "rows/" + operation;
+    Request request =
+        new Request(route, Map.of(), Map.of(), RequestBody.of(body), mayChange ? route : null);
+    return withFailover(
+        endpoint -> {
+          Reply reply = endpoint.call(request, timeoutSeconds);
+          if (reply.isOk()) {
+            return reply.body();
+          } else if (reply.has("code") && "REFUSED".equals(reply.body().getValue("outcome"))) {
+            String error = PlainText.text(reply.body().getValue("error"));
+            if (reply.status() == 503) {
+              throw ConsoleException.unreachable(error);
+            }
+            throw new ConsoleException(
+                reply.status() == 400 ? ExitCodes.USAGE : ExitCodes.REFUSED, error);
+          }
+          ConsoleException failure = endpoint.trouble(route, reply, timeoutSeconds);
+          throw mayChange && reply.status() >= 500 ? failure.outcomeUnknown(route) : failure;
+        });
+  }
+
   /** Opens an unbounded response stream. The timeout applies only to the response headers. */
   public InputStream open(String route, Map<String, String> headers) throws IOException {
     Request request = new Request(route, Map.of(), headers, null, null);

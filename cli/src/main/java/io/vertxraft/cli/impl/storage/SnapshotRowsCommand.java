@@ -5,11 +5,12 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.RowFilterOptions;
 import io.vertxraft.cli.impl.output.FailureText;
 import io.vertxraft.cli.impl.output.PlainText;
-import io.vertxraft.cli.impl.output.RowJson;
 import io.vertxraft.cli.impl.output.StandardStreams;
 import io.vertxraft.impl.rows.RowFiles;
+import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.spi.StorageException;
 import java.io.BufferedOutputStream;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -63,6 +65,8 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
       description = "Only this component of the state (default: all).")
   private String container;
 
+  @Mixin private RowFilterOptions options;
+
   @Spec private CommandSpec spec;
 
   /** Standard output has failed, as opposed to the source. */
@@ -79,14 +83,19 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     StandardStreams streams = StandardStreams.of(spec);
+    RowFilter filter = options.filter();
     try (VerifiedSnapshot snapshot = open()) {
       RowIndex rows = index(snapshot);
       List<String> names = rows.containers().stream().map(RowIndex.Container::name).toList();
       if (container != null && !names.contains(container)) {
         throw usageError(
-            format("there is no container '%s': use one of %s", container, PlainText.text(names)));
+            format(
+                "there is no container '%s': use one of %s; a snapshot holds no indexes",
+                container, PlainText.text(names)));
       }
-      print(snapshot, rows, new BufferedOutputStream(streams.out(), BUFFER_BYTES));
+      OutputStream out = new BufferedOutputStream(streams.out(), BUFFER_BYTES);
+      RowSelection selection = new RowSelection(rows, container, filter, line -> write(out, line));
+      print(snapshot, new RowFiles(rows, selection::accept), selection, out);
       return ExitCodes.OK;
     } catch (OutputFailure e) {
       // A reader such as head closes the pipe when it has enough.
@@ -135,26 +144,23 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
     }
   }
 
-  private void print(VerifiedSnapshot snapshot, RowIndex rows, OutputStream out)
+  private void print(
+      VerifiedSnapshot snapshot, RowFiles files, RowSelection selection, OutputStream out)
       throws IOException {
-    RowFiles files =
-        new RowFiles(
-            rows,
-            (of, key, value) -> {
-              if (container == null || container.equals(of.name())) {
-                write(out, RowJson.line(of, key, value));
-              }
-            });
     try {
       snapshot.read(name -> !RowFiles.among(List.of(name)).isEmpty(), files::read);
       files.end();
     } catch (IllegalArgumentException e) {
       throw VerifiedSnapshot.corrupt(e.getMessage(), e);
     }
+    String next = selection.end();
     try {
       out.flush();
     } catch (IOException e) {
       throw new OutputFailure(e);
+    }
+    if (next != null) {
+      spec.commandLine().getErr().println("there are more rows; continue with --after " + next);
     }
   }
 

@@ -49,6 +49,8 @@ public final class VoterConsole {
     if (options.showPayloads()) {
       throw new IllegalArgumentException(
           "console.showPayloads is set, but a voter shows no payloads: remove it");
+    } else if (options.rows()) {
+      throw new IllegalArgumentException("console.rows is set, but a voter has no rows: remove it");
     }
   }
 

@@ -34,6 +34,7 @@ class KvAccessTest extends HttpStory {
         null,
         new AccessControlOptions().setCredentialsFile(file.toString()),
         false,
+        false,
         null);
   }
 

@@ -102,6 +102,7 @@ final class HttpArguments {
         HttpOptions.Tls.of(file(given, CERT), file(given, KEY), file(given, CLIENT_CA)),
         access(given),
         Setting.ADMIN_ACTIONS.flag().valueIn(given) == 1,
+        false,
         stripped(given, CONSOLE_URL));
   }
 

@@ -64,7 +64,12 @@ public final class Exposure {
 
   private void checkHttpPort(HttpOptions http) {
     String port = "The HTTP port " + http.address();
-    if (!http.hasCredentials()) {
+    if (!http.hasCredentials() && http.rows()) {
+      throw new IllegalArgumentException(
+          port
+              + " has no access control, so console.rows would let anyone read and change all data."
+              + named(" Set %s and %s.", "--credentials", "--http-tls-cert"));
+    } else if (!http.hasCredentials()) {
       boolean isServer = kind == MemberKind.SERVER;
       report(
           http.adminActions() && !isServer,

@@ -23,6 +23,7 @@ import java.util.List;
  * @param tls the files for HTTPS; null for plain text
  * @param access the credentials and trusted proxies
  * @param adminActions whether the console's actions, backups and {@code /admin/snapshot} exist
+ * @param rows whether the console serves an application's rows
  * @param consoleUrl where operators reach the console; null to derive it from the addresses
  */
 public record HttpOptions(
@@ -35,6 +36,7 @@ public record HttpOptions(
     Tls tls,
     AccessControlOptions access,
     boolean adminActions,
+    boolean rows,
     String consoleUrl) {
 
   /** Default {@link #connectionsMax()}: {@value}. */
@@ -72,6 +74,7 @@ public record HttpOptions(
         null,
         new AccessControlOptions(),
         true,
+        false,
         null);
   }
 

@@ -31,6 +31,7 @@ public record PortOptions(
     @NumericOption(min = 1, max = 1_000_000) int connectionsMax,
     @NumericOption(min = 1_000, max = 86_400_000) long idleTimeoutMs,
     boolean actions,
+    boolean rows,
     boolean showPayloads,
     RaftConsoleOptions page) {
   /** The default listen address. */
@@ -64,6 +65,7 @@ public record PortOptions(
         json.getInteger("connectionsMax", HttpOptions.DEFAULT_CONNECTIONS_MAX),
         json.getLong("idleTimeoutMs", HttpOptions.DEFAULT_IDLE_TIMEOUT_MS),
         json.getBoolean("actions", false),
+        json.getBoolean("rows", false),
         json.getBoolean("showPayloads", false),
         new RaftConsoleOptions(json.getJsonObject("page", new JsonObject())));
   }
@@ -94,6 +96,7 @@ public record PortOptions(
             .setTrustedProxies(trustedProxies)
             .setProxyUserHeader(proxyUserHeader),
         actions,
+        rows,
         url);
   }
 }

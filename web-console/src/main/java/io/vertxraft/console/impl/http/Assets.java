@@ -78,6 +78,8 @@ public final class Assets {
           "replication.js",
           "route.js",
           "rove.js",
+          "rowedit.js",
+          "rows.js",
           "rulers.js",
           "runbook.js",
           "sections.css",

@@ -373,7 +373,7 @@ public final class ConsoleImpl implements RaftConsole {
         .put(
             "groups",
             setup.groupsHref() == null ? null : new JsonObject().put("href", setup.groupsHref()))
-        .put("endpoints", ConsoleRoutes.endpoints(setup.hasActions(), setup.backups()))
+        .put("endpoints", ConsoleRoutes.endpoints(setup))
         .put("versions", Versions.toJson())
         .put("limits", options.toJson());
   }

@@ -55,8 +55,16 @@ final class ConsoleRoutes {
     TableRoutes tables = new TableRoutes(console);
     get(API + "tables", onDataMember(tables::list));
     get(API + "tables/:name", onDataMember(tables::rows));
-    if (console.setup().hasActions()) {
+    RowRoutes rows = new RowRoutes(console);
+    for (String operation : RowRoutes.FIELDS.keySet()) {
+      String path = API + "rows/" + operation;
+      router.post(path).handler(request -> rows.handle(request, operation));
+      router.route(path).handler(request -> Pages.notAllowed(request, "POST"));
+    }
+    if (console.setup().hasAudit()) {
       get(API + "audit", this::audit);
+    }
+    if (console.setup().hasActions()) {
       ActionRoutes actions =
           new ActionRoutes(console, console.actions(), console.setup().authorizer());
       get(API + "runs/:id", actions::handleRun);
@@ -82,7 +90,7 @@ final class ConsoleRoutes {
     return router;
   }
 
-  static JsonArray endpoints(boolean actions, boolean backups) {
+  static JsonArray endpoints(ConsoleSetup setup) {
     JsonArray endpoints =
         JsonArray.of(
             "state",
@@ -102,10 +110,16 @@ final class ConsoleRoutes {
             "settings",
             "log",
             "tables");
-    if (backups) {
+    if (setup.backups()) {
       endpoints.add("backup");
     }
-    return actions ? endpoints.add("actions").add("runs").add("audit") : endpoints;
+    if (setup.rows() != null) {
+      endpoints.add("rows");
+    }
+    if (setup.hasActions()) {
+      endpoints.add("actions").add("runs");
+    }
+    return setup.hasAudit() ? endpoints.add("audit") : endpoints;
   }
 
   private void get(String path, Handler<RoutingContext> handler) {

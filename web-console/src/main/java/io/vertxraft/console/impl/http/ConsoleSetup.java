@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param actions all actions, including the built-in ones
  * @param backups whether backups can be downloaded
  * @param decoder decodes payloads, or null if they are hidden
+ * @param rows serves the application's rows, or null if they are hidden
  * @param settings the application's settings for bundles, by name
  * @param tables the application's tables
  * @param security access control, audit file and warnings
@@ -28,6 +29,7 @@ public record ConsoleSetup(
     List<ConsoleAction> actions,
     boolean backups,
     EntryDecoder decoder,
+    RowService rows,
     Map<String, Supplier<JsonObject>> settings,
     List<AppTable> tables,
     ConsoleSecurity security,
@@ -36,17 +38,30 @@ public record ConsoleSetup(
   /** Returns a copy for one group of a multi-group console. */
   ConsoleSetup within(String groupsHref) {
     return new ConsoleSetup(
-        options, authorizer, actions, backups, decoder, settings, tables, security, groupsHref);
+        options,
+        authorizer,
+        actions,
+        backups,
+        decoder,
+        rows,
+        settings,
+        tables,
+        security,
+        groupsHref);
   }
 
   /** Returns a copy with other options. */
   ConsoleSetup with(RaftConsoleOptions other) {
     return new ConsoleSetup(
-        other, authorizer, actions, backups, decoder, settings, tables, security, groupsHref);
+        other, authorizer, actions, backups, decoder, rows, settings, tables, security, groupsHref);
   }
 
   boolean hasActions() {
     return authorizer != null;
+  }
+
+  boolean hasAudit() {
+    return hasActions() || rows != null;
   }
 
   /** Returns the options for a bundle. The application's suppliers may block. */

@@ -189,7 +189,7 @@ public final class GroupsConsole implements RaftConsole {
             .put("access", access(request))
             .put("readOnly", !setup.hasActions())
             .put("actions", new JsonArray())
-            .put("endpoints", setup.hasActions() ? endpoints.add("audit") : endpoints)
+            .put("endpoints", setup.hasAudit() ? endpoints.add("audit") : endpoints)
             .put("versions", Versions.toJson())
             .put("limits", setup.options().toJson());
     source.describe(all);

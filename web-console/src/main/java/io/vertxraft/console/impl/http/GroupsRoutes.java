@@ -31,7 +31,7 @@ final class GroupsRoutes {
     get("/assets/:hash/:file", Pages::asset);
     get(API + "capabilities", r -> Responses.json(r, 200, console.capabilities(r)));
     get(API + "groups", request -> console.ok(request, source.list(request)));
-    if (setup.hasActions()) {
+    if (setup.hasAudit()) {
       get(API + "audit", this::audit);
     }
     source.addRoutes(this);

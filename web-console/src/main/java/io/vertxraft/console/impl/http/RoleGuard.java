@@ -29,13 +29,15 @@ final class RoleGuard {
       Map.of(
           "tables", AccessRole.READ,
           "actions", AccessRole.ADMIN,
+          "rows", AccessRole.ADMIN,
           "runs", AccessRole.ADMIN,
           "audit", AccessRole.ADMIN,
           "diagnostics", AccessRole.ADMIN,
           "restore", AccessRole.ADMIN,
           "backup", AccessRole.ADMIN);
 
-  private static final Set<String> DOWNLOADS = Set.of(BackupRoute.ACTION, BundleRoute.ACTION);
+  private static final Set<String> DOWNLOADS =
+      Set.of(BackupRoute.ACTION, BundleRoute.ACTION, "rows");
 
   private RoleGuard() {}
 
@@ -84,6 +86,7 @@ final class RoleGuard {
     router
         .get(API + "diagnostics.zip")
         .handler(request -> auditDenial(request, console, BundleRoute.ACTION));
+    router.post(API + "rows/*").handler(request -> auditDenial(request, console, "rows"));
     router.route().handler(request -> access.require(roleOfMethod(request)).handle(request));
     ENDPOINTS.forEach((name, role) -> router.route(API + name + "*").handler(access.require(role)));
     if (access.isEnabled()) {

@@ -1,10 +1,8 @@
-package io.vertxraft.cli.impl.output;
+package io.vertxraft.impl.rows;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.vertxraft.impl.rows.KeyBytes;
-import io.vertxraft.impl.rows.RowIndex;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -18,22 +16,35 @@ public final class RowJson {
    * @throws IllegalArgumentException if the key is malformed
    */
   public static byte[] line(RowIndex.Container container, byte[] key, byte[] value) {
+    String name = container.name();
+    return line(name, key(name, container.keyParts(), key), new String(value, UTF_8));
+  }
+
+  /** Like the other form, from the JSON of the key and the value; each is left out if null. */
+  public static byte[] line(String container, String key, String value) {
     StringBuilder json = new StringBuilder("{\"container\":");
-    scalar(container.name(), json);
+    scalar(container, json);
+    json.append(key == null ? "" : ",\"key\":" + key);
+    json.append(value == null ? "" : ",\"value\":" + value);
+    return (printable(json.append('}')) + "\n").getBytes(UTF_8);
+  }
+
+  /** Returns the {@link #printable} JSON of a key, or null for that of a single value. */
+  public static String key(String container, List<String> names, byte[] key) {
+    StringBuilder json = new StringBuilder();
     List<Object> parts = KeyBytes.parts(key);
-    List<String> names = container.keyParts();
     if (names.isEmpty() ? parts.size() > 1 : parts.size() != names.size()) {
       throw new IllegalArgumentException(
           format(
               "a key of %s has %d parts instead of %d: use another snapshot or backup",
-              container.name(), parts.size(), Math.max(1, names.size())));
+              container, parts.size(), Math.max(1, names.size())));
     }
     if (!names.isEmpty()) {
-      object(names, parts, "", 0, json.append(",\"key\":"));
+      object(names, parts, "", 0, json);
     } else if (!parts.isEmpty()) {
-      scalar(parts.get(0), json.append(",\"key\":"));
+      scalar(parts.get(0), json);
     }
-    return printable(json.append(",\"value\":").append(new String(value, UTF_8)).append('}'));
+    return parts.isEmpty() ? null : printable(json);
   }
 
   /** Writes the consecutive parts whose dotted names have a prefix; returns the next position. */
@@ -74,18 +85,19 @@ public final class RowJson {
    * Escapes the characters that UTF-8 cannot encode, that end a line or that control a terminal.
    * They occur only within strings.
    */
-  private static byte[] printable(StringBuilder json) {
+  public static String printable(CharSequence json) {
     StringBuilder line = new StringBuilder(json.length() + 1);
     for (int i = 0, point; i < json.length(); i += Character.charCount(point)) {
-      point = json.codePointAt(i);
+      point = Character.codePointAt(json, i);
       if (Character.isISOControl(point)
           || (point >= 0x2028 && point <= 0x202e)
+          || (point >= 0x2066 && point <= 0x2069)
           || (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE)) {
         line.append("\\u").append(HexFormat.of().toHexDigits((char) point));
       } else {
         line.appendCodePoint(point);
       }
     }
-    return line.append('\n').toString().getBytes(UTF_8);
+    return line.toString();
   }
 }

@@ -1,0 +1,106 @@
+package io.vertxraft.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The requests, output and exit codes of {@code raftctl rows}. */
+class StateRowsTest {
+  private final ScriptedConsole console = new ScriptedConsole();
+  private final ScriptedStreams streams = new ScriptedStreams();
+  private final StringWriter err = new StringWriter();
+
+  StateRowsTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    console.close();
+  }
+
+  private int rows(String... args) {
+    return RaftCtl.commandLineFor(streams, "rows")
+        .setErr(new PrintWriter(err, true))
+        .execute(
+            Stream.of(List.of("rows"), List.of(args), List.of("--url", console.url()))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
+  }
+
+  private JsonObject request() {
+    return new JsonObject(console.requests.get(0).body());
+  }
+
+  @Test
+  void getPrintsTheLinesOfASnapshotWithoutControlCharacters() {
+    JsonObject row = JsonObject.of("key", "\"é\u001b[2J\"", "value", "0.10000000000000000001");
+    console.on(
+        "api/v1/rows/read",
+        JsonObject.of(
+            "container",
+            "users",
+            "rows",
+            JsonArray.of(row),
+            "total",
+            9,
+            "revision",
+            7,
+            "next",
+            "0a"));
+
+    assertThat(rows("get", "byName", "--prefix", "@a", "--reverse")).isZero();
+
+    assertThat(streams.written.toString(UTF_8))
+        .isEqualTo(
+            "{\"container\":\"users\",\"key\":\"é\\u001b[2J\",\"value\":0.10000000000000000001}\n");
+    assertThat(err.toString()).contains("1 of 9 rows at revision 7; continue with --after 0a");
+    assertThat(request().getMap()).containsEntry("prefix", "@a").containsEntry("reverse", true);
+  }
+
+  @Test
+  void putReadsAFileAndReportsAChangedRow(@TempDir Path home) throws IOException {
+    Path seen = Files.writeString(home.resolve("seen.json"), "{\"name\": \"A B\"}\n");
+    console.on(
+        "api/v1/rows/put",
+        409,
+        JsonObject.of("error", "read it again", "code", "ROW_CHANGED", "outcome", "REFUSED"));
+
+    assertThat(rows("put", "users", "--row", "1", "--expect", "@" + seen, "--value", "{}"))
+        .isEqualTo(4);
+
+    assertThat(request().getString("expected")).isEqualTo(Files.readString(seen));
+    assertThat(err.toString()).contains("read it again");
+  }
+
+  @Test
+  void aCallWithAnUnknownOutcomeIsNotRepeated() {
+    console.on(
+        "api/v1/rows/call",
+        500,
+        JsonObject.of("error", "timeout", "code", "TIMEOUT", "outcome", "UNKNOWN"));
+
+    assertThat(rows("call", "backfill", "--url", console.url())).isEqualTo(5);
+
+    assertThat(err.toString()).contains("is unknown, so it was not repeated");
+    assertThat(console.requests).filteredOn(each -> each.method().equals("POST")).hasSize(1);
+  }
+
+  @Test
+  void aValueThatTheLocaleHasDamagedIsNotSent() {
+    assertThat(rows("put", "motto", "--value", "\"caf\ufffd\"")).isEqualTo(2);
+
+    assertThat(err.toString()).contains("LC_ALL");
+    assertThat(console.requests).isEmpty();
+  }
+}
