@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Has a leader's commands evaluated by an {@entry EvaluatingState}, and appends their effects.
+ * Has a leader's commands evaluated by an {@link EvaluatingState}, and appends their effects.
  * Confined to the node's context.
  *
  * <p>The entries that were evaluated on one fork form a <em>chain</em>: each has the index of its
@@ -84,7 +84,7 @@ public final class Evaluations {
   /** The entries of the chain that are not applied yet. */
   private final ArrayDeque<ChainEntry> chain = new ArrayDeque<>();
 
-  /** The commands in {@entry #chain}, and those in the queue that will join it. */
+  /** The commands in {@link #chain}, and those in the queue that will join it. */
   private final Set<CommandId> ids = new HashSet<>();
 
   private AppendWindow window;
@@ -130,7 +130,7 @@ public final class Evaluations {
   /**
    * Connects the queue to the router.
    *
-   * @param progress is called when {@entry #advance} has work to do
+   * @param progress is called when {@link #advance} has work to do
    * @param background whether this member may append entries that no caller has asked for
    */
   void start(
