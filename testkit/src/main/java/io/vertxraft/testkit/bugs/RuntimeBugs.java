@@ -67,8 +67,8 @@ final class RuntimeBugs {
           List.of(
               runtime(
                   "apply.Applier",
-                  "              Math.min(commitIndex, log.durableIndex()))",
-                  "              commitIndex)")),
+                  "bytesMax, Math.min(commitIndex, log.durableIndex()))",
+                  "bytesMax, commitIndex)")),
           RuntimeBugs::anEntryIsCommittedBeforeItsFollowersDiskHasIt,
           Stories.RUNS_ON);
 
