@@ -30,7 +30,7 @@ import java.util.function.ToLongFunction;
  * <p>Start with {@link #transactional(Class)}. The other kinds exist for earlier programs and
  * special needs; methods that apply only to some kinds say so first, and throw for the others.
  *
- * <table>
+ * <table class="striped">
  *   <caption>The kinds of model</caption>
  *   <tr><th>Kind<th>State<th>Handlers run on<th>Use it for
  *   <tr><td>{@link #transactional(Class) transactional}<td>rows<td>the leader<td>every new model
@@ -81,7 +81,8 @@ public interface RaftModel<S> {
    * annotations, and arrives in writes, queries, replies and events too. Any other type fails the
    * registration of the first write or query.
    *
-   * @param type a record whose components are each a {@link StateMap} or a {@link StateValue}
+   * @param type a record whose components are each a {@link StateMap}, a {@link StateValue} or a
+   *     {@link StateIndex}
    */
   static <S> RaftModel<S> transactional(Class<S> type) {
     return Model.transactional(JsonFormat.standard(), type);
