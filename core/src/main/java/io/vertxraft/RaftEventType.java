@@ -86,5 +86,10 @@ public enum RaftEventType {
    * A {@linkplain RaftNode#setReadOnly request to this member} has turned the group's read-only
    * mode on or off. Details: {@code readOnly}, the new mode.
    */
-  READ_ONLY_CHANGED
+  READ_ONLY_CHANGED,
+  /**
+   * An operator has corrected a row, or run a write. Only the console that was used lists it, and
+   * no node emits it. The cause names the user, and the container or tag.
+   */
+  ROWS_CHANGED
 }

@@ -18,6 +18,7 @@ import io.vertxraft.SnapshotActivity;
 import io.vertxraft.StageStatus;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -99,7 +100,8 @@ final class Meters {
           code,
           status -> status.getAlarms().stream().anyMatch(alarm -> code.equals(alarm.getCode())));
     }
-    for (RaftEventType type : RaftEventType.values()) {
+    // Only a console has that event.
+    for (RaftEventType type : EnumSet.complementOf(EnumSet.of(RaftEventType.ROWS_CHANGED))) {
       Counter counter =
           Counter.builder("raft.events")
               .description("Events of this member by type, since the metrics were bound")

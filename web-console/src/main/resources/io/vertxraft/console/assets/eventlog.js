@@ -18,6 +18,7 @@ const TYPES = {
   MEMBERSHIP_WAITS: ['Members', 'note', 'members'],
   MEMBER_REMOVED: ['Removed', 'role', 'members'],
   READ_ONLY_CHANGED: ['Mode', 'role', 'members'],
+  ROWS_CHANGED: ['Rows', 'role', 'members'],
   ROLE_CHANGED: ['Role', 'role', 'leader'],
   LEADER_CHANGED: ['Leader', 'lead', 'leader'],
   LEADER_READY: ['Leader', 'ok', 'leader'],
@@ -76,6 +77,7 @@ const WORDS = {
   MEMBERSHIP_WAITS: (event) => `The membership change on ${event.nodeId} is waiting`,
   MEMBER_REMOVED: (event) => `${event.nodeId} was removed from the group`,
   READ_ONLY_CHANGED: (event) => `Read-only mode was turned ${event.details?.readOnly ? 'on' : 'off'} through ${event.nodeId}`,
+  ROWS_CHANGED: (event) => `An operator changed rows through ${event.nodeId}`,
   ROLE_CHANGED: (event) => (ROLES[event.role] ?? ROLES.FOLLOWER)(event),
   LEADER_CHANGED: (event) => (!event.leaderId ? `${event.nodeId} lost its leader`
     : event.leaderId === event.nodeId ? `${event.nodeId} leads term ${event.term}`

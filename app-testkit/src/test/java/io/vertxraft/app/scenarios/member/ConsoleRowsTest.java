@@ -99,6 +99,27 @@ class ConsoleRowsTest {
                 });
   }
 
+  /** Two releases of a row with a list, whose elements gain a note. */
+  interface Lists {
+    record Item(String sku) {}
+
+    record NotedItem(String sku, String note) {}
+
+    record Old(StateValue<List<Item>> cart) {}
+
+    record New(StateValue<List<NotedItem>> cart) {}
+
+    record Fill() implements Write<Void> {}
+
+    RaftModel<New> NEW =
+        RaftModel.transactional(New.class)
+            .writeVoid(
+                "fill",
+                Fill.class,
+                (s, w, ctx) ->
+                    s.cart().set(List.of(new NotedItem("a", "1"), new NotedItem("b", "2"))));
+  }
+
   record Plain(StateMap<String, String> names) {}
 
   private static final String ADA = "{\"email\":\"ada@example.org\",\"points\":1}";
@@ -136,12 +157,11 @@ class ConsoleRowsTest {
     return app;
   }
 
-  /** Starts the members a and b; returns a, whose console is used. */
-  private RaftApp<?> beside(RaftModel<?> other, List<RaftApp<?>> all) {
+  /** Starts the members a, whose console is used, and b. */
+  private void beside(RaftModel<?> own, RaftModel<?> other, List<RaftApp<?>> all) {
     members = List.of(new Member("a", "localhost", 1), new Member("b", "localhost", 2));
     all.add(deploy(other, "b", null));
-    all.add(deploy(MODEL, "a", withRows()));
-    return all.get(1);
+    all.add(deploy(own, "a", withRows()));
   }
 
   private static void lead(String id, List<RaftApp<?>> all) {
@@ -309,8 +329,8 @@ class ConsoleRowsTest {
       assertFails(post("read", "container", "users", "limit", 1_001), 400, "at most 1000");
       assertFails(post("read", "container", "users", "key", 1), 400, "String");
       assertFails(post("call", "tag", "$correct"), 400, "[register, find]");
-      assertFails(post("call", "tag", "register", "json", "{\"nmae\":\"x\"}"), 400, ".name");
-      assertFails(post("call", "tag", "register", "json", "{"), 400, ".name");
+      assertFails(post("call", "tag", "register", "json", "{\"nmae\":\"x\"}"), 400, "name: ");
+      assertFails(post("call", "tag", "register", "json", "{"), 400, "name: ");
 
       assertThat(valueOf("ada")).isEqualTo(ADA);
       assertThat(warnings.containing("handler")).isEmpty();
@@ -333,7 +353,7 @@ class ConsoleRowsTest {
   @Test
   void showsAndKeepsWhatThisReleaseLacks() {
     List<RaftApp<?>> all = new ArrayList<>();
-    beside(Next.MODEL, all);
+    beside(MODEL, Next.MODEL, all);
     lead("b", all);
     all.get(0).apply(new Next.Fill()).await();
     String stored = "{\"email\":\"ada@example.org\",\"phone\":\"555\",\"points\":1}";
@@ -349,6 +369,28 @@ class ConsoleRowsTest {
     assertThat(put("ada", edited, ADA).getString("value")).isEqualTo(stored);
     String valid = "{\"email\":\"bad@example.org\"}";
     assertThat(put("bad", valueOf("bad"), valid).getString("value")).isEqualTo(valid);
+  }
+
+  @Test
+  void anElementOfAListLosesItsUnknownComponentOnlyIfItIsRemoved() {
+    List<RaftApp<?>> all = new ArrayList<>();
+    beside(RaftModel.transactional(Lists.Old.class), Lists.NEW, all);
+    lead("b", all);
+    all.get(0).apply(new Lists.Fill()).await();
+    lead("a", all);
+    String stored = column("value", post("read", "container", "cart")).get(0);
+    String edited = "[{\"note\":\"1\",\"sku\":\"c\"}]";
+
+    for (String lossy : List.of("[{\"sku\":\"c\"},{\"sku\":\"b\"}]", "[{\"sku\":\"c\"}]")) {
+      assertFails(
+          post("put", "container", "cart", "expected", stored, "value", lossy),
+          400,
+          "would lose the component note");
+    }
+    assertThat(
+            post("put", "container", "cart", "expected", stored, "value", edited)
+                .getString("value"))
+        .isEqualTo(edited);
   }
 
   @Test
@@ -384,6 +426,8 @@ class ConsoleRowsTest {
             "ops rows/put {container=users} REFUSED",
             "ops rows/call {tag=register} REFUSED");
     assertThat(log.encode()).doesNotContain("secret", "ada");
+    HttpRequest.Builder events = HttpRequest.newBuilder(URI.create(url + "api/v1/events"));
+    Await.until(() -> send(events.copy()).encode().contains("put users by ops"));
   }
 
   @Test

@@ -16,6 +16,9 @@ record ComponentFilter(Condition keeps, boolean sorts) {
   /** Decides on one stored component, which the record's class may lack. */
   interface Condition {
     boolean test(RecordType owner, String name, Json value);
+
+    /** Is called for each record, before its components. */
+    default void enter(RecordType owner) {}
   }
 
   static final ComponentFilter WITHOUT_DISCARDED =
@@ -26,6 +29,7 @@ record ComponentFilter(Condition keeps, boolean sorts) {
     if (value.equals(Json.NONE) || !type.hasRecords()) {
       return value;
     } else if (type instanceof RecordType record) {
+      keeps.enter(record);
       JsonText out = new JsonText().open("{");
       value
           .properties()

@@ -10,12 +10,8 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.impl.rows.KeyForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Objects;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,8 +22,6 @@ import java.util.function.UnaryOperator;
 public record RowCorrection(ManagedState<?> state) {
   /** The kind of the refusal if the row differs from the expected one. */
   public static final String CHANGED = "ROW_CHANGED";
-
-  private record Unknown(RecordType owner, String name, Json value) {}
 
   /** Returns the digest of a value, which does not depend on its spaces or escapes; or null. */
   public static String digest(String json) {
@@ -49,7 +43,7 @@ public record RowCorrection(ManagedState<?> state) {
     if (position < 0) {
       throw new IllegalArgumentException(
           format(
-              "the leader's classes have no container of that name: use one of %s",
+              "the leader has no container of that name, and an index cannot be changed: use one of %s",
               state.schema().containers().stream().map(Container::name).toList()));
     }
     KeyForm keys = new RowBrowser(state).keysOf(name);
@@ -65,57 +59,40 @@ public record RowCorrection(ManagedState<?> state) {
     if (json == null) {
       rows.remove(key);
     } else {
-      rows.put(key, decode(rows, key, parse("the value", json), Json.of(current)));
+      put(rows, key, parse("the value", json), Json.of(current));
     }
     return RowBrowser.row(keys, key, rows.tree().get(key));
   }
 
   /**
-   * A value with the stored unknown components counts as read by a handler, and one without any as
-   * built. {@link RowMerge} keeps them in both cases.
+   * For {@link RowMerge}, a value with unknown components counts as read by a handler, and one
+   * without any as built. The call is undone if that does not keep them.
    */
-  private Object decode(Rows rows, byte[] key, Json typed, Json stored) {
+  private void put(Rows rows, byte[] key, Json typed, Json stored) {
     ValueType type = rows.container().valueType();
-    Object value;
+    Object value = decode(rows.container(), typed);
+    UnknownValues given = UnknownValues.in(type, typed);
+    UnknownValues before = UnknownValues.in(type, stored);
+    given.requireAmong(before);
+    rows.put(key, given.isEmpty() ? value : state.merge().read(rows, key, typed.toBytes()));
+    before.requireKeptIn(UnknownValues.in(type, Json.of(rows.tree().get(key))));
+  }
+
+  private static Object decode(Container container, Json typed) {
     try {
-      value = Objects.requireNonNull(type.decode(typed.toBytes()), "it is null");
+      Object value = container.valueType().decode(typed.toBytes());
+      if (value == null) {
+        throw new IllegalArgumentException("it is null; remove the row instead");
+      }
+      return value;
     } catch (CommandRefusedException refused) {
       throw refused;
     } catch (RuntimeException e) {
       throw new IllegalArgumentException(
-          format("the value does not fit %s: %s", rows.container().name(), Container.reason(e)));
+          format(
+              "the value does not fit %s, which holds a %s: %s",
+              container.name(), container.valueType().kind(), Container.reason(e)));
     }
-    List<Unknown> given = unknownIn(type, typed);
-    if (given.isEmpty()) {
-      return value;
-    }
-    List<Unknown> kept = unknownIn(type, stored);
-    if (state.merge() != null && given.equals(kept)) {
-      return state.merge().read(rows, key, typed.toBytes());
-    }
-    Unknown first =
-        given.stream()
-            .filter(each -> !kept.contains(each))
-            .findFirst()
-            .or(() -> kept.stream().filter(each -> !given.contains(each)).findFirst())
-            .orElse(given.get(0));
-    throw new IllegalArgumentException(
-        format(
-            "the leader's %s has no component %s, only %s: leave the stored unknown components as"
-                + " they are, or omit them all",
-            first.owner().type().getSimpleName(),
-            first.name(),
-            new TreeSet<>(first.owner().names())));
-  }
-
-  private static List<Unknown> unknownIn(ValueType type, Json row) {
-    List<Unknown> found = new ArrayList<>();
-    ComponentFilter.Condition collect =
-        (owner, name, value) ->
-            !owner.isUnknown(name) || found.add(new Unknown(owner, name, value));
-    new ComponentFilter(collect, false).apply(type, row);
-    found.sort(Comparator.comparing(each -> each.name() + each.value().text()));
-    return found;
   }
 
   /** Returns JSON with the spaces and escapes of a stored row. */

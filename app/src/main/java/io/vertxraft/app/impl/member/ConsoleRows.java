@@ -130,8 +130,12 @@ record ConsoleRows(Model<?> model, Function<RaftNode, Future<AppClient>> clients
     } catch (CodecException invalid) {
       problem = invalid.getMessage();
     }
-    throw new IllegalArgumentException(
-        format("%s; its form is %s", problem, call.encoding().description().types()));
+    List<String> components =
+        call.encoding().description().types().entrySet().stream()
+            .filter(path -> path.getKey().startsWith("."))
+            .map(path -> path.getKey().substring(1) + ": " + path.getValue())
+            .toList();
+    throw new IllegalArgumentException(format("%s; it has %s", problem, components));
   }
 
   /** The reply of an application's codec becomes a string in Base64. */

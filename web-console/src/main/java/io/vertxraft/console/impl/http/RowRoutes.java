@@ -8,6 +8,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.RaftEvent;
+import io.vertxraft.RaftEventType;
 import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.List;
@@ -58,9 +60,14 @@ record RowRoutes(ConsoleImpl console) {
       RoutingContext request, String operation, RowService.Result result, long beganNanos) {
     if (result.subject() != null) {
       String outcome = result.body().getString("outcome");
+      String who = console.setup().security().caller(request).toString();
+      if (outcome.equals("DONE")) {
+        addEvent(
+            format("%s %s by %s", operation, result.subject().iterator().next().getValue(), who));
+      }
       console.audit(
           new AuditLog.Entry(
-              console.setup().security().caller(request).toString(),
+              who,
               "rows/" + operation,
               result.subject(),
               "",
@@ -69,6 +76,21 @@ record RowRoutes(ConsoleImpl console) {
               (System.nanoTime() - beganNanos) / 1_000_000));
     }
     Responses.json(request, result.status(), result.body());
+  }
+
+  private void addEvent(String cause) {
+    RaftEvent event = new RaftEvent().setType(RaftEventType.ROWS_CHANGED).setCause(cause);
+    console
+        .node()
+        .status()
+        .map(
+            own ->
+                event
+                    .setGroupId(own.getGroupId())
+                    .setNodeId(own.getNodeId())
+                    .setTerm(own.getTerm())
+                    .setTimeMs(own.getTimeMs()))
+        .onSuccess(whole -> console.context().runOnContext(v -> console.events().add(whole)));
   }
 
   private static JsonObject parse(String operation, Buffer bytes) {
