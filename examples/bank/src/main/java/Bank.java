@@ -3,7 +3,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.HttpException;
-import io.vertxraft.CommandRefusedException;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.app.HttpFailures;
 import io.vertxraft.app.Query;
@@ -26,9 +25,6 @@ public class Bank {
           .query("balance", Balance.class, Bank::balance);
 
   static long deposit(Accounts accounts, Deposit deposit, WriteContext context) {
-    if (deposit.amount() <= 0) {
-      throw new CommandRefusedException("NOT_POSITIVE", "the amount must be positive");
-    }
     return accounts.balances().merge(deposit.account(), deposit.amount(), Math::addExact);
   }
 
@@ -42,8 +38,8 @@ public class Bank {
     RaftApp<Accounts> bank = new RaftApp<>(MODEL); // reads the RAFT_ environment variables
 
     Router router = Router.router(vertx);
-    router.get("/accounts/:id").respond(http -> bank.read(new Balance(http.pathParam("id"))));
-    router.post("/accounts/:id/:amount").respond(http -> bank.apply(parseDeposit(http)));
+    router.get("/:id").respond(http -> bank.read(new Balance(http.pathParam("id"))));
+    router.post("/:id/:amount").respond(http -> bank.apply(parseDeposit(http)));
     router.route().failureHandler(HttpFailures::respond);
 
     HttpServer server = vertx.createHttpServer().requestHandler(router);

@@ -94,7 +94,7 @@ class CopiedExampleTest {
                     "RAFT_DATA", "data"))
             .directory(bank)
             .start(bank.resolve("n1.log"))) {
-      assertThat(answer(member, port + "/accounts/ada/5", "")).isEqualTo(5);
+      assertThat(answer(member, port + "/ada/5", "")).isEqualTo(5);
     }
   }
 

@@ -105,7 +105,7 @@ class ReadmeTest {
     }
     assertThat(members).hasSize(3);
     for (int i = 0; i < 3; i++) {
-      awaitAnswer(processes.get(i), "900" + (i + 1), "/accounts/ada", "0");
+      awaitAnswer(processes.get(i), "900" + (i + 1), "/ada", "0");
     }
 
     List<String> replies = new ArrayList<>();
@@ -114,18 +114,17 @@ class ReadmeTest {
       replies.add(send(curl.contains("POST") ? "POST" : "GET", address));
     }
     assertThat(replies).containsExactly("0", "5", "5");
-    assertThat(statusOfPost(at("9001") + "/accounts/ada/five")).isEqualTo(400);
-    assertThat(statusOfPost(at("9001") + "/accounts/ada/-5")).isEqualTo(422);
+    assertThat(statusOfPost(at("9001") + "/ada/five")).isEqualTo(400);
     for (int i = 0; i < 5; i++) {
-      send("POST", at("9001") + "/accounts/ada/1");
+      send("POST", at("9001") + "/ada/1");
     }
     processes.get(0).await("a snapshot", WAIT, () -> metric("raft_snapshot_index") > 0);
     assertThat(send("GET", at("8081") + "/raft/")).contains("<html");
 
     processes.get(0).kill();
-    assertThat(send("POST", at("9002") + "/accounts/ada/1")).isEqualTo("11");
+    assertThat(send("POST", at("9002") + "/ada/1")).isEqualTo("11");
     processes.get(0).awaitExit(WAIT);
-    awaitAnswer(start(members.get(0)), "9001", "/accounts/ada", "11");
+    awaitAnswer(start(members.get(0)), "9001", "/ada", "11");
   }
 
   @Test
@@ -139,8 +138,8 @@ class ReadmeTest {
       if (command.startsWith("export")) {
         shared += " " + command;
       } else if (command.startsWith("raftctl")) {
-        awaitAnswer(processes.get(0), "9001", "/accounts/ada", "0");
-        assertThat(send("POST", at("9001") + "/accounts/ada/5")).isEqualTo("5");
+        awaitAnswer(processes.get(0), "9001", "/ada", "0");
+        assertThat(send("POST", at("9001") + "/ada/5")).isEqualTo("5");
         String main = "io.vertxraft.cli.RaftCtl";
         String[] arguments = command.replace("raftctl", main).split(" ", -1);
         assertThat(start(java("-cp", CLASS_PATH).arguments(arguments)).awaitExit(WAIT)).isZero();
@@ -154,8 +153,8 @@ class ReadmeTest {
 
     processes.get(0).kill();
 
-    awaitAnswer(processes.get(1), "9002", "/accounts/ada", "5");
-    assertThat(send("POST", at("9002") + "/accounts/ada/1")).isEqualTo("6");
+    awaitAnswer(processes.get(1), "9002", "/ada", "5");
+    assertThat(send("POST", at("9002") + "/ada/1")).isEqualTo("6");
   }
 
   @ParameterizedTest
@@ -195,8 +194,8 @@ class ReadmeTest {
                     withFreePorts("9001"))
                 .environment(variables));
 
-    awaitAnswer(member, "9001", "/accounts/ada", "0");
-    assertThat(send("POST", at("9001") + "/accounts/ada/5")).isEqualTo("5");
+    awaitAnswer(member, "9001", "/ada", "0");
+    assertThat(send("POST", at("9001") + "/ada/5")).isEqualTo("5");
     assertThat(send("GET", at("8081") + "/health")).contains("UP");
     assertThat(send("GET", at("8081") + "/metrics")).contains("raft_");
     String state =
