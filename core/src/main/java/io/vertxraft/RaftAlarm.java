@@ -65,8 +65,8 @@ public class RaftAlarm {
   public static final String DATA_NOT_SAVED = "DATA_NOT_SAVED";
 
   /**
-   * A handler of a managed model has thrown an exception in the last ten minutes. Its call was
-   * undone, and the member keeps running.
+   * A handler of a transactional or managed model has thrown an exception in the last ten minutes.
+   * Its call was undone, and the member keeps running.
    */
   public static final String HANDLER_FAILED = "HANDLER_FAILED";
 

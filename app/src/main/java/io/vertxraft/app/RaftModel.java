@@ -77,9 +77,10 @@ public interface RaftModel<S> {
    * interface, an optional, a {@code List}, {@code Set}, {@code EnumSet}, {@code Map}, {@code
    * Queue}, {@code Deque}, {@code JsonObject} or {@code JsonArray}, or a class with a {@linkplain
    * #codec codec}. Kotlin's data and value classes count as records, as does a class whose
-   * constructor only assigns its final fields. Every component is stored, by its name, whatever its
-   * annotations, and arrives in writes, queries, replies and events too. Any other type fails the
-   * registration of the first write or query.
+   * constructor only assigns its final fields; the {@code init} block of a value class does not run
+   * at a read. Every component is stored, by its name, whatever its annotations, and arrives in
+   * writes, queries, replies and events too. Any other type fails the registration of the first
+   * write or query.
    *
    * @param type a record whose components are each a {@link StateMap}, a {@link StateValue} or a
    *     {@link StateIndex}

@@ -62,7 +62,7 @@ record ConversionCheck<S>(
 
   /** A member refuses a conversion that needs a newer format than its group has. */
   private int formatVersion() {
-    if (release.isManaged()) {
+    if (release.hasRows()) {
       return ModelCapability.FORMAT_VERSION;
     }
     return release.log.isEmpty() ? 0 : release.log.get(0).formatVersion();

@@ -140,7 +140,7 @@ public final class ModelRelease {
   }
 
   private static Description stateOf(Model<?> model) {
-    if (!model.isManaged()) {
+    if (!model.hasRows()) {
       return Objects.requireNonNullElse(model.stateDescription(), Description.OPAQUE);
     }
     TreeMap<String, String> kinds = new TreeMap<>(model.schema().kinds());
@@ -148,7 +148,7 @@ public final class ModelRelease {
     return new Description(kinds, new TreeMap<>(), Map.of());
   }
 
-  boolean isManaged() {
+  boolean hasRows() {
     return MANAGED.equals(types.get(STATE).get(""));
   }
 

@@ -100,7 +100,7 @@ public final class TestModel<S> {
     RestartCheck.requireComplete(registered, query);
     convertIfDue();
     Buffer frame = Frame.of(registered, query).toBuffer();
-    boolean canChange = !stateMachine.running().isManaged();
+    boolean canChange = !stateMachine.running().hasRows();
     long before = canChange ? stateMachine.fullHash() : 0;
     Buffer reply = stateMachine.query(frame).result();
     if (canChange && before != stateMachine.fullHash()) {

@@ -188,8 +188,7 @@ final class UpgradeCheck {
           format(
               "a replay of the log and the snapshot differ in %s: make the change depend on"
                   + " ctx.version()%s",
-              difference,
-              model.isManaged() ? "" : ", and let migrate give what the handlers give"));
+              difference, model.hasRows() ? "" : ", and let migrate give what the handlers give"));
     }
   }
 
@@ -239,7 +238,7 @@ final class UpgradeCheck {
           }
           if (name.equals(STATE) && next.isTransactional()) {
             compare(name, before, types.get(name));
-          } else if (name.equals(STATE) && release.isManaged() != next.isManaged()) {
+          } else if (name.equals(STATE) && release.hasRows() != next.hasRows()) {
             changes.add("state changes its form");
             both(STATE, "only one of the releases has a row state: convert the state with after");
           } else if (name.equals(STATE) && hadJsonState() && !next.isJson()) {
@@ -253,7 +252,7 @@ final class UpgradeCheck {
   }
 
   private boolean hadJsonState() {
-    return !release.isManaged() && !release.types.get(STATE).equals(Description.OPAQUE.types());
+    return !release.hasRows() && !release.types.get(STATE).equals(Description.OPAQUE.types());
   }
 
   private void gainsOwnFormat() {
@@ -280,7 +279,7 @@ final class UpgradeCheck {
                     "%s changes %s from %s to %s",
                     name, path.isEmpty() ? "its type" : path, from, to),
                 name.equals(STATE) && isReadableAs(from, to),
-                (name.equals(STATE) && next.isManaged())
+                (name.equals(STATE) && next.hasRows())
                     ? isReadableAs(from, to)
                     : Description.isReadableAs(to, from));
           }
@@ -291,7 +290,7 @@ final class UpgradeCheck {
   }
 
   private boolean isReadableAs(String from, String to) {
-    return next.isManaged() ? Schema.holds(to, from) : Description.isReadableAs(from, to);
+    return next.hasRows() ? Schema.holds(to, from) : Description.isReadableAs(from, to);
   }
 
   /** Judges a change of a type, whether or not a recorded call reaches it. */
@@ -339,7 +338,7 @@ final class UpgradeCheck {
           name,
           change
               + ", so the two releases cannot load each other's snapshots: convert the state with "
-              + (next.isManaged() ? "after" : "migrate"));
+              + (next.hasRows() ? "after" : "migrate"));
     } else if (!readsNew && !postpones) {
       rollback.putIfAbsent(name, cannotLoad(change));
     }
@@ -414,13 +413,13 @@ final class UpgradeCheck {
   }
 
   /**
-   * Members compare their checksums only if they have the same version. Managed rows must stay the
-   * same until the switch even so: the recorded release can then load them.
+   * Members compare their checksums only if they have the same version. Rows must stay the same
+   * until the switch even so: the recorded release can then load them.
    */
   private void compareChecksum(RecordedCall call, ModelStateMachine<?> machine) {
     String before = release.checksums.get(Long.toString(call.index()));
     boolean isComparable =
-        next.version() == release.version || (release.isManaged() && next.isManaged());
+        next.version() == release.version || (release.hasRows() && next.hasRows());
     String after = before == null || !isComparable ? null : ModelRelease.checksumOf(machine);
     if (after != null && !after.equals(before)) {
       both(

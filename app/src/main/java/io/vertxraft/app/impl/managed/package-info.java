@@ -1,5 +1,5 @@
 /**
- * Internal: the state of {@code RaftModel.managed}.
+ * Internal: the row state of transactional and managed models.
  *
  * <p><b>The bytes are the state.</b> Each container is a persistent tree of encoded keys and values
  * ({@code Table}). Keeping the old roots undoes a write, and a snapshot is a reference to the

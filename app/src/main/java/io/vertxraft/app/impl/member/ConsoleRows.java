@@ -40,7 +40,7 @@ record ConsoleRows(Model<?> model, Function<RaftNode, Future<AppClient>> clients
         .apply(node)
         .compose(
             client -> {
-              require(model.isManaged(), "only a transactional or managed model has rows");
+              require(model.hasRows(), "only a transactional or managed model has rows");
               return client.readWithRevision(new OperatorCalls.Browse(request));
             })
         .map(read -> read.value().put("revision", read.revision()))
@@ -68,7 +68,7 @@ record ConsoleRows(Model<?> model, Function<RaftNode, Future<AppClient>> clients
   public Future<Result> correct(RaftNode node, JsonObject request) {
     String name = request.getString("container");
     // Any other name may be a misplaced key.
-    boolean isKnown = model.isManaged() && model.schema().kinds().containsKey("." + name);
+    boolean isKnown = model.hasRows() && model.schema().kinds().containsKey("." + name);
     JsonObject subject = JsonObject.of("container", isKnown ? name : "unknown");
     return clients
         .apply(node)

@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The step from an earlier model to a managed one; see {@code RaftModel.after}.
+ * The step from an earlier model to one with rows; see {@code RaftModel.after}.
  *
  * @param version the group's version from which the later model runs
  * @param convert null if the later model is transactional, and takes over the rows as they are
@@ -79,7 +79,7 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
       converted.managed().inherit(old.managed());
       return converted;
     }
-    ManagedState<E> rows = earlier.isManaged() ? old.managed().fork(ReadBudget.UNLIMITED) : null;
+    ManagedState<E> rows = earlier.hasRows() ? old.managed().fork(ReadBudget.UNLIMITED) : null;
     try {
       converted.managed().begin();
       convert.accept(rows == null ? old.state() : rows.state(), converted.state());

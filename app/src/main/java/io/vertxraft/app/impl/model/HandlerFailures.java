@@ -10,7 +10,7 @@ import java.lang.System.Logger;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Reports the exceptions of a managed model's handlers, whose calls have been undone. */
+/** Reports the exceptions of a row state's handlers, whose calls have been undone. */
 final class HandlerFailures {
   private static final Logger LOG = Logs.of(HandlerFailures.class);
 

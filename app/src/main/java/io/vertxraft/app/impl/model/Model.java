@@ -61,7 +61,7 @@ public final class Model<S> implements RaftModel<S> {
   /** Null unless the state is saved as JSON, or was. */
   private final StateJson<S> stateJson;
 
-  /** Null unless the state is managed. */
+  /** Null unless the state has rows. */
   private final Class<S> managedType;
 
   /** Derived from the type with the first registration, so that codecs can come before it. */
@@ -143,7 +143,7 @@ public final class Model<S> implements RaftModel<S> {
    */
   public static <S> Model<S> of(RaftModel<S> model) {
     Model<S> complete = (Model<S>) requireNonNull(model, "model");
-    if (complete.isManaged() && complete.schema == null) {
+    if (complete.hasRows() && complete.schema == null) {
       return of(complete.with(Model::deriveSchema));
     }
     if (complete.modelKind == ModelKind.CUSTOM && complete.save == null) {
@@ -197,7 +197,7 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   private void deriveSchema() {
-    if (isManaged() && schema == null) {
+    if (hasRows() && schema == null) {
       schema =
           isTransactional()
               ? Schema.evolving(managedType, codecs, discarded)
@@ -439,11 +439,11 @@ public final class Model<S> implements RaftModel<S> {
     String problem = null;
     if (complete.isTransactional()) {
       problem = "the earlier model is transactional: change its classes, and remove the call";
-    } else if (isTransactional() && (convert != null || !complete.isManaged())) {
+    } else if (isTransactional() && (convert != null || !complete.hasRows())) {
       problem =
           "a transactional model takes over only the unchanged rows of a managed one: convert to a"
               + " managed model, and pass that to after(earlier)";
-    } else if (!isManaged()) {
+    } else if (!hasRows()) {
       problem = "this model is not managed: create it with RaftModel.managed";
     } else if (!isTransactional() && convert == null) {
       problem = "this model is not transactional: pass a function that converts the rows";
@@ -484,7 +484,7 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   private void requireNoRows(String method, String remedy) {
-    if (isManaged()) {
+    if (hasRows()) {
       throw new IllegalArgumentException(
           format(
               "%s does not apply to a %s model: %s",
@@ -641,8 +641,8 @@ public final class Model<S> implements RaftModel<S> {
     return modelKind == ModelKind.TRANSACTIONAL;
   }
 
-  /** Returns whether the state is managed, which a transactional one is too. */
-  public boolean isManaged() {
+  /** Returns whether the state is a row state: that of a transactional or managed model. */
+  public boolean hasRows() {
     return modelKind == ModelKind.MANAGED || isTransactional();
   }
 
@@ -682,14 +682,14 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   Replica.State<S> newState() {
-    if (!isManaged()) {
+    if (!hasRows()) {
       return prepared(newState(initial));
     }
     ManagedState<S> rows = new ManagedState<>(schema);
     return new Replica.State<>(this, rows.state(), rows);
   }
 
-  /** Runs {@link #afterLoad} on a state that is not managed, and that no handler has seen. */
+  /** Runs {@link #afterLoad} on a state without rows, and that no handler has seen. */
   Replica.State<S> prepared(S state) {
     afterLoad.accept(state);
     return new Replica.State<>(this, state, null);

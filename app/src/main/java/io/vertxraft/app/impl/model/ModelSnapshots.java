@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Saves and loads a replica, whether its state is managed, JSON or in the model's own format. */
+/** Saves and loads a replica, whether its state has rows, JSON or in the model's own format. */
 record ModelSnapshots(Worker worker) {
   /**
    * Captures a replica and writes it.
@@ -41,7 +41,7 @@ record ModelSnapshots(Worker worker) {
                   writer.applicationVersion(), model.version())));
     }
     Details details = Details.of(replica, writer.applicationVersion());
-    if (model.isManaged()) {
+    if (model.hasRows()) {
       Head head = Head.of(replica);
       return new RowSnapshots(worker)
           .save(replica, writer)
@@ -188,7 +188,7 @@ record ModelSnapshots(Worker worker) {
       Consumer<Timer> timers,
       Consumer<String> lost) {
     boolean hasRows = reader.files().contains(RowIndex.FILE);
-    if (hasRows && model.isManaged()) {
+    if (hasRows && model.hasRows()) {
       return new RowSnapshots(worker)
           .load(model, writtenBy, reader, timers)
           .map(rows -> new Replica.State<>(model, rows.state(), rows));
@@ -197,7 +197,7 @@ record ModelSnapshots(Worker worker) {
           format(
               "version %d has saved a row state, which this model does not have: run that version",
               writtenBy));
-    } else if (model.isManaged()) {
+    } else if (model.hasRows()) {
       return failure(
           format(
               "the state that version %d has saved is no row state: give this model a higher version,"

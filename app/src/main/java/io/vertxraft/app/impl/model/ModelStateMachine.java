@@ -30,9 +30,9 @@ import java.util.concurrent.Callable;
 /**
  * Runs a model as a state machine.
  *
- * <p>Unless the state is managed, snapshots, checksums and large replies read much of it, so they
- * run on the worker. The next batch waits for them, which keeps the state consistent without a
- * copy. Queries only read, and continue.
+ * <p>Unless the state has rows, snapshots, checksums and large replies read much of it, so they run
+ * on the worker. The next batch waits for them, which keeps the state consistent without a copy.
+ * Queries only read, and continue.
  *
  * <p>Until the group has the version of the model's conversion, the replica is of its predecessor.
  *
@@ -88,7 +88,7 @@ public final class ModelStateMachine<S>
     replica = next;
   }
 
-  /** Makes a write throw {@link AssertionError} if it changes a managed value but not its row. */
+  /** Makes a write throw {@link AssertionError} if it changes a stored value but not its row. */
   public ModelStateMachine<S> checkingMutations() {
     checksMutations = true;
     use(replica);
@@ -216,7 +216,7 @@ public final class ModelStateMachine<S>
       return Future.failedFuture(misfit);
     }
     Model<?> running = running();
-    if (running == model || !(running.isManaged() || running.isJson())) {
+    if (running == model || !(running.hasRows() || running.isJson())) {
       return Future.succeededFuture();
     }
     return read(() -> convertCopy(formatVersion)).recover(ModelStateMachine::failedConversion);
@@ -226,7 +226,7 @@ public final class ModelStateMachine<S>
     return running().isTransactional() ? replica.managed() : null;
   }
 
-  /** The conversion may drain a JSON state, but cannot change a managed one. */
+  /** The conversion may drain a JSON state, but cannot change a row state. */
   private Void convertCopy(int formatVersion) throws IOException {
     Replica<?> copy = running().isJson() ? copies().load(null).replica : replica;
     Conversion.rehearsePending(model, copy, formatVersion);
@@ -317,7 +317,7 @@ public final class ModelStateMachine<S>
       return converting.compose(converted -> query(query));
     }
     QueryCall<?> call = new QueryCall<>(replica, query, running() == model);
-    if (running().isManaged()) {
+    if (running().hasRows()) {
       return call.answerFromRows(worker);
     }
     Reply reply = call.answer();
@@ -400,7 +400,7 @@ public final class ModelStateMachine<S>
   @Override
   public Future<Long> stateChecksum() {
     Replica<?> current = replica;
-    if (running().isManaged()) {
+    if (running().hasRows()) {
       return Future.succeededFuture(StateChecks.checksumOfRows(current));
     }
     return StateChecks.hasChecksum(current)
@@ -421,7 +421,7 @@ public final class ModelStateMachine<S>
     return StateChecks.difference(replica, other.replica);
   }
 
-  /** Returns the rows of a managed or transactional state; otherwise null. */
+  /** Returns the rows of a row state; otherwise null. */
   public ManagedState<?> rows() {
     return replica.managed();
   }

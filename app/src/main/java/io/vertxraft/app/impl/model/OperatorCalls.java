@@ -42,7 +42,7 @@ public final class OperatorCalls {
     if (model.isTransactional()) {
       return List.of(browse, correct);
     }
-    return model.isManaged() ? List.of(browse) : List.of();
+    return model.hasRows() ? List.of(browse) : List.of();
   }
 
   private static JsonObject browse(ManagedState<?> rows, JsonObject request) {

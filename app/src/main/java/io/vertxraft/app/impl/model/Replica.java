@@ -27,7 +27,7 @@ final class Replica<S> {
   /**
    * A state with its model.
    *
-   * @param managed null unless the model is managed
+   * @param managed null unless the state has rows
    */
   record State<S>(Model<S> model, S value, ManagedState<S> managed) {}
 
@@ -46,7 +46,7 @@ final class Replica<S> {
   private volatile ManagedState<S> managed;
 
   Replica(State<S> state, Revisions revisions, Collection<Timer> timers, EventLog.Lost lost) {
-    this(state, revisions, new Timers(state.model().isManaged()), lost);
+    this(state, revisions, new Timers(state.model().hasRows()), lost);
     timers.forEach(this.timers::add);
   }
 
@@ -171,7 +171,7 @@ final class Replica<S> {
     return new Replica<>(other, revisions.copy(), timers.all(), new EventLog.Lost(0, 0));
   }
 
-  /** Returns a copy of a managed replica without its events, in constant time. */
+  /** Returns a copy of a replica with rows, but not its events, in constant time. */
   Replica<S> fork() {
     ManagedState<S> rows = managed.fork(ReadBudget.UNLIMITED);
     return new Replica<>(

@@ -51,9 +51,9 @@ final class SnapshotFiles {
       Collection<Timer> timers,
       EventLog.Lost lostEvent,
       List<EventLog.Entry> events) {
-    /** Captures a replica. Only the retained events of a managed one are copied. */
+    /** Captures a replica. Only the retained events of one with rows are copied. */
     static Head of(Replica<?> replica) {
-      boolean hasRows = replica.model().isManaged();
+      boolean hasRows = replica.model().hasRows();
       int rowsFormat =
           replica.model().isTransactional() ? HeadFormat.TRANSACTIONAL : HeadFormat.EXTENDED;
       return new Head(
@@ -114,7 +114,7 @@ final class SnapshotFiles {
           revisions.formatVersion(),
           revisions.lastCall(),
           revisions.lastTimer(),
-          replica.model().isManaged() ? replica.model().nearestOwn(groupVersion) : 0,
+          replica.model().hasRows() ? replica.model().nearestOwn(groupVersion) : 0,
           replica.model().stateDescription(),
           null,
           null,
@@ -258,7 +258,7 @@ final class SnapshotFiles {
       return new IOException("the state does not fit this release, because " + problem, cause);
     } else if (writtenBy > model.version()) {
       remedy = format("this version would lose that data, so run version %d again", writtenBy);
-    } else if (model.isManaged()) {
+    } else if (model.hasRows()) {
       remedy = "restore the classes, or raise the model's version and convert the state with after";
     } else if (writtenBy == model.version()) {
       remedy =

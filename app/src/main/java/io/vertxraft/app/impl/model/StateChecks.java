@@ -16,7 +16,7 @@ final class StateChecks {
 
   private StateChecks() {}
 
-  /** Returns the checksum of a managed replica, in constant time. */
+  /** Returns the checksum of a replica with rows, in constant time. */
   static long checksumOfRows(Replica<?> replica) {
     Checksum checksum = new Checksum();
     checksum.add(replica.revisions().lastCall());
@@ -31,7 +31,7 @@ final class StateChecks {
             && ModelCapability.STATE_CHECKSUM.isIn(replica.revisions().formatVersion()));
   }
 
-  /** Returns the checksum of a replica that is not managed, by reading all of it. */
+  /** Returns the checksum of a replica without rows, by reading all of it. */
   static long checksum(Replica<?> replica) throws IOException {
     Checksum checksum = new Checksum();
     checksum.add(replica.revisions().lastCall());
@@ -60,7 +60,7 @@ final class StateChecks {
   private static <S> void addState(Replica<S> replica, int formatVersion, Checksum checksum)
       throws IOException {
     Model<S> model = replica.model();
-    if (model.isManaged()) {
+    if (model.hasRows()) {
       checksum.add(replica.managed().checksum());
     } else if (model.checksum() != null) {
       checksum.add(model.checksum().applyAsLong(replica.state()));
@@ -78,7 +78,7 @@ final class StateChecks {
       return "the pending timers";
     } else if (one.revisions().lastCall() != other.revisions().lastCall()) {
       return "the revisions";
-    } else if (model.isManaged()) {
+    } else if (model.hasRows()) {
       return one.managed().differenceFrom(other.managed());
     }
     return model.isJson() ? model.stateJson().difference(one.state(), (S) other.state()) : null;

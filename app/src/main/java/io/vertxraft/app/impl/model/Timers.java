@@ -36,8 +36,8 @@ final class Timers {
       Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id);
 
   /**
-   * Persistent for a managed model. Other models must run without that library, which their
-   * programs on the module path do not require.
+   * Persistent for a row state. Other models must run without that library, which their programs on
+   * the module path do not require.
    */
   private Map<Long, Timer> byId;
 
@@ -52,7 +52,7 @@ final class Timers {
     this.byDueTime = isPersistent ? TreePSet.empty(BY_DUE_TIME) : new TreeSet<>(BY_DUE_TIME);
   }
 
-  /** Returns a copy of a managed model's timers, in constant time. */
+  /** Returns a copy of a row state's timers, in constant time. */
   Timers fork() {
     Timers copy = new Timers(true);
     copy.byId = byId;
@@ -104,7 +104,7 @@ final class Timers {
     return byDueTime;
   }
 
-  /** Returns a managed model's timers in the order of their ids, unaffected by later changes. */
+  /** Returns a row state's timers in the order of their ids, unaffected by later changes. */
   Collection<Timer> capture() {
     return byId.values();
   }
