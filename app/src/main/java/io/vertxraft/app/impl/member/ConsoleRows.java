@@ -130,12 +130,14 @@ record ConsoleRows(Model<?> model, Function<RaftNode, Future<AppClient>> clients
     } catch (CodecException invalid) {
       problem = invalid.getMessage();
     }
-    List<String> components =
-        call.encoding().description().types().entrySet().stream()
-            .filter(path -> path.getKey().startsWith("."))
-            .map(path -> path.getKey().substring(1) + ": " + path.getValue())
-            .toList();
-    throw new IllegalArgumentException(format("%s; it has %s", problem, components));
+    throw new IllegalArgumentException(format("%s; it has %s", problem, componentsOf(call)));
+  }
+
+  private static List<String> componentsOf(Registered<?> call) {
+    return call.encoding().description().types().entrySet().stream()
+        .filter(path -> path.getKey().startsWith("."))
+        .map(path -> path.getKey().substring(1) + ": " + path.getValue())
+        .toList();
   }
 
   /** The reply of an application's codec becomes a string in Base64. */
