@@ -4,10 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.vertxraft.app.Index;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -144,16 +143,8 @@ record IndexDefinition(
     // A charset would replace unpaired surrogates.
     ByteBuffer units = ByteBuffer.allocate(Character.BYTES * text.length());
     units.asCharBuffer().put(text);
-    byte[] hash = sha256(units.array());
+    byte[] hash = Digests.sha256().digest(units.array());
     return text.substring(0, textCharsMax) + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
-  }
-
-  static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new LinkageError(e.getMessage(), e);
-    }
   }
 
   static byte[] join(byte[] first, byte[] second) {

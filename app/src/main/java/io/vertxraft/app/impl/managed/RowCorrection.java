@@ -1,12 +1,12 @@
 package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.rows.KeyForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ public record RowCorrection(ManagedState<?> state) {
   }
 
   private static String digest(byte[] row) {
-    return row == null ? null : HexFormat.of().formatHex(IndexDefinition.sha256(row));
+    return row == null ? null : HexFormat.of().formatHex(Digests.sha256().digest(row));
   }
 
   /**
@@ -103,7 +103,7 @@ public record RowCorrection(ManagedState<?> state) {
       if (json == null || in.nextToken() != null) {
         throw new IllegalArgumentException(format("%s must be exactly one JSON value", what));
       }
-      return new Json(new String(json.toBytes(), UTF_8));
+      return Json.of(json.toBytes());
     } catch (JsonProcessingException quotesTheText) {
       throw new IllegalArgumentException(
           format(
