@@ -36,8 +36,8 @@ final class RoleGuard {
           "restore", AccessRole.ADMIN,
           "backup", AccessRole.ADMIN);
 
-  private static final Set<String> DOWNLOADS =
-      Set.of(BackupRoute.ACTION, BundleRoute.ACTION, "rows");
+  /** The requests besides actions whose denial is audited. */
+  private static final Set<String> AUDITED = Set.of(BackupRoute.ACTION, BundleRoute.ACTION, "rows");
 
   private RoleGuard() {}
 
@@ -101,7 +101,7 @@ final class RoleGuard {
   }
 
   private static void auditDenial(RoutingContext request, ConsoleImpl console, String action) {
-    if (DOWNLOADS.contains(action) || console.actions().find(action) != null) {
+    if (AUDITED.contains(action) || console.actions().find(action) != null) {
       AuditedRequest.recordIfDenied(console, request, action);
     }
     request.next();

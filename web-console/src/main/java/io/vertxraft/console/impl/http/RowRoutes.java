@@ -27,6 +27,9 @@ record RowRoutes(ConsoleImpl console) {
           "remove", List.of("container", "expected", "key"),
           "call", List.of("tag", "json"));
 
+  private static final Map<String, List<String>> REQUIRED =
+      Map.of("put", List.of("container", "value"), "remove", List.of("container", "expected"));
+
   void handle(RoutingContext request, String operation) {
     if (console.setup().rows() == null) {
       Responses.error(
@@ -109,7 +112,7 @@ record RowRoutes(ConsoleImpl console) {
       Class<?> type =
           Map.<String, Class<?>>of("reverse", Boolean.class, "limit", Integer.class)
               .getOrDefault(name, String.class);
-      boolean isRequired = List.of("put", "remove").contains(operation) && fields.indexOf(name) < 2;
+      boolean isRequired = REQUIRED.getOrDefault(operation, List.of()).contains(name);
       if (body.containsKey(name) ? !type.isInstance(body.getValue(name)) : isRequired) {
         throw new WrongParameter(
             name,
