@@ -13,10 +13,11 @@ slowest_classes() {
   sed -nE 's/.*Time elapsed: ([0-9.]+) s.* -- in io\.vertxraft\.([^$]+)$/\1 s \2/p' "$1" | LC_ALL=C sort -rn | sed -n 1,10p
 }
 
-# cause_of_failure STAGE LOG: prints the first failed tests and Maven goals, or else the end of the log.
+# cause_of_failure STAGE LOG: prints the first failed tests and Maven errors, or else the end of the log.
 cause_of_failure() {
   local lines
-  lines=$(LC_ALL=C sed -nE '/^\[ERROR\] (Failures|Errors):/,/^\[INFO\]/p; /^\[ERROR\] Failed to execute goal/p' "$2")
+  lines=$(LC_ALL=C sed -nE -e '/^\[ERROR\] (Failures|Errors):/,/^\[INFO\]/p' \
+    -e '/^\[ERROR\] Failed to execute goal/,/^\[ERROR\] *$/p' "$2")
   printf '\nThe stage %s failed:\n' "$1"
   awk 'NF && !/^\[INFO\] *$/ && shown++ < 10 { print "  " substr($0, 1, 300) }' <<<"${lines:-$(tail -n 10 "$2")}"
 }
