@@ -23,7 +23,10 @@
     <!-- The tests mostly wait and share their classes, so they run concurrently in one JVM. -->
     <tests.forks>1</tests.forks>
     <kotlin.version>2.2.21</kotlin.version>
-    <!-- Compiles in the JVM of Maven, so that no process outlives the build. -->
+    <!--
+      Compiles in the JVM of Maven, so that no process outlives the build. The compiler needs two system properties
+      idea.*, which .mvn/jvm.config sets: Surefire in a parallel module can erase those that the compiler sets itself.
+    -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>
 
