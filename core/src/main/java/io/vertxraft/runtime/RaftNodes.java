@@ -13,7 +13,6 @@ import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftService;
-import io.vertxraft.RaftStatus;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.StateUpdate;
@@ -141,22 +140,9 @@ public final class RaftNodes {
     stop.keep(owner(vertx, context), node.closed());
     stop.add(Phase.WITHDRAW, limitMs -> announceStop(node::advertise), node.closed());
     // The member stays eligible, because its group may need it until it closes.
-    stop.add(
-        Phase.TRANSFER,
-        limitMs ->
-            node.mayTransferEarly()
-                ? node.status().compose(status -> transferEarly(node, status)).otherwiseEmpty()
-                : Future.succeededFuture(),
-        node.closed());
+    stop.add(Phase.TRANSFER, limitMs -> EarlyTransfer.attempt(node), node.closed());
     BootstrapNotice.watch(node);
     return node;
-  }
-
-  /** A member that still serves is a better leader than one that replays its log. */
-  private static Future<Void> transferEarly(NodeRuntime node, RaftStatus status) {
-    boolean hasSuccessor =
-        status.getFollowers().stream().anyMatch(each -> each.isCounted() && !each.isRecovering());
-    return hasSuccessor ? node.transferLeadership() : Future.succeededFuture();
   }
 
   /** Publishes that a node or host is about to stop, which fails its readiness check. */

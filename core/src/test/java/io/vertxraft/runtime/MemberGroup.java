@@ -37,6 +37,9 @@ public final class MemberGroup {
   /** What a member does with a command, before it notes it; may throw. */
   public Function<String, Function<Command, Buffer>> behaviour = id -> Command::payload;
 
+  /** The state machines with which members start instead of the default one. */
+  public final Map<String, StateMachine> stateMachines = new TreeMap<>();
+
   /** What each member's state machine keeps by itself, if it does; see {@link #keepStates}. */
   public final Map<String, KeptState> databases = new TreeMap<>();
 
@@ -109,6 +112,7 @@ public final class MemberGroup {
                   state.add(command.payload().toString());
                   return reply;
                 });
+    fixture.stateMachine = stateMachines.getOrDefault(id, fixture.stateMachine);
     NodeRuntime node = fixture.create(options(id));
     nodes.put(id, node);
     node.start();
