@@ -6,6 +6,7 @@ import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateRange;
 import java.util.Arrays;
 import java.util.Map;
+import org.pcollections.TreePMap;
 
 /** The rows of a container in the order of an index, between two encoded entries. */
 final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<K, V> {
@@ -74,7 +75,7 @@ final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<
   }
 
   @Override
-  RowTree<?> order(Table table) {
+  TreePMap<byte[], ?> order(Table table) {
     return table.indexes().trees().get(position).entries();
   }
 
@@ -93,7 +94,7 @@ final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<
   @Override
   public void clear() {
     rows.state().requireWritable(rows.position());
-    bounds.of(order(rows.table())).forEach(entry -> rows.remove(keyOf(entry)));
+    bounds.of(order(rows.table())).entrySet().forEach(entry -> rows.remove(keyOf(entry)));
   }
 
   @Override

@@ -259,7 +259,7 @@ public final class ManagedState<S> implements RowChanges {
       if (indexes.trees().isEmpty()) {
         continue;
       }
-      for (Map.Entry<byte[], byte[]> row : tables[i].rows()) {
+      for (Map.Entry<byte[], byte[]> row : tables[i].rows().entrySet()) {
         byte[] again = type.encode(type.decode(row.getValue()));
         List<IndexTree> moved = indexes.with(row.getKey(), row.getValue(), again, false).trees();
         for (int at = 0; at < moved.size(); at++) {

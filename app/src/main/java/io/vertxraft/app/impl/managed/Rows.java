@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.managed;
 
 import java.util.Arrays;
+import org.pcollections.TreePMap;
 
 /** The current rows of one container, with the step between their bytes and objects. */
 record Rows(ManagedState<?> state, int position) {
@@ -14,7 +15,7 @@ record Rows(ManagedState<?> state, int position) {
     return state.table(position);
   }
 
-  RowTree<byte[]> tree() {
+  TreePMap<byte[], byte[]> tree() {
     return table().rows();
   }
 
@@ -83,7 +84,7 @@ record Rows(ManagedState<?> state, int position) {
     return current;
   }
 
-  /** Removes a {@linkplain RowTree#range range}. */
+  /** Removes a {@linkplain Table#range range}. */
   void clear(byte[] low, byte[] high) {
     state.requireWritable(position);
     if (low == null && high == null) {
