@@ -33,8 +33,8 @@ public @interface Index {
    *
    * <p>Each has a type that a key may have, or is an optional of one. One of them may be, or lie
    * within, a collection; the row then has an entry for each distinct element. A row has no entry
-   * if a component is null. The stored value counts, not a default that a constructor supplies for
-   * an older row.
+   * if a component is null, also inside an indexed record. The stored value counts, not a default
+   * that a constructor supplies for an older row.
    */
   String[] by();
 

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.app.impl.json.Description;
+import io.vertxraft.app.impl.managed.IndexCheck;
 import io.vertxraft.app.impl.managed.Schema;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
@@ -108,20 +109,12 @@ final class UpgradeCheck {
     } else if (machine.rows() != null) {
       try {
         machine.rows().requireDecodable();
-        checkIndexes(machine.rows().outdatedIndex());
+        new IndexCheck(machine.rows())
+            .problems(recordedTypes.get(STATE).keySet())
+            .forEach((index, problem) -> upgrade.put("index " + index, problem));
       } catch (IllegalStateException e) {
         upgrade.put(STATE, e.getMessage());
       }
-    }
-  }
-
-  private void checkIndexes(String outdated) {
-    if (outdated != null) {
-      upgrade.put(
-          "index " + outdated,
-          format(
-              "the index %s has the stored values of existing rows, which a constructor replaces, for example by a default: put those rows again in a backfill before you read the index, and accept this problem",
-              outdated));
     }
   }
 

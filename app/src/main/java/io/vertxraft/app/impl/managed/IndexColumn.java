@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One component by which an index orders rows. It reads the stored JSON, so it runs no code of the
@@ -30,6 +31,9 @@ final class IndexColumn {
   private final String subject;
   private final Reader reader;
   private final boolean isOfKey;
+
+  /** The steps from a row's value to the component, or the name of a part of the key. */
+  private final List<String> steps;
 
   /** The only property of a row that it reads; null if that is the key or the whole value. */
   private String property;
@@ -50,6 +54,7 @@ final class IndexColumn {
     Set<String> names = namesIn(map.valueType());
     boolean isComponent = names.contains(path.get(0));
     this.isOfKey = !isComponent && path.get(0).equals(KEY);
+    this.steps = isComponent || isOfKey ? path : rest;
     if (isComponent) {
       this.property = map.valueType().writtenAs() instanceof RecordType ? path.get(0) : null;
       this.reader = reader(valueType, map.valueType(), path);
@@ -190,6 +195,14 @@ final class IndexColumn {
     List<List<Object>> values = new ArrayList<>(1);
     reader.read(isOfKey ? key : json, values);
     return values;
+  }
+
+  /** Names each component that it reads, such as {@code seat.hall} and {@code seat.number}. */
+  Stream<String> components() {
+    String own = String.join(".", steps);
+    return type.names().isEmpty()
+        ? Stream.of(own)
+        : type.partNames().stream().map(part -> own.isEmpty() ? part : own + "." + part);
   }
 
   KeyType type() {

@@ -250,28 +250,6 @@ public final class ManagedState<S> implements RowChanges {
     }
   }
 
-  /** Names an index in which a row would move if it were read and put again, or returns null. */
-  @SuppressWarnings("ReferenceEquality") // an unchanged index is the same object
-  public String outdatedIndex() {
-    for (int i = 0; i < tables.length; i++) {
-      TableIndexes indexes = tables[i].indexes();
-      ValueType type = container(i).valueType();
-      if (indexes.trees().isEmpty()) {
-        continue;
-      }
-      for (Map.Entry<byte[], byte[]> row : tables[i].rows().entrySet()) {
-        byte[] again = type.encode(type.decode(row.getValue()));
-        List<IndexTree> moved = indexes.with(row.getKey(), row.getValue(), again, false).trees();
-        for (int at = 0; at < moved.size(); at++) {
-          if (moved.get(at) != indexes.trees().get(at)) {
-            return moved.get(at).definition().name();
-          }
-        }
-      }
-    }
-    return null;
-  }
-
   /** Returns a sum over all rows, to which an empty container adds nothing. */
   public long checksum() {
     long sum = 0;

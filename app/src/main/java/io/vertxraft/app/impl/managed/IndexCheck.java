@@ -1,0 +1,71 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the indexes that do not list the rows of an earlier release as a developer expects. */
+public record IndexCheck(ManagedState<?> state) {
+  /**
+   * Returns a problem with its remedy for each such index, by the name of the index.
+   *
+   * @param earlierPaths those of the earlier release's {@link Schema#kinds}
+   */
+  public Map<String, String> problems(Set<String> earlierPaths) {
+    Set<String> added = components(state.schema().kinds().keySet());
+    added.removeAll(components(earlierPaths));
+    Map<String, String> problems = new LinkedHashMap<>();
+    for (IndexTree index : state.indexes()) {
+      String name = index.definition().name();
+      String problem = problemOf(index, added);
+      if (problem != null) {
+        problems.put(name, format("the index %s %s, and accept this problem", name, problem));
+      }
+    }
+    return problems;
+  }
+
+  /** Omits the steps into collections and subtypes, which {@code Index.by} does not name. */
+  private static Set<String> components(Set<String> paths) {
+    return paths.stream()
+        .map(path -> path.replaceAll("\\[\\*]|\\([^)]*\\)", ""))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private String problemOf(IndexTree tree, Set<String> added) {
+    IndexDefinition index = tree.definition();
+    Table table = state.table(index.map());
+    ValueType type = state.container(state.schema().positionOf(index.map())).valueType();
+    boolean lacksRows = false;
+    for (Map.Entry<byte[], byte[]> row : table.rows().entrySet()) {
+      byte[] again = type.encode(type.decode(row.getValue()));
+      List<List<List<Object>>> values =
+          index.valuesOf(row.getKey(), table.indexes().parse(row.getValue()));
+      if (!values.equals(index.valuesOf(row.getKey(), table.indexes().parse(again)))) {
+        return "has the stored values of existing rows, which a constructor replaces, for example"
+            + " by a default: put those rows again in a backfill before you read the index";
+      }
+      lacksRows |= values.contains(List.of());
+    }
+
+    List<String> read = index.columns().stream().flatMap(IndexColumn::components).toList();
+    List<String> unset =
+        read.stream().filter(name -> added.contains("." + index.map() + "." + name)).toList();
+    // Nobody expects existing rows in an index that has only new components.
+    if (lacksRows && !unset.isEmpty() && unset.size() < read.size()) {
+      return format(
+          "neither lists nor constrains the existing rows, in which its new components %s are"
+              + " null: keep an index of the earlier components until a backfill has set them",
+          unset);
+    }
+    return tree.duplicates() == 0
+        ? null
+        : "is unique, but existing rows have equal values, for which find fails: use a boxed type"
+            + " for a new component, because 0 and false are indexed, or correct the rows";
+  }
+}
