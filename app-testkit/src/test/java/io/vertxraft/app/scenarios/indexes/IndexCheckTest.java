@@ -12,6 +12,7 @@ import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.UpgradeReport;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -110,5 +111,21 @@ class IndexCheckTest {
   @Test
   void acceptsIndexesThatListWhatTheyShould() {
     assertThat(check(Harmless.class).isUpgradeSafe()).isTrue();
+  }
+
+  record Lowered(String owner, String note, Seat seat, List<Seat> extras) {
+    Lowered {
+      owner = owner.toLowerCase(Locale.ROOT);
+    }
+  }
+
+  record Folded(
+      StateMap<Long, Lowered> tickets,
+      StateMap<Long, Seat> seats,
+      @Index(of = "tickets", by = "owner", ignoreCase = true) StateIndex<Long, Lowered> byOwner) {}
+
+  @Test
+  void acceptsAConstructorThatMovesNoEntry() {
+    assertThat(check(Folded.class).isUpgradeSafe()).isTrue();
   }
 }

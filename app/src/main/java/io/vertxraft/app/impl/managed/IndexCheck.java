@@ -37,6 +37,7 @@ public record IndexCheck(ManagedState<?> state) {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
+  @SuppressWarnings("ReferenceEquality") // an unchanged index is the same object
   private String problemOf(IndexTree tree, Set<String> added) {
     IndexDefinition index = tree.definition();
     Table table = state.table(index.map());
@@ -46,7 +47,9 @@ public record IndexCheck(ManagedState<?> state) {
       byte[] again = type.encode(type.decode(row.getValue()));
       List<List<List<Object>>> values =
           index.valuesOf(row.getKey(), table.indexes().parse(row.getValue()));
-      if (!values.equals(index.valuesOf(row.getKey(), table.indexes().parse(again)))) {
+      List<List<List<Object>>> rewritten =
+          index.valuesOf(row.getKey(), table.indexes().parse(again));
+      if (tree.with(row.getKey(), values, rewritten, false) != tree) {
         return "has the stored values of existing rows, which a constructor replaces, for example"
             + " by a default: put those rows again in a backfill before you read the index";
       }
