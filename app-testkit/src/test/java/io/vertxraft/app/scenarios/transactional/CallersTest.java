@@ -2,6 +2,7 @@ package io.vertxraft.app.scenarios.transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -242,7 +243,26 @@ class CallersTest {
   }
 
   @Test
-  void anAliasOrAnUnwrappedComponentIsNotMissing() {
+  void aComponentUnderItsAliasIsNotMissing() {
+    record User(@JsonAlias("town") String city) {}
+    record State(StateMap<String, User> users) {}
+    record Save(User user) implements Write<Void> {}
+    Leader<State> leader =
+        new Leader<>(
+            RaftModel.transactional(State.class)
+                .writeVoid("save", Save.class, (s, w, ctx) -> s.users().put("ada", w.user())));
+
+    leader.apply("save", "{\"user\":{\"city\":\"Oslo\"}}");
+    leader.apply("save", "{\"user\":{\"town\":\"Bergen\"}}");
+
+    assertThat(leader.state().users().get("ada")).isEqualTo(new User("Bergen"));
+  }
+
+  @Test
+  void anUnwrappedComponentIsNotMissing() {
+    assumeTrue(
+        STANDARD.version().getMinorVersion() >= 19,
+        "Jackson reads an unwrapped component of a record from version 2.19");
     record Name(String first) {}
     record User(@JsonAlias("town") String city, @JsonUnwrapped Name name) {}
     record State(StateMap<String, User> users) {}
