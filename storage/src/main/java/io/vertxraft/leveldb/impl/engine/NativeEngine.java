@@ -19,8 +19,15 @@ import org.iq80.leveldb.WriteOptions;
 /**
  * LevelDB through leveldbjni. Using a closed iterator or batch crashes the JVM, so no handle leaves
  * this class.
+ *
+ * <p>The library looks up the fields of its options and slices when it first uses each class, and
+ * keeps a local JNI reference in a global variable meanwhile. Two threads that do so at once crash
+ * the JVM. So the first open, which also reads, and the first write each run alone.
  */
 public final class NativeEngine implements Engine {
+  private static final FirstCall FIRST_OPEN = new FirstCall();
+  private static final FirstCall FIRST_WRITE = new FirstCall();
+
   private final DB db;
 
   NativeEngine(DB db) {
@@ -52,7 +59,13 @@ public final class NativeEngine implements Engine {
             .compressionType(CompressionType.NONE)
             .writeBufferSize(writeBufferBytes)
             .cacheSize(cacheBytes);
-    return new NativeEngine(JniDBFactory.factory.open(directory.toFile(), options));
+    return FIRST_OPEN.run(
+        () -> {
+          Engine engine = new NativeEngine(JniDBFactory.factory.open(directory.toFile(), options));
+          // The empty key precedes every table, so no file is read.
+          byte[] unused = engine.get(new byte[0]);
+          return engine;
+        });
   }
 
   @Override
@@ -70,7 +83,7 @@ public final class NativeEngine implements Engine {
               batch.delete(key);
             }
           });
-      db.write(batch, new WriteOptions().sync(false));
+      FIRST_WRITE.run(() -> db.write(batch, new WriteOptions().sync(false)));
     }
   }
 
