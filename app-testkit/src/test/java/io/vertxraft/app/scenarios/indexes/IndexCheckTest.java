@@ -35,6 +35,7 @@ class IndexCheckTest {
       List<Labelled> extras,
       Optional<Instant> dueAt,
       Long account,
+      Seat upgrade,
       long priority) {}
 
   private static UpgradeReport check(Class<?> next) {
@@ -64,6 +65,10 @@ class IndexCheckTest {
               of = "tickets",
               by = {"owner", "dueAt"})
           StateIndex<Long, Later> byOwner,
+      @Index(
+              of = "tickets",
+              by = {"owner", "upgrade.number"})
+          StateIndex<Long, Later> byUpgrade,
       @Index(of = "tickets", by = "seat", unique = true) StateIndex<Long, Later> bySeat,
       @Index(of = "tickets", by = "extras") StateIndex<Long, Later> byExtra,
       @Index(of = "seats", by = "value") StateIndex<Long, Labelled> byValue) {}
@@ -76,6 +81,7 @@ class IndexCheckTest {
     assertThatThrownBy(check(Extended.class)::assertSafe)
         .hasMessageContainingAll(
             "byOwner" + problem + "[dueAt]",
+            "byUpgrade" + problem + "[upgrade.number]",
             "bySeat" + problem + "[seat.label]",
             "byExtra" + problem + "[extras.label]",
             "byValue" + problem + "[label]");
@@ -106,6 +112,14 @@ class IndexCheckTest {
               of = "tickets",
               by = {"owner", "note"})
           StateIndex<Long, Later> nullBefore,
+      @Index(
+              of = "tickets",
+              by = {"note", "priority"})
+          StateIndex<Long, Later> nullAndPrimitive,
+      @Index(
+              of = "tickets",
+              by = {"account", "priority"})
+          StateIndex<Long, Later> bothNew,
       @Index(of = "tickets", by = "seat.number", unique = true) StateIndex<Long, Later> oldPart) {}
 
   @Test

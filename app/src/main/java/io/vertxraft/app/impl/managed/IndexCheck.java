@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the indexes that do not list the rows of an earlier release as a developer expects. */
 public record IndexCheck(ManagedState<?> state) {
@@ -17,12 +18,16 @@ public record IndexCheck(ManagedState<?> state) {
    * @param earlierPaths those of the earlier release's {@link Schema#kinds}
    */
   public Map<String, String> problems(Set<String> earlierPaths) {
-    Set<String> added = components(state.schema().kinds().keySet());
-    added.removeAll(components(earlierPaths));
+    Map<String, String> kinds = state.schema().kinds();
+    Set<String> added = components(kinds.keySet().stream());
+    added.removeAll(components(earlierPaths.stream()));
+    Set<String> nulls =
+        components(kinds.keySet().stream().filter(path -> !Scalar.isPrimitive(kinds.get(path))));
+    nulls.retainAll(added);
     Map<String, String> problems = new LinkedHashMap<>();
     for (IndexTree index : state.indexes()) {
       String name = index.definition().name();
-      String problem = problemOf(index, added);
+      String problem = problemOf(index, added, nulls);
       if (problem != null) {
         problems.put(name, format("the index %s %s, and accept this problem", name, problem));
       }
@@ -31,14 +36,19 @@ public record IndexCheck(ManagedState<?> state) {
   }
 
   /** Omits the steps into collections and subtypes, which {@code Index.by} does not name. */
-  private static Set<String> components(Set<String> paths) {
-    return paths.stream()
+  private static Set<String> components(Stream<String> paths) {
+    return paths
         .map(path -> path.replaceAll("\\[\\*]|\\([^)]*\\)", ""))
         .collect(Collectors.toCollection(HashSet::new));
   }
 
+  /** Returns whether a path equals one of the others, or continues it. */
+  private static boolean isWithin(String path, Set<String> others) {
+    return others.stream().anyMatch(other -> (path + ".").startsWith(other + "."));
+  }
+
   @SuppressWarnings("ReferenceEquality") // an unchanged index is the same object
-  private String problemOf(IndexTree tree, Set<String> added) {
+  private String problemOf(IndexTree tree, Set<String> added, Set<String> nulls) {
     IndexDefinition index = tree.definition();
     Table table = state.table(index.map());
     ValueType type = state.container(state.schema().positionOf(index.map())).valueType();
@@ -57,10 +67,11 @@ public record IndexCheck(ManagedState<?> state) {
     }
 
     List<String> read = index.columns().stream().flatMap(IndexColumn::components).toList();
-    List<String> unset =
-        read.stream().filter(name -> added.contains("." + index.map() + "." + name)).toList();
+    String map = "." + index.map() + ".";
+    List<String> unset = read.stream().filter(name -> isWithin(map + name, nulls)).toList();
     // Nobody expects existing rows in an index that has only new components.
-    if (lacksRows && !unset.isEmpty() && unset.size() < read.size()) {
+    boolean isAllNew = read.stream().allMatch(name -> added.contains(map + name));
+    if (lacksRows && !unset.isEmpty() && !isAllNew) {
       return format(
           "neither lists nor constrains the existing rows, in which its new components %s are"
               + " null: keep an index of the earlier components until a backfill has set them",

@@ -126,6 +126,11 @@ record Scalar(
     }
   }
 
+  /** Returns whether a kind is that of a primitive type, which is never null. */
+  static boolean isPrimitive(String kind) {
+    return KNOWN.values().stream().anyMatch(each -> each.absent != null && each.kind.equals(kind));
+  }
+
   @SuppressWarnings("unchecked") // both have the same comparable class
   private static int naturally(Object one, Object other) {
     return ((Comparable<Object>) one).compareTo(other);
