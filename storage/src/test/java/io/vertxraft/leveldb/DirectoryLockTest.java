@@ -3,12 +3,9 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.spi.GroupStorage;
-import java.io.File;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,12 +49,7 @@ class DirectoryLockTest {
 
   @Test
   void anotherClassLoaderOfThisProcessIsRefusedToo() throws Exception {
-    List<URL> urls = new ArrayList<>();
-    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      urls.add(Path.of(entry).toUri().toURL());
-    }
-    try (URLClassLoader loader =
-        new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+    try (URLClassLoader loader = TestLog.isolatedLoader()) {
       Class<?> probe = loader.loadClass(LockProbe.class.getName());
       assertThat(probe).isNotSameAs(LockProbe.class);
       Object said = probe.getMethod("probe", String.class).invoke(null, directory.toString());

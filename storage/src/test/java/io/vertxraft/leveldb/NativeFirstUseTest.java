@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.NativeEngine;
-import java.io.File;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,13 +34,8 @@ class NativeFirstUseTest {
     private static final BiPredicate<byte[], byte[]> ALL = (key, value) -> true;
 
     public static void main(String[] args) throws Exception {
-      List<URL> urls = new ArrayList<>();
-      for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-        urls.add(Path.of(entry).toUri().toURL());
-      }
       for (int round = 0; round < ROUNDS; round++) {
-        try (URLClassLoader loader =
-            new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader loader = TestLog.isolatedLoader()) {
           loader
               .loadClass(Probe.class.getName())
               .getMethod("round", Path.class)

@@ -9,6 +9,10 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.StorageWrite;
+import java.io.File;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,5 +113,14 @@ final class TestLog {
       java.arguments("-D" + ENGINE_PROPERTY + "=" + ENGINE);
     }
     return java.arguments(jvmOptions).arguments(main.getName());
+  }
+
+  /** Returns a loader of this JVM's class path that shares only the classes of the JDK. */
+  static URLClassLoader isolatedLoader() throws MalformedURLException {
+    List<URL> urls = new ArrayList<>();
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      urls.add(Path.of(entry).toUri().toURL());
+    }
+    return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 }
