@@ -1,5 +1,5 @@
 # Source this file after practice.sh to run Kv.java in place of the key-value server. The application serves its keys on
-# a port of its own; raftctl and the health checks use the console's port.
+# a port of its own; raftctl and the health checks use the operations port.
 javac -proc:none -cp 'lib/*' Kv.java
 start() {
   cat >$1.json <<END

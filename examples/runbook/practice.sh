@@ -13,7 +13,7 @@ touch certs/denied.txt
 export RAFTCTL_URL=127.0.0.1:8101,127.0.0.1:8102,127.0.0.1:8103
 export RAFTCTL_CACERT=$PWD/certs/ca.crt RAFTCTL_TOKEN_FILE=$PWD/ops.token
 
-# Node n4 has the peer port 7104 and the HTTP port 8104, and so on.
+# Node n4 has the peer port 7104 and the operations port 8104, and so on.
 start() {
   raft-kv --id $1 --cluster-id $CLUSTER --members $M --bootstrap never --data data/$1 \
     --address 127.0.0.1:710${1#n} --http 127.0.0.1:810${1#n} \
