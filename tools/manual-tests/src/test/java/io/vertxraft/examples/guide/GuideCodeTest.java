@@ -16,6 +16,7 @@ class GuideCodeTest {
   @ParameterizedTest
   @CsvSource({
     "apply.md, Stock",
+    "guarantees.md, Transfers",
     "multi-raft.md, TenantHost",
     "streams.md, BulkLoad",
     "streams.md, SettingsCache",
