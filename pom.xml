@@ -54,6 +54,8 @@
     <leveldbjni.version>1.18.2</leveldbjni.version>
     <!-- Measured against in tools/benchmark, and the database of an application in the guide's tests. -->
     <rocksdb.version>9.8.4</rocksdb.version>
+    <!-- The JDBC source in the guide's tests; the version that MicroRaft's store brings into tools/benchmark. -->
+    <sqlite-jdbc.version>3.41.2.2</sqlite-jdbc.version>
     <slf4j.version>2.0.18</slf4j.version>
     <guava.version>32.1.2-jre</guava.version>
     <picocli.version>4.7.7</picocli.version>
@@ -244,6 +246,11 @@
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite-jdbc.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -17,6 +17,9 @@ class GuideCodeTest {
   @CsvSource({
     "apply.md, Stock",
     "guarantees.md, Transfers",
+    "import-export.md, Customers",
+    "import-export.md, CustomerExport",
+    "import-export.md, CustomerImport",
     "multi-raft.md, TenantHost",
     "streams.md, BulkLoad",
     "streams.md, SettingsCache",
