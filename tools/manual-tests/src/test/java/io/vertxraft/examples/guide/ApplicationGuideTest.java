@@ -74,6 +74,31 @@ class ApplicationGuideTest {
       }
       """;
 
+  /** Runs the table of prefixes of {@code app-state.md}. */
+  private static final String PREFIX_TEST =
+      """
+      class PrefixTest {
+        record Post(long id, String tag, long second) implements Write<Void> {}
+
+        @Test
+        void eachCallSelectsWhatTheTableSays() {
+          var blog = TestModel.of(Blog.MODEL.writeVoid("post", Post.class, (s, w, ctx) -> s.articles()
+              .put(w.id(), new Blog.Article(1, "", Set.of(w.tag()), Instant.ofEpochSecond(w.second())))));
+          List.of(new Post(4, "java", 1), new Post(2, "java", 2), new Post(3, "java", 2),
+              new Post(1, "java", 3), new Post(5, "javascript", 2)).forEach(blog::apply);
+          var byTag = blog.state().byTag();
+          String tag = "java";
+          Instant at = Instant.ofEpochSecond(2);
+
+          assertThat(byTag.withPrefix(tag).keys()).containsExactly(4L, 2L, 3L, 1L);
+          assertThat(byTag.withPrefix(tag).atLeastPrefix(tag, at).keys()).containsExactly(2L, 3L, 1L);
+          assertThat(byTag.withPrefix(tag).belowPrefix(tag, at, 3L).reversed().keys()).containsExactly(2L, 4L);
+          assertThat(byTag.withPrefix(tag, at).above(2L).keys()).containsExactly(3L);
+          assertThatIllegalStateException().isThrownBy(() -> byTag.withPrefix(tag).above(2L));
+        }
+      }
+      """;
+
   @TempDir private Path directory;
 
   private static List<String> blocks(String page, String language) throws IOException {
@@ -116,6 +141,7 @@ class ApplicationGuideTest {
       }
     }
     arguments.add(source(RENAME_TEST, arguments.size()));
+    arguments.add(source(PREFIX_TEST, arguments.size()));
     String[] line = arguments.toArray(String[]::new);
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, line)).isZero();
 
@@ -127,6 +153,7 @@ class ApplicationGuideTest {
               "SeatsClusterTest",
               "SeatsSimulationTest",
               "RollbackTest",
+              "PrefixTest",
               "RenameTest")) {
         run(loader.loadClass("guide." + name));
       }
