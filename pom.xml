@@ -939,7 +939,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${compatibility.directory}/829e7460/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/48659092/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                 </configuration>

@@ -37,7 +37,7 @@ abstract class Applications extends Cluster {
     RaftAppOptions options =
         new RaftAppOptions(
             JsonObject.of("nodeId", id, "members", members(), "data", data(id).toString())
-                .put("console", JsonObject.of("port", 0, "actions", true)));
+                .put("console", JsonObject.of("port", 0, "actions", true, "rows", true)));
     options.getTransport().setServeClients(true);
     configure(options.getRaft(), options.getTransport());
     RaftApp<?> app = new RaftApp<>(model(id), options);

@@ -16,7 +16,8 @@ enum EarlierRelease {
   COMMIT_4886CF37,
   COMMIT_FF52EA22,
   COMMIT_3E66B3A4,
-  COMMIT_829E7460;
+  COMMIT_829E7460,
+  COMMIT_48659092;
 
   /** Whether the slow tests run all their cases, as with the profile {@code checks}. */
   static final boolean ALL = Boolean.getBoolean("compatibility.all");
@@ -57,6 +58,11 @@ enum EarlierRelease {
 
   static List<EarlierRelease> selectedSinceIndexGaps() {
     return selected(sinceIndexGaps());
+  }
+
+  /** Returns whether the release has deleted the discarded values of its transactional state. */
+  boolean hasDeletedDiscards() {
+    return compareTo(COMMIT_48659092) >= 0;
   }
 
   String commit() {

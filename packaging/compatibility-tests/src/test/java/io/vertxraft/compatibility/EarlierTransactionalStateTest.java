@@ -2,12 +2,16 @@ package io.vertxraft.compatibility;
 
 import static io.vertxraft.compatibility.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.ApplyOptions;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.StateIndex;
 import io.vertxraft.compatibility.Parcels.Deliver;
 import io.vertxraft.compatibility.Parcels.Describe;
+import io.vertxraft.compatibility.Parcels.ListIndexes;
 import io.vertxraft.compatibility.Parcels.Move;
 import io.vertxraft.compatibility.Parcels.Post;
 import io.vertxraft.compatibility.Parcels.Second;
@@ -35,13 +39,30 @@ class EarlierTransactionalStateTest {
 
   @ParameterizedTest
   @MethodSource(RELEASES)
-  void rows_timers_events_and_sessions_continue(EarlierRelease release) throws Exception {
+  void rows_indexes_timers_events_and_sessions_continue(EarlierRelease release) throws Exception {
+    if (release.hasDeletedDiscards()) {
+      // Nothing is left to delete, so the recorded checksum also holds with the discards.
+      Cluster.INITIAL_MEMBERS.forEach(id -> cluster.install(Third.MODEL, id));
+    }
     cluster.open(release.file(cluster.file("members.zip")), directory);
 
     JsonObject recorded = cluster.assertContent(release);
     cluster.assertRoutesAndMetrics(release);
 
     RaftApp<?> app = cluster.apps.get("n2");
+    assertThat(Calls.retried(() -> result(app.read(new ListIndexes()))))
+        .containsExactly(
+            "byTag [log-later, first-kept, first-moved, log-session, snapshot-later,"
+                + " snapshot-moved, snapshot-session]",
+            "byHub [first-moved, snapshot-moved, log-session]",
+            "byOutcome [log-fired returned, log-gone delivered, log-soon returned,"
+                + " snapshot-gone delivered, snapshot-soon returned]");
+    result(app.apply(new Post("LOG-GONE", Sessions.KEPT_MS), patient));
+    assertThatThrownBy(() -> result(app.apply(new Deliver("LOG-GONE"), patient)))
+        .isInstanceOfSatisfying(
+            CommandRefusedException.class,
+            refusal -> assertThat(refusal.kind()).isEqualTo(StateIndex.DUPLICATE));
+
     long revision = result(app.apply(new Post("new", Sessions.KEPT_MS), patient));
     assertThat(revision).isGreaterThan(recorded.getLong("revision"));
     for (String id : List.of("snapshot-later", "log-later", "new")) {
@@ -63,7 +84,9 @@ class EarlierTransactionalStateTest {
       throws Exception {
     cluster.open(release.file(cluster.file("members.zip")), directory);
     cluster.assertContent(release);
-    cluster.deploy(Third.MODEL, Cluster.INITIAL_MEMBERS);
+    if (!release.hasDeletedDiscards()) {
+      cluster.deploy(Third.MODEL, Cluster.INITIAL_MEMBERS);
+    }
 
     for (String id : List.of("snapshot-later", "log-later")) {
       assertThat(result(cluster.apps.get("n2").apply(new Move(id, "Chur"), patient))).isEqualTo(2);
@@ -71,7 +94,7 @@ class EarlierTransactionalStateTest {
     cluster.snapshot();
     cluster.deploy(Second.MODEL, Cluster.INITIAL_MEMBERS);
 
-    // The leader has also deleted the discarded values of the rows that no call has written.
+    // A leader has also deleted the discarded values of the rows that no call has written.
     assertThat(describe())
         .containsExactly(
             "parcel first-kept bonus 0 null",

@@ -108,7 +108,8 @@ final class HttpSurface {
   /** Returns null if there is no such route. Runs no handler that could change anything. */
   private static List<String> probe(Http member, String method, String path)
       throws IOException, InterruptedException {
-    if (method.equals("GET")) {
+    // A GET of /health/stop announces a stop to the other members.
+    if (method.equals("GET") && !path.equals("/health/stop")) {
       Answer answer = member.call(method, path, "");
       // safe-to-stop has the same fields when it answers no.
       if (answer.status() == 200 || answer.status() == 409) {

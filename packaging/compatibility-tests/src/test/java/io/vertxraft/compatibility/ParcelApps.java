@@ -15,6 +15,7 @@ import io.vertxraft.app.Revised;
 import io.vertxraft.compatibility.Parcels.Deliver;
 import io.vertxraft.compatibility.Parcels.Describe;
 import io.vertxraft.compatibility.Parcels.First;
+import io.vertxraft.compatibility.Parcels.ListIndexes;
 import io.vertxraft.compatibility.Parcels.Move;
 import io.vertxraft.compatibility.Parcels.Post;
 import io.vertxraft.compatibility.Parcels.Second;
@@ -27,7 +28,7 @@ import java.util.Map;
  * Members of {@link Parcels}, by default of its third release. The snapshot has the writes of the
  * first two releases, and the log those of the last two. Each therefore has rows, timers, events, a
  * session, declared types, a discarded component and map, and a component and a map that the third
- * release does not know.
+ * release does not know. Since 48659092, each also has a finished deletion of the discarded values.
  */
 final class ParcelApps extends Applications {
   private final Map<String, RaftModel<?>> deployed = new HashMap<>();
@@ -41,10 +42,15 @@ final class ParcelApps extends Applications {
     return deployed.getOrDefault(id, super.model(id));
   }
 
+  /** Sets the release of the application with which a member starts next. */
+  void install(RaftModel<?> release, String id) {
+    deployed.put(id, release);
+  }
+
   /** Restarts members with a release of the application, one at a time. */
   void deploy(RaftModel<?> release, List<String> ids) throws Exception {
     for (String id : ids) {
-      deployed.put(id, release);
+      install(release, id);
       restart(id);
     }
   }
@@ -115,8 +121,10 @@ final class ParcelApps extends Applications {
                   .anyMatch(line -> line.startsWith("history log-soon returned"));
               return read;
             });
+    List<String> indexes = Calls.retried(() -> result(apps.get(id).read(new ListIndexes())));
     // The last change is the event of a timer.
     return JsonObject.of("revision", state.revision(), "state", new JsonArray(state.value()))
+        .put("indexes", new JsonArray(indexes))
         .put("events", events(id, 0, state.revision()));
   }
 }

@@ -1,8 +1,10 @@
 package io.vertxraft.compatibility;
 
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.Index;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
@@ -50,6 +52,8 @@ final class Parcels {
   record Deliver(String id) implements Write<Boolean> {}
 
   record Describe() implements Query<List<String>> {}
+
+  record ListIndexes() implements Query<List<String>> {}
 
   record Posted(String id, Payment payment) {}
 
@@ -127,13 +131,20 @@ final class Parcels {
   /**
    * Also discards {@code bonus}, {@code vouchers} and a further component that the group has never
    * had. It does not know {@code currency} and {@code labels}, widens {@code moves} and adds {@code
-   * hub}.
+   * hub}. The baselines since 48659092 were written with its indexes.
    */
   record Third(
       StateMap<String, Parcel> parcels,
       StateMap<Stop, String> stops,
       StateMap<Long, String> history,
-      StateValue<Long> posted) {
+      StateValue<Long> posted,
+      @Index(
+              of = "parcels",
+              by = {"content.tags", "content.value"})
+          StateIndex<String, Parcel> byTag,
+      @Index(of = "parcels", by = "tracking.hub") StateIndex<String, Parcel> byHub,
+      @Index(of = "history", by = "value", unique = true, ignoreCase = true)
+          StateIndex<Long, String> byOutcome) {
     record Tracking(long moves, String hub) {}
 
     record Parcel(Content content, long session, long timer, Tracking tracking) {}
@@ -148,6 +159,7 @@ final class Parcels {
             .writeVoid("return", Return.class, (s, w, ctx) -> s.remove(w.id(), "returned", ctx))
             .write("deliver", Deliver.class, (s, w, ctx) -> s.remove(w.id(), "delivered", ctx))
             .query("describe", Describe.class, (state, query) -> state.describe())
+            .query("listIndexes", ListIndexes.class, (state, query) -> state.listIndexes())
             .event("posted", Posted.class)
             .event("removed", Removed.class)
             .onSessionEnd(Third::sessionEnded);
@@ -201,6 +213,13 @@ final class Parcels {
       history.forEach((revision, line) -> lines.add("history " + line + " at " + revision));
       lines.add("posted " + posted.get());
       return lines;
+    }
+
+    private List<String> listIndexes() {
+      return List.of(
+          "byTag " + byTag.withPrefix("z").keys().toList(),
+          "byHub " + byHub.keys().toList(),
+          "byOutcome " + byOutcome.values().toList());
     }
   }
 

@@ -43,6 +43,7 @@ public final class Recorder {
           "GET /health",
           "GET /health/live",
           "GET /health/serving",
+          "GET /health/stop",
           "GET /metrics",
           "GET /kv",
           "GET /kv/key",
@@ -53,7 +54,10 @@ public final class Recorder {
   private static final List<String> CONSOLES =
       List.of("/raft/", "/raft/groups/default/", "/raft/groups/tuned/");
 
-  private static final List<String> ENDPOINTS =
+  private static final List<String> POST_ENDPOINTS =
+      List.of("backup", "restore", "rows/call", "rows/put", "rows/read", "rows/remove");
+
+  private static final List<String> GET_ENDPOINTS =
       List.of(
           "audit",
           "backup/contents",
@@ -315,9 +319,9 @@ public final class Recorder {
       String api = console + "api/v1/";
       Http.Answer capabilities = members.get(0).call("GET", api + "capabilities", "");
       if (capabilities.status() == 200) {
-        candidates.addAll(
-            List.of("GET " + console, "POST " + api + "backup", "POST " + api + "restore"));
-        ENDPOINTS.forEach(name -> candidates.add("GET " + api + name));
+        candidates.add("GET " + console);
+        POST_ENDPOINTS.forEach(name -> candidates.add("POST " + api + name));
+        GET_ENDPOINTS.forEach(name -> candidates.add("GET " + api + name));
         HttpSurface.objects(capabilities.json(), "actions")
             .forEach(
                 action -> candidates.add("POST " + api + "actions/" + action.getString("name")));
