@@ -37,6 +37,13 @@ public class RaftAlarm {
   public static final String OTHER_GROUP = "OTHER_GROUP";
 
   /**
+   * Two processes run with one node id and the same group's data, as after copying a directory. The
+   * second is refused while the first answers. Both the refused process and its peers raise this
+   * alarm, with both addresses.
+   */
+  public static final String DUPLICATE_NODE = "DUPLICATE_NODE";
+
+  /**
    * This member belongs to a group that was bootstrapped by mistake beside an existing one, and has
    * accepted commands in it. It acknowledges nothing any more, and keeps its data.
    */

@@ -22,6 +22,7 @@ public final class Attributes {
           Observation.REFILLING,
           Observation.RECOVERING,
           Observation.UNRECOVERED,
+          Observation.RELOCATED,
           Observation.NOTICE);
 
   private volatile Map<String, String> all = Map.of();

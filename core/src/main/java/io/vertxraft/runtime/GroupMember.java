@@ -43,6 +43,7 @@ import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.EventHistory;
+import io.vertxraft.runtime.context.MemberAddresses;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
@@ -58,6 +59,7 @@ import io.vertxraft.runtime.membership.PeerFailures;
 import io.vertxraft.runtime.membership.RemovalWatch;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.runtime.snapshot.SnapshotLoader;
+import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.List;
@@ -133,6 +135,7 @@ final class GroupMember {
 
   private BootstrapCalls bootstrap;
   private RaftScheduler.Timer promiseTimer;
+  private boolean isRelocated;
 
   /** Whether the application has requested the lease since the core's timer last fired. */
   private volatile boolean isLeaseAskedFor;
@@ -246,6 +249,7 @@ final class GroupMember {
         new CallContext(opened.context()),
         core,
         host,
+        new MemberAddresses(options, scheduler, core),
         events,
         probe,
         calls.shared());
@@ -333,7 +337,7 @@ final class GroupMember {
   }
 
   void start(Transport.Endpoint endpoint) {
-    health.watchPeers(endpoint, handshake);
+    health.watchPeers(endpoint, handshake, parts.addresses());
     foreignGroups.start(endpoint);
     core.troubles(
         health.troubles(this::obstacleToJoining, new PeerFailures(this::askStatus)::take));
@@ -344,6 +348,11 @@ final class GroupMember {
     turns.start(peers, room);
     receiver.start(peers, calls.admin(), hosted);
     replicas.start(peers.calls());
+    parts.addresses().start(endpoint, peers.calls());
+    // A host decides for its replicas, and a transport without connections dials nothing.
+    if (!parts.shared().isHosted() && endpoint.redialNanos() > 0) {
+      isRelocated = Relocation.check(parts, opened, this::storageFailed);
+    }
     identity.start(endpoint);
     calls.memberPolls().attach(core, hosted::located);
     hosted.start(peers, this::mayQuiesce);
@@ -446,6 +455,7 @@ final class GroupMember {
     finalizer.stop();
     effects.stop();
     handshake.stop();
+    parts.addresses().stop();
     if (peers != null) {
       bootstrap.stop(answer);
       peers.stop();
@@ -527,6 +537,16 @@ final class GroupMember {
 
   MessageReceiver receiver() {
     return receiver;
+  }
+
+  /** See {@link Relocation#check}. */
+  boolean isRelocated() {
+    return isRelocated;
+  }
+
+  /** See {@link Transport.Receiver#mayDial}; may be called on any thread. */
+  boolean mayDial(PeerAddress listed) {
+    return parts.addresses().mayDial(listed);
   }
 
   Future<SnapshotResult> snapshot() {

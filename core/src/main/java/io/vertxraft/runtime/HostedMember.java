@@ -87,9 +87,11 @@ final class HostedMember implements Supervision.Supervised {
     views.turnEnded();
   }
 
-  /** See {@link Supervision#located}. */
+  /** Returns a member with the address for clients and peers, or null if there is none. */
   Member located(Member listed) {
-    return supervision.located(listed);
+    return parts.shared().isHosted()
+        ? supervision.located(listed)
+        : parts.addresses().located(listed);
   }
 
   /** Reports a batch of commands or reads. */

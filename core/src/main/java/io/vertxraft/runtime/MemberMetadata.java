@@ -13,6 +13,7 @@ import java.util.TreeMap;
 final class MemberMetadata {
   static final String EXISTING_GROUP = "existingGroup";
   private static final String CLAIMED_BY = "claimedBy";
+  private static final String LISTED_PEERS = "listedPeers";
   private static final String PROMISE_NANOS = "promiseNanos";
   private static final String REPLACED_INDEX = "replacedIndex";
 
@@ -66,6 +67,16 @@ final class MemberMetadata {
   /** Records that index, so that the state is recognized if a crash prevents its replacement. */
   Future<Void> replacedIndex(long index) {
     return put(REPLACED_INDEX, index);
+  }
+
+  /** Returns what {@link Relocation} has recorded about the peers in the options, or 0. */
+  long listedPeers() {
+    return get(LISTED_PEERS);
+  }
+
+  /** Replaces that record, if it differs. */
+  Future<Void> listedPeers(long value) {
+    return value == listedPeers() ? Future.succeededFuture() : put(LISTED_PEERS, value);
   }
 
   /** Returns whether this is the storage of a witness. */

@@ -65,6 +65,7 @@ final class MemberRecovery {
    * @param metadata the member's durable metadata
    * @param compacted the lineage of the snapshot that the log continues
    * @param termStarts the first entries of the terms after it
+   * @param listsOtherIds whether the ids in the options differ from those of the first start
    */
   record Opened(
       GroupStorage storage,
@@ -77,7 +78,8 @@ final class MemberRecovery {
       Map<Long, MembershipEntry> memberships,
       MemberMetadata metadata,
       Lineage compacted,
-      List<LogEntry> termStarts) {
+      List<LogEntry> termStarts,
+      boolean listsOtherIds) {
     /** Returns whether the member belongs to a second group that was not forced to continue. */
     boolean isFenced() {
       return metadata.claimedBy() != 0
@@ -102,6 +104,7 @@ final class MemberRecovery {
   private RecoveredLog log;
   private StoredSnapshot toLoad;
   private Lineage compacted;
+  private boolean listsOtherIds;
 
   /** Written on the state machine's context, and only afterwards read on the node's. */
   private boolean keepsState;
@@ -278,6 +281,7 @@ final class MemberRecovery {
         .requireVoters(listed)
         .recover(
             refusal -> {
+              listsOtherIds = true;
               if (known == null && !isNew) {
                 return Future.failedFuture(refusal);
               }
@@ -615,6 +619,7 @@ final class MemberRecovery {
         memberships,
         metadata,
         compacted == null ? Lineage.of(log.prevTerm(), log.firstIndex() - 1, 0) : compacted,
-        new ArrayList<>());
+        new ArrayList<>(),
+        listsOtherIds);
   }
 }

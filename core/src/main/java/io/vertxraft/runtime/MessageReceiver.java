@@ -5,13 +5,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.net.PeerList;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;
@@ -207,10 +207,8 @@ final class MessageReceiver {
   /** Returns the part of the status that describes the membership. */
   private JsonObject members() {
     RaftCore core = parts.core();
-    JsonArray members = new JsonArray();
-    CurrentMembers.of(parts.options(), core).forEach(member -> members.add(member.toJson()));
-    return ChangeOutcomes.addTo(new JsonObject(), core)
-        .put("members", members)
+    JsonObject answer = ChangeOutcomes.addTo(new JsonObject(), core);
+    return PeerList.addTo(answer, CurrentMembers.of(parts.options(), core), hosted::located)
         .put("membersIndex", core.log().memberships().committedIndex(core.commitIndex()));
   }
 

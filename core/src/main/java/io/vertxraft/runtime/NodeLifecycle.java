@@ -18,6 +18,7 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.apply.StuckEntry;
+import io.vertxraft.runtime.context.ConfirmedAddresses;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.Rejections;
@@ -205,6 +206,7 @@ final class NodeLifecycle {
             new Inbound(
                 member.receiver()::receive,
                 member.receiver()::gone,
+                member::mayDial,
                 calls.shared().fate().servesClients()
                     ? clients
                     : request ->
@@ -245,9 +247,7 @@ final class NodeLifecycle {
     Member self = CurrentMembers.self(options);
     members.removeIf(member -> member.getNodeId().equals(self.getNodeId()));
     members.add(self);
-    return members.stream()
-        .map(m -> new PeerAddress(m.getNodeId(), m.getHost(), m.getPort()))
-        .toList();
+    return members.stream().map(ConfirmedAddresses::of).toList();
   }
 
   /** Starts the member, or releases the resources if opening has failed or the node was closed. */
@@ -270,6 +270,7 @@ final class NodeLifecycle {
       member.core().handshake().skip();
     }
     member.start(endpoint);
+    attributes.put(Observation.RELOCATED, member.isRelocated() ? "true" : null);
     if (stage == Stage.RUNNING) {
       calls.open();
     }

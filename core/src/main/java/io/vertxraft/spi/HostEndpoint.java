@@ -75,6 +75,11 @@ public interface HostEndpoint {
    */
   String trouble(String node);
 
+  /** Returns what {@link Transport.Endpoint#duplicateTrouble} does. Thread-safe. */
+  default String duplicateTrouble() {
+    return null;
+  }
+
   /** Returns what {@link Transport.Endpoint#certificateTrouble} does. Thread-safe. */
   default String certificateTrouble() {
     return null;

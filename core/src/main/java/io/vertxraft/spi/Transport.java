@@ -105,6 +105,15 @@ public interface Transport {
     default void gone(String member) {}
 
     /**
+     * Returns whether the transport may connect to a listed address. If not, it uses only the
+     * addresses that a resolver returns or that the member itself announces. Called on any thread,
+     * before each attempt. A wrapping transport must forward this call.
+     */
+    default boolean mayDial(PeerAddress listed) {
+      return true;
+    }
+
+    /**
      * Handles a request from an external client, if the transport accepts clients. Called on any
      * thread. Never throws and never fails the future; errors are part of the reply.
      *
@@ -195,6 +204,16 @@ public interface Transport {
     }
 
     /**
+     * Describes a process that is refused because another one with its node id still answers, with
+     * both addresses and the remedy. The refused process may be this one. Thread-safe.
+     *
+     * @return null if there is none
+     */
+    default String duplicateTrouble() {
+      return null;
+    }
+
+    /**
      * Describes a certificate of this member that expires within weeks, has expired or is unusable,
      * with the remedy. Thread-safe.
      *
@@ -228,7 +247,8 @@ public interface Transport {
      * node listens for longer than this before it takes part in a bootstrap, so that the leader of
      * an existing group can reach it first.
      *
-     * @return nanoseconds; half a second by default, and 0 for a transport without connections
+     * @return nanoseconds; half a second by default, and 0 for a transport without connections,
+     *     which has no use for addresses
      */
     default long redialNanos() {
       return 500_000_000;

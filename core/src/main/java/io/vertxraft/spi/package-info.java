@@ -11,7 +11,8 @@
  *       RecoveredLog.configurations()}: Emptied and swapped disks go undetected, and membership
  *       changes are unavailable.
  *   <li>Without {@code metadata()}, {@code putMetadata()}: A restart forgets the protection against
- *       a second bootstrap and the length of the last lease promise.
+ *       a second bootstrap, the length of the last lease promise, and that the directory may be a
+ *       copy.
  *   <li>Without {@code commitMark()}, {@code markCommitted()}: A restart forgets which entries
  *       after the last snapshot are committed, so members that were rolled back can replace them.
  *   <li>Without {@code events()}: Outage reports lose the member's history at a restart.
@@ -35,6 +36,8 @@
  *   <li>Without calling {@code Receiver.gone}: Failover after a crash takes an election timeout.
  *   <li>Without {@code Endpoint.foundAt} and {@code candidateAt}: The log does not record the new
  *       address of a member that has moved.
+ *   <li>Without obeying {@code Receiver.mayDial}: A copy of a member can dial a member of the
+ *       original that its options do not list.
  *   <li>Without {@code Endpoint.entryLimit}: Commands that are too large for the transport enter
  *       the log.
  *   <li>Without {@code Endpoint.trouble}: Alarms cannot say why a peer is unreachable.

@@ -263,6 +263,7 @@ final class Catalogue {
           RaftAlarm.TLS_OPTIONAL,
           RaftAlarm.DISK_FORGOT,
           RaftAlarm.OTHER_GROUP,
+          RaftAlarm.DUPLICATE_NODE,
           RaftAlarm.SECOND_GROUP,
           RaftAlarm.SPLIT_BRAIN,
           RaftAlarm.MEMBERS_UNBOUND,

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * The processes that have used one node id, and the addresses they have announced. An address is
  * trusted once the group identity of its process matches. The address of a process without an
  * identity is only a candidate: it may be a member that lost its disk and moved, or an empty node
- * of another deployment. The address of a foreign process is never used. Thread-safe.
+ * of another deployment. The address of a foreign process is never used. Of the processes with the
+ * group's data, only the one to which the {@link IdGuard} has granted the id counts. Thread-safe.
  */
 final class Announcements {
   private static final int PROCESSES_MAX = 4;
@@ -34,6 +35,9 @@ final class Announcements {
   private final List<Entry> entries = new ArrayList<>();
 
   private PeerAddress lastTrusted;
+
+  /** The speaker of the process that has been granted the id, or 0. */
+  private volatile long holder;
 
   Announcements(GroupRegistry groups) {
     this.groups = groups;
@@ -61,6 +65,16 @@ final class Announcements {
     entries.add(0, new Entry(process, itself, caller));
   }
 
+  /** Gives the id to a process, and takes it from any other. */
+  void grant(PeerProcess process) {
+    holder = process.speaker();
+  }
+
+  /** Returns whether a process needs the id to be granted before it counts as the peer. */
+  boolean bars(PeerProcess process) {
+    return process.speaker() != holder && process.claimsId();
+  }
+
   /** Evicts the oldest entry that is no candidate, else the oldest; never the trusted one. */
   private void makeSpace() {
     if (entries.size() < PROCESSES_MAX) {
@@ -81,7 +95,7 @@ final class Announcements {
     boolean compares = groups.hasIdentity();
     for (Entry entry : entries) {
       boolean hasAddress = entry.itself != null || entry.caller != null;
-      if (hasAddress && (!compares || entry.process.isConfirmed())) {
+      if (hasAddress && !bars(entry.process) && (!compares || entry.process.isConfirmed())) {
         return entry;
       }
     }
@@ -112,7 +126,7 @@ final class Announcements {
     Entry trusted = trustedEntry();
     return entries.stream()
         .takeWhile(entry -> !entry.equals(trusted))
-        .filter(entry -> !entry.process.isForeign());
+        .filter(entry -> !entry.process.isForeign() && !bars(entry.process));
   }
 
   /** Returns whether the trusted process or a candidate has announced that it listens there. */

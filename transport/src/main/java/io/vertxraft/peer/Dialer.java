@@ -52,7 +52,9 @@ public interface Dialer {
     /** The peer declined the requested protocol. */
     OTHER_PROTOCOL,
     /** The peer accepted the connection but did not answer the upgrade request. */
-    SILENT;
+    SILENT,
+    /** The peer refused, because another process with this node's id still answers. */
+    DUPLICATE;
 
     /**
      * Returns whether the failure may be transient, so that a retry can succeed without

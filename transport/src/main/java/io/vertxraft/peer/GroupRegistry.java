@@ -73,10 +73,12 @@ public final class GroupRegistry {
     return receiver == null ? 0 : receiver.clusterIdentity();
   }
 
-  /** Returns whether the host, if there is one, permits connections to a listed address. */
+  /** Returns whether the host, or else a group that lists an address, permits connections to it. */
   boolean mayDial(PeerAddress address) {
     HostReceiver receiver = hostReceiver();
-    return receiver == null || receiver.mayDial(address);
+    return receiver == null
+        ? all().stream().anyMatch(group -> group.mayDial(address))
+        : receiver.mayDial(address);
   }
 
   /** Returns the host, or null. */

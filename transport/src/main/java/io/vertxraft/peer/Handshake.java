@@ -81,7 +81,9 @@ public final class Handshake {
     /** The limit of open streams is reached. */
     RESOURCE_EXHAUSTED,
     /** The kind of stream is not supported. */
-    UNIMPLEMENTED
+    UNIMPLEMENTED,
+    /** Another process with the caller's node id still answers. */
+    ALREADY_EXISTS
   }
 
   /**
@@ -153,6 +155,9 @@ public final class Handshake {
   static void readProcess(MultiMap headers, PeerProcess process) {
     if (headers.contains(HOST)) {
       process.readsHostMessages("1".equals(headers.get(HOST)));
+    }
+    if (hex(headers.get(CLUSTER_IDENTITY)) != 0) {
+      process.statedCluster();
     }
     forEachIdentity(headers, process::stated);
   }

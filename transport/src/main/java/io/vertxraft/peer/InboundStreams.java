@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.SocketAddress;
+import io.vertxraft.impl.net.Takeover.Verdict;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.impl.Overload;
 import io.vertxraft.peer.impl.PendingConnections;
@@ -38,8 +39,9 @@ import java.util.function.UnaryOperator;
  * The streams that peers have opened to this node, whose response sides carry the replies back. A
  * new stream replaces an older one of the same node id and kind only if both come from the same
  * process, or both are known to belong to this node's group. Others stay open side by side, so that
- * a foreign or empty node gets its answers without disturbing the real member. Confined to the
- * listening port's context, unless stated otherwise.
+ * a foreign or empty node gets its answers without disturbing the real member. The stream of a
+ * second process with the group's data is muted until the {@link IdGuard} has decided. Confined to
+ * the listening port's context, unless stated otherwise.
  */
 public final class InboundStreams {
   private static final Logger LOGGER = Logs.of(InboundStreams.class);
@@ -53,6 +55,9 @@ public final class InboundStreams {
   private static final int REQUESTS_MAX = 256;
 
   private static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** The pause between two verdicts on a muted stream. */
+  private static final long VERDICT_PAUSE_MS = 50;
 
   private final Context context;
   private final GroupIdentity self;
@@ -126,7 +131,19 @@ public final class InboundStreams {
         parts.options().isTlsOptional()
             ? PeerCertificate.chain(caller).isEmpty()
             : !parts.options().isTls();
-    return refusal != null || isPlain ? refusal : checkCertificate(hello, caller);
+    if (refusal == null && !isPlain) {
+      refusal = checkCertificate(hello, caller);
+    }
+    return refusal == null ? checkDuplicate(hello) : refusal;
+  }
+
+  private Handshake.Refusal checkDuplicate(MultiMap hello) {
+    String from = hello.get(Handshake.FROM);
+    IdGuard guard = peers.guard();
+    return guard.judge(from, peers.finder().process(from, hello)) == Verdict.REFUSED
+        ? new Handshake.Refusal(
+            Handshake.Status.ALREADY_EXISTS, guard.refusal(from, PeerFinder.address(from, hello)))
+        : null;
   }
 
   private Handshake.Refusal checkCertificate(MultiMap hello, CertificateSource caller) {
@@ -193,7 +210,11 @@ public final class InboundStreams {
     parts.counters().refusedStreams.increment();
     Supplier<String> text =
         () -> format("'%s' refuses a stream from %s: %s", self, caller, refusal.message());
-    if (refusal.status() == Handshake.Status.UNAVAILABLE) {
+    if (refusal.status() == Handshake.Status.ALREADY_EXISTS) {
+      // The member or the host reports this as an alarm.
+      peers.guard().refused(hello.get(Handshake.FROM), refusal.message(), caller.host());
+      LOGGER.log(Level.DEBUG, text);
+    } else if (refusal.status() == Handshake.Status.UNAVAILABLE) {
       LOGGER.log(Level.DEBUG, text);
     } else {
       String from = hello.get(Handshake.FROM);
@@ -275,13 +296,14 @@ public final class InboundStreams {
   }
 
   /**
-   * Returns whether two processes with this node id keep replacing each other's streams. Any
-   * thread.
+   * Returns whether a second process with this node id is refused, or two keep replacing each
+   * other's streams. Any thread.
    */
   boolean runsTwice(String peerId) {
     long now = System.nanoTime();
-    return openStreams(peerId, StreamKind.CONTROL).stream()
-        .anyMatch(inbound -> inbound.speakers.areTwo(now));
+    return peers.guard().refuses(peerId)
+        || openStreams(peerId, StreamKind.CONTROL).stream()
+            .anyMatch(inbound -> inbound.speakers.areTwo(now));
   }
 
   /** Sends a reply on the stream that it belongs to, or drops it if there is none. Any thread. */
@@ -338,6 +360,7 @@ public final class InboundStreams {
   public final class Inbound {
     private final StreamId id;
     private final PeerProcess process;
+    private final Announcements announcements;
     private final SendQueue replies;
     private final FrameReader reader;
     private final Queue<Request> requests = new LinkedBlockingQueue<>(REQUESTS_MAX);
@@ -349,6 +372,9 @@ public final class InboundStreams {
 
     /** Whether a message with a matching group identity has arrived. */
     private boolean hasMatched;
+
+    /** Whether a timer will ask for the next verdict on its process. */
+    private boolean awaitsVerdict;
 
     /** When it replaced an earlier one; 0 if it did not. */
     private long replacedAtNanos;
@@ -362,6 +388,7 @@ public final class InboundStreams {
     private Inbound(StreamId id, PeerProcess process) {
       this.id = id;
       this.process = process;
+      this.announcements = peers.finder().announcements(id.peerId);
       this.speakers = Speakers.NONE.heard(process.speaker(), 0);
       this.replies =
           new SendQueue(
@@ -384,6 +411,10 @@ public final class InboundStreams {
       public boolean admitsToHost(boolean fromHost) {
         if (fromHost) {
           process.readsHostMessages(true);
+        }
+        process.heard();
+        if (isMuted()) {
+          return false;
         }
         if (isContender()) {
           warnOfContender();
@@ -419,15 +450,16 @@ public final class InboundStreams {
       replies.attach(outlet, process.readsHostMessages());
       slot = streams.computeIfAbsent(id, ignored -> new Slot());
       slot.open.add(this);
-      replaceEarlier();
+      if (announcements.bars(process)) {
+        awaitVerdict();
+      } else {
+        takePlace();
+      }
       if (slot.open.size() > PROCESSES_MAX) {
         Collections.min(
                 slot.open.subList(0, PROCESSES_MAX),
                 Comparator.comparing(other -> other.process.affiliation()))
             .close("too many processes use this node id");
-      }
-      if (slot.current == null && !process.isForeign()) {
-        slot.current = this;
       }
       LOGGER.log(
           Level.DEBUG, () -> format("%s: %s stream from '%s' is open", self, id.kind, id.peerId));
@@ -439,6 +471,38 @@ public final class InboundStreams {
         parts
             .log()
             .say(Level.INFO, () -> format("'%s' is no longer refused by '%s'", id.peerId, self));
+      }
+    }
+
+    private void takePlace() {
+      replaceEarlier();
+      if (slot.current == null && !process.isForeign()) {
+        slot.current = this;
+      }
+    }
+
+    /** Returns whether another process has the id, so that this one's messages are dropped. */
+    private boolean isMuted() {
+      if (!awaitsVerdict && announcements.bars(process)) {
+        judge();
+      }
+      return announcements.bars(process);
+    }
+
+    private void awaitVerdict() {
+      awaitsVerdict = true;
+      context.owner().setTimer(VERDICT_PAUSE_MS, timer -> judge());
+    }
+
+    private void judge() {
+      awaitsVerdict = false;
+      if (slot != null) {
+        switch (peers.guard().judge(id.peerId, process)) {
+          case ALLOWED -> takePlace();
+          case PENDING -> awaitVerdict();
+          // The process learns the reason in its next handshake.
+          case REFUSED -> close("another process has this node id");
+        }
       }
     }
 
@@ -480,7 +544,13 @@ public final class InboundStreams {
 
     private boolean admits(JoinedGroup group, Origin origin, Message message) {
       String groupId = group.identity().groupId();
-      if (process.stated(groupId, origin.groupId())) {
+      boolean isNews = process.stated(groupId, origin.groupId());
+      process.heard();
+      if (isMuted()) {
+        parts.counters().droppedForeign.increment();
+        return false;
+      }
+      if (isNews) {
         peers.reviewAddresses(id.peerId);
       }
       boolean isRoutedById =

@@ -109,6 +109,11 @@ public final class JoinedGroup {
     peerIds = Set.copyOf(ids);
   }
 
+  /** Returns whether this group lists an address, and permits connections to it. */
+  boolean mayDial(PeerAddress address) {
+    return members.contains(address) && receiver.mayDial(address);
+  }
+
   /** Returns the ids of the other members. */
   Set<String> peerIds() {
     return peerIds;

@@ -1,23 +1,19 @@
 package io.vertxraft.peer;
 
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertxraft.Member;
+import io.vertxraft.impl.net.PeerList;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.spi.PeerAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 
 /**
  * Asks known members for their member lists. This is how a node with an outdated configuration
  * recognizes a newer member whose certificate does not state a role, and how a member that has lost
- * its disk finds the members to which it must announce its address. It uses the ordinary status
- * request, which members of earlier versions answer too.
+ * its disk finds the members to which it must announce its address. The {@link IdGuard} asks in the
+ * same way whether a member still answers. It uses the ordinary status request, which members of
+ * earlier versions answer too.
  */
 final class MemberInquiry {
   /** The request ids of the runtime are never negative. */
@@ -38,38 +34,23 @@ final class MemberInquiry {
    * @throws ProtocolException if it holds no member list
    */
   static List<String> memberIds(StatusReply answer) {
-    return members(answer, json -> json.getString("nodeId"));
+    return read(answer, PeerList::ids);
   }
 
   /**
-   * Returns the addresses in an answer, without invalid ones.
+   * Returns the addresses that the sender of an answer uses.
    *
    * @throws ProtocolException if it holds no member list
    */
   static List<PeerAddress> addresses(StatusReply answer) {
-    return members(answer, MemberInquiry::address);
+    return read(answer, PeerList::addresses);
   }
 
-  private static PeerAddress address(JsonObject json) {
+  private static <T> List<T> read(StatusReply answer, Function<byte[], List<T>> reader) {
     try {
-      Member member =
-          new Member(
-              json.getString("nodeId", ""), json.getString("host", ""), json.getInteger("port", 0));
-      return new PeerAddress(member.getNodeId(), member.getHost(), member.getPort());
+      return reader.apply(answer.json());
     } catch (IllegalArgumentException e) {
-      return null;
-    }
-  }
-
-  private static <T> List<T> members(StatusReply answer, Function<JsonObject, T> read) {
-    try {
-      return new JsonObject(Buffer.buffer(answer.json()))
-          .getJsonArray("members", new JsonArray()).stream()
-              .map(member -> member instanceof JsonObject json ? read.apply(json) : null)
-              .filter(Objects::nonNull)
-              .toList();
-    } catch (DecodeException | ClassCastException e) {
-      throw new ProtocolException("its status holds no list of members", e);
+      throw new ProtocolException(e.getMessage(), e);
     }
   }
 }

@@ -98,7 +98,7 @@ final class PeerFinder {
 
   /** Records the address that an authenticated caller announces. */
   void announce(String nodeId, PeerProcess process, MultiMap hello, SocketAddress caller) {
-    PeerAddress address = address(nodeId, hello.get(Handshake.ADDRESS));
+    PeerAddress address = address(nodeId, hello);
     if (address == null) {
       return;
     }
@@ -108,7 +108,9 @@ final class PeerFinder {
     announcements(nodeId).announce(process, itself, from);
   }
 
-  private static PeerAddress address(String nodeId, String text) {
+  /** Returns the address in a caller's handshake, or null. */
+  static PeerAddress address(String nodeId, MultiMap hello) {
+    String text = hello.get(Handshake.ADDRESS);
     if (text == null) {
       return null;
     }

@@ -2,6 +2,7 @@ package io.vertxraft.peer;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One process that uses a peer's node id, and the group identities it has stated in handshakes and
@@ -25,6 +26,8 @@ final class PeerProcess {
   private final GroupRegistry groups;
   private final long speaker;
   private final Map<String, Long> identities = new ConcurrentHashMap<>();
+  private final AtomicLong messages = new AtomicLong();
+  private volatile boolean statesCluster;
   private volatile boolean readsHostMessages;
   private volatile boolean runsHost;
 
@@ -56,6 +59,36 @@ final class PeerProcess {
 
   boolean runsHost() {
     return runsHost;
+  }
+
+  /** Records that the process is a host of an existing cluster. The handshake compares those. */
+  void statedCluster() {
+    statesCluster = true;
+  }
+
+  /** Counts a message from the process, after recording what that states. */
+  void heard() {
+    messages.incrementAndGet();
+  }
+
+  /** Returns the number of its messages so far. */
+  long messages() {
+    return messages.get();
+  }
+
+  /** Returns whether the process has data that may make it the member, or a copy of the member. */
+  boolean claimsId() {
+    return speaker != 0
+        && (statesCluster || identities.values().stream().anyMatch(identity -> identity != 0))
+        && !isForeign();
+  }
+
+  /** Returns whether both processes have data of the same group, or are hosts. */
+  boolean isTwinOf(PeerProcess other) {
+    return (runsHost && other.runsHost)
+        || (isConfirmed() && other.isConfirmed())
+        || identities.entrySet().stream()
+            .anyMatch(own -> own.getValue() != 0 && other.identities.entrySet().contains(own));
   }
 
   /**

@@ -20,6 +20,8 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -66,6 +68,7 @@ final class PeerStream {
   private final Map<PeerAddress, Dialer> dialers = new HashMap<>();
 
   private final PeerFinder finder;
+  private final IdGuard guard;
   private final PeerTransportOptions<?> options;
   private final GroupIdentity self;
   private final StreamKind kind;
@@ -99,6 +102,10 @@ final class PeerStream {
   private volatile long connects;
   private volatile boolean isAbsent;
   private volatile String lastError = "";
+  private volatile PeerAddress lastOpenAt;
+
+  /** The addresses at which an attempt has failed since the stream was last open. */
+  private final Set<PeerAddress> missedAt = ConcurrentHashMap.newKeySet();
 
   /** The peer's message size limit; unlimited until its first handshake. */
   private volatile int messageBytesMax = Integer.MAX_VALUE;
@@ -109,6 +116,7 @@ final class PeerStream {
       GroupIdentity self,
       PeerAddress peer,
       PeerFinder finder,
+      IdGuard guard,
       StreamKind kind,
       TransportParts parts,
       PeerOutage outage,
@@ -118,6 +126,7 @@ final class PeerStream {
     this.context = context;
     this.newDialer = newDialer;
     this.finder = finder;
+    this.guard = guard;
     this.peer = peer;
     this.dialer = newDialer.apply(peer);
     this.dialers.put(peer, dialer);
@@ -251,6 +260,11 @@ final class PeerStream {
     queue.offer(groupId, origin, message);
   }
 
+  /** Asks the peer for a group's member list. Any thread. */
+  void inquire(JoinedGroup group) {
+    send(group.identity().groupId(), group.origin(), MemberInquiry.REQUEST);
+  }
+
   /** Sends a message of the host, and returns false if this stream cannot carry it. Any thread. */
   boolean sendHost(byte[] payload) {
     return queue.offerHost(payload);
@@ -276,6 +290,14 @@ final class PeerStream {
   /** Returns whether the last attempt has shown that no process runs at the peer's address. */
   boolean isAbsent() {
     return isAbsent;
+  }
+
+  /** Returns whether no attempt has yet failed where the peer was last, or is most likely. */
+  boolean mayReconnect() {
+    List<PeerAddress> known = finder.known(peer.nodeId());
+    PeerAddress last = lastOpenAt;
+    return !known.isEmpty()
+        && !missedAt.contains(last != null && known.contains(last) ? last : known.get(0));
   }
 
   /** Returns why the peer is unreachable, or null. */
@@ -343,6 +365,7 @@ final class PeerStream {
       return;
     }
     turnTo(likeliest(known));
+    missedAt.retainAll(known);
     process = new PeerProcess(parts.groups(), 0);
     reader = new FrameReader(parts, peer.nodeId(), kind, true, new Replies());
     dialer.dial(
@@ -355,6 +378,11 @@ final class PeerStream {
 
           @Override
           public void ended(String reason, Dialer.Ending ending) {
+            if (ending == Dialer.Ending.DUPLICATE) {
+              guard.refusedBy(peer.nodeId(), reason);
+            } else if (!connected) {
+              missedAt.add(peer);
+            }
             PeerStream.this.ended(reason, ending);
           }
         });
@@ -362,9 +390,22 @@ final class PeerStream {
 
   /** Learns from the handshake and the replies which process answers. */
   private final class Replies implements FrameReader.Source {
+    private final Announcements announcements = finder.announcements(peer.nodeId());
+
     @Override
     public void answered(MultiMap handshake) {
       process = finder.process(peer.nodeId(), handshake);
+      heard();
+    }
+
+    /** Counts a message, and returns whether its sender may use the peer's id. */
+    private boolean heard() {
+      process.heard();
+      if (announcements.bars(process) && !guard.reached(peer.nodeId(), process)) {
+        reconnect("the control stream is connected to another process with this node id");
+        return false;
+      }
+      return true;
     }
 
     @Override
@@ -372,12 +413,16 @@ final class PeerStream {
       if (fromHost) {
         process.readsHostMessages(true);
       }
-      return !process.isForeign();
+      return heard() && !process.isForeign();
     }
 
     @Override
     public boolean admits(JoinedGroup group, Origin origin, Message message) {
-      if (process.stated(group.identity().groupId(), origin.groupId())) {
+      boolean isNews = process.stated(group.identity().groupId(), origin.groupId());
+      if (!heard()) {
+        return false;
+      }
+      if (isNews) {
         siblings.reviewAddresses();
       }
       boolean isForeign = group.origin().isForeignTo(origin);
@@ -389,7 +434,7 @@ final class PeerStream {
           group.origin().groupId() == 0 && origin.groupId() != 0 && parts.groups().host() == null;
       if (lacksMembers && message instanceof IntroductionReply) {
         // An empty node repeats its introduction until it has entries, and so retries this too.
-        send(group.identity().groupId(), group.origin(), MemberInquiry.REQUEST);
+        inquire(group);
       }
       if (!MemberInquiry.isAnswer(message)) {
         return true;
@@ -417,8 +462,11 @@ final class PeerStream {
     queue.attach(outlet, process.readsHostMessages());
     // Set the flag only now, so that a sender that sees it cannot have its message dropped.
     connected = true;
+    lastOpenAt = peer;
+    missedAt.clear();
     leaveSoonIfForeign();
     if (kind == StreamKind.CONTROL) {
+      guard.refusedBy(peer.nodeId(), null);
       siblings.reviewAddresses();
     }
     if (!kind.onDemand()) {
@@ -475,7 +523,7 @@ final class PeerStream {
     } else if (kind == StreamKind.CONTROL && lost.isGone(peer, ending)) {
       parts.groups().gone(peer.nodeId());
     }
-    if (ending == Dialer.Ending.REFUSED) {
+    if (ending == Dialer.Ending.REFUSED || ending == Dialer.Ending.DUPLICATE) {
       backoff.refused();
     }
     boolean reopened = !closed && kind.onDemand() && ending.mayPass();

@@ -487,8 +487,12 @@ public abstract class PeerTransport implements Transport {
     return done.future();
   }
 
-  /** What both kinds of endpoint report about TLS. */
-  abstract class TlsReports {
+  /** What both kinds of endpoint report about the whole transport. */
+  abstract class Reports {
+    public String duplicateTrouble() {
+      return peers.guard().trouble();
+    }
+
     public String certificateTrouble() {
       return certificates.trouble();
     }
@@ -504,7 +508,7 @@ public abstract class PeerTransport implements Transport {
   }
 
   /** The endpoint of the host. */
-  private final class NodeEndpoint extends TlsReports implements HostEndpoint {
+  private final class NodeEndpoint extends Reports implements HostEndpoint {
     /** What a bulk message may add to the largest log entry. */
     private static final int BULK_ROOM_BYTES = 1024;
 
@@ -598,7 +602,7 @@ public abstract class PeerTransport implements Transport {
   }
 
   /** The endpoint of one group. */
-  private final class GroupEndpoint extends TlsReports implements Endpoint {
+  private final class GroupEndpoint extends Reports implements Endpoint {
     private final JoinedGroup group;
 
     GroupEndpoint(JoinedGroup group) {

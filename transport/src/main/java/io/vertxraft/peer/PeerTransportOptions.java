@@ -214,7 +214,10 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
     return self();
   }
 
-  /** Returns the timeout for opening a stream, including the handshake. */
+  /**
+   * Returns the timeout for opening a stream, including the handshake. A silent process keeps its
+   * node id against a second one for as long.
+   */
   public int getConnectTimeoutMs() {
     return connections.connectTimeoutMs;
   }

@@ -34,6 +34,7 @@ final class Peers {
   private final WireProtocol protocol;
   private final TransportParts parts;
   private final PeerFinder finder;
+  private final IdGuard guard;
   private final Map<String, Map<StreamKind, PeerStream>> streams = new ConcurrentHashMap<>();
 
   /** When members were last asked for their member lists. Confined to the port's context. */
@@ -45,6 +46,16 @@ final class Peers {
     this.protocol = protocol;
     this.parts = parts;
     this.finder = new PeerFinder(parts, this::confirmedAt);
+    this.guard =
+        new IdGuard(parts, finder, id -> stream(id, StreamKind.CONTROL), this::reviewAddresses);
+  }
+
+  PeerFinder finder() {
+    return finder;
+  }
+
+  IdGuard guard() {
+    return guard;
   }
 
   /** Returns the stream to a peer, or null if no group has this peer. */
@@ -103,6 +114,7 @@ final class Peers {
               self,
               address,
               finder,
+              guard,
               kind,
               parts,
               outage,
@@ -202,7 +214,7 @@ final class Peers {
       for (String peerId : group.peerIds()) {
         PeerStream stream = stream(peerId, StreamKind.CONTROL);
         if (stream != null && stream.process() != null) {
-          stream.send(group.identity().groupId(), group.origin(), MemberInquiry.REQUEST);
+          stream.inquire(group);
         }
       }
     }

@@ -145,6 +145,7 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
       Dialer.Ending ending =
           switch (status) {
             case "UNAVAILABLE" -> Dialer.Ending.BROKEN;
+            case "ALREADY_EXISTS" -> Dialer.Ending.DUPLICATE;
             // Every protocol version has the other kinds, so a server without them is not a peer.
             case "UNIMPLEMENTED" ->
                 kind.onDemand() ? Dialer.Ending.UNKNOWN_KIND : Dialer.Ending.REFUSED;

@@ -4,6 +4,7 @@ import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
@@ -20,6 +21,7 @@ import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.spi.PeerAddress;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -268,11 +270,138 @@ public abstract class ForeignNodesContract extends ContractTest {
     assertThat(a.gone).isEmpty();
   }
 
-  @Test
-  void two_processes_of_the_same_group_with_one_id_are_still_noticed() {
+  /**
+   * Answers the requests for the member list, as a running member does, until a condition holds.
+   */
+  private static void answerUntil(TestNode member, BooleanSupplier condition) {
+    Await.until(
+        () -> {
+          for (TestNode.Received got; (got = member.received.poll()) != null; ) {
+            if (got.message() instanceof StatusRequest request) {
+              byte[] json = new JsonObject().toBuffer().getBytes();
+              member.endpoint.send(got.from(), new StatusReply(request.requestId(), json));
+            }
+          }
+          return condition.getAsBoolean();
+        });
+  }
+
+  private TestNode startCopy(String kind) {
+    if (kind.equals("with the original's address")) {
+      PeerTransport transport = transport(o -> o.setBindPort(elsewhere.port()));
+      TestNode copy = TestNode.join(vertx, transport, "c", "g", "n2", n2);
+      copy.endpoint.announce(new Origin(OURS, 1));
+      copy.endpoint.members(List.of(n2, n1));
+      return copy;
+    }
+    return kind.equals("at another address")
+        ? start(OURS, elsewhere, n1)
+        : startQuietly(OURS, elsewhere, n1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"at another address", "with the original's address", "quiet in its handshake"})
+  void a_copy_is_refused_while_the_member_answers(String kind) {
     TestNode a = start(OURS, n1, n2);
-    start(OURS, n2, n1);
-    start(OURS, elsewhere, n1);
-    Await.until(() -> a.endpoint.runsTwice("n2"));
+    // Like a follower that has learned its identity after the connections were opened.
+    TestNode real = startQuietly(OURS, n2, n1);
+    awaitConnected(a, n2);
+    List<PeerStatus> outbound = a.lastingStreams();
+    List<PeerStatus> inbound = real.lastingStreams();
+
+    TestNode copy = startCopy(kind);
+    answerUntil(
+        real,
+        () -> {
+          copy.endpoint.send("n1", new Heartbeat(99, 1, 1, 1, 0));
+          return copy.endpoint.duplicateTrouble() != null;
+        });
+
+    int announced = kind.contains("original") ? n2.port() : elsewhere.port();
+    for (TestNode side : List.of(a, copy)) {
+      assertThat(side.endpoint.duplicateTrouble())
+          .contains("two processes run as 'n2'")
+          .contains("at 127.0.0.1:" + n2.port(), "announces 127.0.0.1:" + announced);
+    }
+    assertThat(a.endpoint.runsTwice("n2")).isTrue();
+    assertThat(a.received).isEmpty();
+    assertThat(a.endpoint.candidateAt("n2")).isEqualTo(n2);
+    exchange(real, "n2", a, "n1");
+    assertThat(a.lastingStreams()).isEqualTo(outbound);
+    assertThat(real.lastingStreams()).isEqualTo(inbound);
+  }
+
+  @Test
+  void a_starting_node_asks_the_listed_member_although_the_copy_calls_first() {
+    TestNode real = start(OURS, n2, address("n1"));
+    TestNode copy = start(OURS, elsewhere, n1);
+    // The resolver holds back the connections of n1.
+    Promise<PeerAddress> resolved = Promise.promise();
+    TestNode a = TestNode.join(vertx, transport(), id -> resolved.future(), "c", "g", "n1", n1, n2);
+    a.endpoint.announce(new Origin(OURS, 1));
+    Await.until(
+        () -> {
+          copy.endpoint.send("n1", new Heartbeat(99, 1, 1, 1, 0));
+          return a.transport.stats().droppedForeign() > 0;
+        });
+
+    resolved.complete(n2);
+    answerUntil(real, () -> copy.endpoint.duplicateTrouble() != null);
+    assertThat(a.received).isEmpty();
+    assertThat(a.lastingStreams()).allMatch(stream -> stream.peer().equals(n2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_refused_process_gets_the_id_once_the_member_is_silent_or_gone(boolean isClosed) {
+    PeerTransport impatient = transport(o -> o.setConnectTimeoutMs(1_000));
+    TestNode a = TestNode.join(vertx, impatient, "c", "g", "n1", n1, n2);
+    a.endpoint.announce(new Origin(OURS, 1));
+    TestNode real = start(OURS, n2, n1);
+    exchange(real, "n2", a, "n1");
+    awaitConnected(a, n2);
+    TestNode second = start(OURS, elsewhere, n1);
+    answerUntil(real, () -> second.endpoint.duplicateTrouble() != null);
+
+    if (isClosed) {
+      get(real.transport.close());
+      Await.until(() -> a.endpoint.duplicateTrouble() == null);
+    }
+
+    exchange(a, "n1", second, "n2");
+    assertThat(a.endpoint.foundAt("n2")).isEqualTo(elsewhere);
+    Await.until(() -> second.endpoint.duplicateTrouble() == null);
+  }
+
+  @Test
+  void an_empty_node_that_answers_at_the_old_address_does_not_keep_the_id() {
+    PeerTransport patient = transport(o -> o.setConnectTimeoutMs(3_600_000));
+    TestNode a = TestNode.join(vertx, patient, "c", "g", "n1", n1, n2);
+    a.endpoint.announce(new Origin(OURS, 1));
+    TestNode empty = start(EMPTY, n2, n1);
+    awaitConnected(a, n2);
+
+    TestNode moved = start(OURS, elsewhere, n1);
+    answerUntil(
+        empty,
+        () -> {
+          moved.endpoint.send("n1", new Heartbeat(99, 1, 1, 1, 0));
+          return !a.received.isEmpty();
+        });
+    assertThat(a.endpoint.duplicateTrouble()).isNull();
+  }
+
+  @Test
+  void a_member_that_has_exited_is_not_waited_for() {
+    PeerTransport patient = transport(o -> o.setConnectTimeoutMs(3_600_000));
+    TestNode a = TestNode.join(vertx, patient, "c", "g", "n1", n1, n2);
+    a.endpoint.announce(new Origin(OURS, 1));
+    TestNode before = start(OURS, n2, n1);
+    exchange(a, "n1", before, "n2");
+    get(before.transport.close());
+
+    exchange(start(OURS, elsewhere, n1), "n2", a, "n1");
+    assertThat(a.endpoint.duplicateTrouble()).isNull();
   }
 }

@@ -100,6 +100,28 @@ public abstract class HostContract extends ContractTest {
   }
 
   @Test
+  void aCopyOfAHostIsRefusedWhileTheOriginalPings() {
+    TestHost a = host("n1", n1, n2);
+    TestHost original = host("n2", n1, n2);
+    a.awaitStreams();
+    PeerAddress elsewhere = address("n2");
+    TestHost copy = host("n2", elsewhere);
+    Stream.of(a, original, copy).forEach(host -> host.cluster = 0xa);
+
+    copy.endpoint.nodes(List.of(n1, elsewhere));
+    until(
+        () -> {
+          original.endpoint.send("n1", "original".getBytes(UTF_8));
+          copy.endpoint.send("n1", "copy".getBytes(UTF_8));
+          return copy.endpoint.duplicateTrouble() != null;
+        });
+
+    assertThat(a.endpoint.duplicateTrouble()).contains(":" + n2.port(), ":" + elsewhere.port());
+    assertThat(a.received).containsOnly("n2: original");
+    a.reach(original);
+  }
+
+  @Test
   void aHostAnswersANodeThatItDoesNotList() {
     TestHost old = host("n1", n1);
     TestHost added = host("n2", n1, n2);

@@ -1,2 +1,2 @@
-/** Classifies host names and addresses without DNS lookups. */
+/** The rules about host names, addresses and peers that need no I/O. */
 package io.vertxraft.impl.net;

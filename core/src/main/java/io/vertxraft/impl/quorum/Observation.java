@@ -30,6 +30,9 @@ public record Observation(
   /** The status attribute with the number of replicas whose recovery on that host has failed. */
   public static final String UNRECOVERED = "raft.unrecovered";
 
+  /** The status attribute of a member that has started with the log of other addresses. */
+  public static final String RELOCATED = "raft.relocated";
+
   /** The status attribute with advice that consoles show like a warning, and no check reads. */
   public static final String NOTICE = "raft.notice";
 

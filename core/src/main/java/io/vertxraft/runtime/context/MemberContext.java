@@ -17,6 +17,7 @@ import io.vertxraft.spi.RaftScheduler;
  * @param stateMachineContext the context on which the state machine runs
  * @param core the consensus core
  * @param host runs the core in turns
+ * @param addresses gives the transport the addresses of the peers
  * @param events publishes events
  * @param probe the hook for tests
  * @param shared the services of the host, if there is one
@@ -29,6 +30,7 @@ public record MemberContext(
     CallContext stateMachineContext,
     RaftCore core,
     ConsensusHost host,
+    MemberAddresses addresses,
     MemberEvents events,
     Probe probe,
     HostServices shared) {}

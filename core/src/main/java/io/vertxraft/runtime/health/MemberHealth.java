@@ -11,6 +11,7 @@ import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.command.PendingProposals;
+import io.vertxraft.runtime.context.MemberAddresses;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.StageMeter;
@@ -70,8 +71,9 @@ public final class MemberHealth {
   }
 
   /** Starts monitoring the peers, as the transport and the handshake report them. */
-  public void watchPeers(Transport.Endpoint endpoint, StartupHandshake handshake) {
-    monitor.start(endpoint, handshake);
+  public void watchPeers(
+      Transport.Endpoint endpoint, StartupHandshake handshake, MemberAddresses addresses) {
+    monitor.start(endpoint, handshake, addresses);
   }
 
   /** Starts the timers that detect pauses of the process and slow stages. */

@@ -22,6 +22,7 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.context.MemberAddresses;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.StateMachineCalls;
 import io.vertxraft.runtime.identity.StartupHandshake;
@@ -79,6 +80,7 @@ final class MemberMonitor {
   private Supplier<String> certificates = () -> null;
   private Supplier<String> trust = () -> null;
   private Supplier<String> plainText = () -> null;
+  private Supplier<String> duplicates = () -> null;
   private Predicate<String> doubles = member -> false;
 
   MemberMonitor(
@@ -111,18 +113,20 @@ final class MemberMonitor {
    *
    * @param endpoint reports connection and certificate problems
    * @param handshake reports peers whose messages arrive but are dropped
+   * @param addresses explains why a recorded address is not used
    */
-  void start(Transport.Endpoint endpoint, StartupHandshake handshake) {
+  void start(Transport.Endpoint endpoint, StartupHandshake handshake, MemberAddresses addresses) {
     strangers = handshake::alarms;
     splitBrain = handshake::splitBrain;
     certificates = endpoint::certificateTrouble;
     trust = endpoint::trustTrouble;
     plainText = endpoint::plainTextWarning;
     doubles = endpoint::runsTwice;
+    duplicates = endpoint::duplicateTrouble;
     contacts.troubles(
         member -> {
           String stranger = handshake.trouble(member);
-          return stranger == null ? endpoint.trouble(member) : stranger;
+          return stranger == null ? addresses.explain(member, endpoint.trouble(member)) : stranger;
         });
   }
 
@@ -275,6 +279,7 @@ final class MemberMonitor {
     lookForStrangers(now);
     if (nodes == null) {
       lookAtCertificates(now);
+      report(RaftAlarm.DUPLICATE_NODE, duplicates.get(), "no second process is refused", now);
     }
     lookAtDirectory(now);
     lookAtBindings(now);

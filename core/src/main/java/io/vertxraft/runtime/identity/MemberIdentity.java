@@ -58,6 +58,8 @@ public final class MemberIdentity {
   /** Sets the transport endpoint and announces this member's origin; call before the first turn. */
   public void start(Transport.Endpoint newEndpoint) {
     endpoint = newEndpoint;
+    // A transport that can recognize a copy of a peer must already know where the peer is.
+    followMembers();
     if (!endpoint.announce(origin)) {
       core.handshake().doWithoutIncarnations();
     }
@@ -114,7 +116,7 @@ public final class MemberIdentity {
     MembershipEntry inForce = core.log().memberships().inForce();
     if (inForce != followed && endpoint != null) {
       followed = inForce;
-      reachesOthers = endpoint.members(CurrentMembers.addresses(parts.options(), core));
+      reachesOthers = parts.addresses().use(CurrentMembers.addresses(parts.options(), core));
     }
   }
 
@@ -129,6 +131,7 @@ public final class MemberIdentity {
       return;
     }
     addresses.turnEnded(endpoint);
+    parts.addresses().turnEnded();
     MembershipLog log = core.log().memberships();
     if (log.inForce() == told) {
       return;

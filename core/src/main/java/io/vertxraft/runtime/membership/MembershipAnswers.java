@@ -67,8 +67,8 @@ final class MembershipAnswers {
               core.nodeId()));
     }
     if (!change.isDryRun()) {
-      change.getVoters().forEach(parts.shared().supervision()::named);
-      change.getLearners().forEach(parts.shared().supervision()::named);
+      change.getVoters().forEach(this::named);
+      change.getLearners().forEach(this::named);
     }
     MembershipEntry before = core.log().memberships().inForce();
     AtomicReference<MembershipRequest.Answer> answer = new AtomicReference<>();
@@ -125,6 +125,14 @@ final class MembershipAnswers {
         change.isComplete(),
         members,
         Set.copyOf(change.getRemoved()));
+  }
+
+  /** A change repeats the recorded address of a present member, which does not confirm it. */
+  private void named(Member member) {
+    parts.shared().supervision().named(member);
+    if (!core.configuration().isMember(member.getNodeId())) {
+      parts.addresses().named(member);
+    }
   }
 
   private static MembershipRequest.Member member(Member member, boolean votes) {

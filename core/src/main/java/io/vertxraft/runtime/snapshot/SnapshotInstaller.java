@@ -69,8 +69,6 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
   /** Held, or waited for, from the start of a download until its snapshot is loaded; else null. */
   private Slots.Ticket slot;
 
-  private Transport.Endpoint endpoint;
-
   /** Separate from the member's other RPCs, because these need a longer timeout. */
   private PeerCalls peerCalls;
 
@@ -97,8 +95,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
     this.listener = listener;
   }
 
-  void start(Transport.Endpoint newEndpoint) {
-    endpoint = newEndpoint;
+  void start(Transport.Endpoint endpoint) {
     long timeoutMs = SnapshotDownload.silenceMaxMs(parts.options().getSnapshots());
     peerCalls =
         new PeerCalls(parts.scheduler(), endpoint, TimeUnit.MILLISECONDS.toNanos(timeoutMs), 0);
@@ -227,7 +224,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
       Set<PeerAddress> addresses =
           new LinkedHashSet<>(CurrentMembers.addresses(parts.options(), parts.core()));
       members.members().forEach(m -> addresses.add(new PeerAddress(m.id(), m.host(), m.port())));
-      endpoint.members(List.copyOf(addresses));
+      parts.addresses().use(List.copyOf(addresses));
     }
   }
 

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.context.ConfirmedAddresses;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.PeerAddress;
 import java.lang.System.Logger;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The nodes that a host knows, with their addresses: those in its options, and those that it has
@@ -51,13 +51,10 @@ public final class NodeDirectory {
   /** Stored, so that placement knows the zones of nodes that are down. */
   private final Map<String, String> zones = new TreeMap<>();
 
-  /** The addresses of other members that membership changes have named since the start. */
-  private final Map<String, PeerAddress> named = new ConcurrentHashMap<>();
+  /** Decides for the members that run no host; restricted if the directory has ever moved. */
+  private final ConfirmedAddresses plainMembers = new ConfirmedAddresses();
 
   private final String ownAddress;
-
-  /** Whether the directory may have been used at another address. */
-  private final boolean hasMoved;
 
   private volatile NavigableMap<String, Member> known;
 
@@ -86,10 +83,10 @@ public final class NodeDirectory {
     ownAddress = configured.get(self).getHost() + ":" + configured.get(self).getPort();
     String before = section.getString("address");
     // Earlier releases stored no address. Only hosts write the records of replicas.
-    hasMoved =
+    plainMembers.restrict(
         before == null
             ? catalog.replicas().stream().anyMatch(replica -> replica.record().length > 0)
-            : !before.equals(ownAddress) || section.getBoolean("moved");
+            : !before.equals(ownAddress) || section.getBoolean("moved"));
     if (ownAddress.equals(before)) {
       merge();
     } else {
@@ -115,11 +112,7 @@ public final class NodeDirectory {
   }
 
   public List<PeerAddress> addresses() {
-    return all().stream().map(NodeDirectory::address).toList();
-  }
-
-  private static PeerAddress address(Member node) {
-    return new PeerAddress(node.getNodeId(), node.getHost(), node.getPort());
+    return all().stream().map(ConfirmedAddresses::of).toList();
   }
 
   /** Returns the nodes whose addresses may be used, ordered by id. Thread-safe. */
@@ -129,23 +122,23 @@ public final class NodeDirectory {
 
   /** Returns a group's member with the address to use, or null if there is none. Thread-safe. */
   public Member located(Member listed) {
-    return usable
-        .getOrDefault(
-            listed.getNodeId(), Optional.of(listed).filter(node -> mayDial(address(node))))
-        .orElse(null);
+    Optional<Member> node = usable.get(listed.getNodeId());
+    return node == null ? plainMembers.located(listed) : node.orElse(null);
   }
 
   /** Returns whether an address may be used. Thread-safe. */
   public boolean mayDial(PeerAddress listed) {
-    Map<String, Optional<Member>> nodes = usable;
-    return nodes.containsKey(listed.nodeId())
-        ? nodes.get(listed.nodeId()).filter(node -> address(node).equals(listed)).isPresent()
-        : !hasMoved || listed.equals(named.get(listed.nodeId()));
+    Optional<Member> node = usable.get(listed.nodeId());
+    return node == null
+        ? plainMembers.mayDial(listed)
+        : node.map(ConfirmedAddresses::of).filter(listed::equals).isPresent();
   }
 
   /** Allows the address of a member that may run no host, and so sends no pings. Thread-safe. */
   public void allow(Member member) {
-    named.put(member.getNodeId(), address(member));
+    if (plainMembers.isRestricted()) {
+      plainMembers.confirm(ConfirmedAddresses.of(member));
+    }
   }
 
   /** Returns the zone that a node has last announced, or null. */
@@ -213,7 +206,7 @@ public final class NodeDirectory {
         SECTION,
         new JsonObject()
             .put("address", ownAddress)
-            .put("moved", hasMoved)
+            .put("moved", plainMembers.isRestricted())
             .put("learned", nodes)
             .put("unconfirmed", new JsonArray(List.copyOf(unconfirmed)))
             .put("zones", new JsonObject(new TreeMap<String, Object>(zones)))

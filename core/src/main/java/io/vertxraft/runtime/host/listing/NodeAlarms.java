@@ -74,6 +74,7 @@ public final class NodeAlarms {
     addLocal(alarms, RaftAlarm.CERTIFICATE_EXPIRES, parts.endpoint().certificateTrouble(), now);
     addLocal(alarms, RaftAlarm.CERTIFICATE_TRUST, parts.endpoint().trustTrouble(), now);
     addLocal(alarms, RaftAlarm.TLS_OPTIONAL, parts.endpoint().plainTextWarning(), now);
+    addLocal(alarms, RaftAlarm.DUPLICATE_NODE, parts.endpoint().duplicateTrouble(), now);
     addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
     addLocal(alarms, RaftAlarm.REGISTRY_UNAVAILABLE, registry.trouble(), now);
     addLocal(alarms, RaftAlarm.DUPLICATE_GROUP, duplicates(), now);

@@ -105,6 +105,11 @@ final class CuttableTransport implements Transport {
     }
 
     @Override
+    public boolean mayDial(PeerAddress listed) {
+      return receiver.mayDial(listed);
+    }
+
+    @Override
     public Future<ClientReply> serve(ClientRequest request) {
       return receiver.serve(request);
     }

@@ -1,0 +1,125 @@
+package io.vertxraft.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertxraft.Member;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.options.OwnHost;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.context.MemberContext;
+import java.lang.System.Logger;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Decides at a member's start whether its log may hold the addresses of another deployment. That is
+ * so if the options have changed both its own address and those of its peers, or if it starts empty
+ * and so will receive a log of unknown origin.
+ *
+ * <p>The directory records a hash of the peers in the options, because a list that has merely
+ * become stale differs from the log too. It records the suspicion instead for as long as that
+ * lasts.
+ */
+final class Relocation {
+  private static final Logger LOG = Logs.of(Relocation.class);
+
+  /** The record of a directory that is new, or that an earlier release has written. */
+  private static final long UNRECORDED = 0;
+
+  private static final long SUSPECT = 1;
+
+  private final RaftOptions options;
+  private final MemberRecovery.Opened opened;
+  private final MembershipEntry logged;
+  private final Member self;
+  private final List<Member> peers;
+
+  private Relocation(MemberContext parts, MemberRecovery.Opened opened) {
+    this.options = parts.options();
+    this.opened = opened;
+    this.logged = parts.core().log().memberships().inForce();
+    this.self = CurrentMembers.self(options);
+    this.peers =
+        options.getMembers().stream()
+            .filter(member -> !member.getNodeId().equals(options.getNodeId()))
+            .toList();
+  }
+
+  /**
+   * Restricts the member's addresses if necessary; call before its first write.
+   *
+   * @return whether the member has a log whose addresses it does not use
+   */
+  static boolean check(
+      MemberContext parts, MemberRecovery.Opened opened, Consumer<Throwable> storageFailed) {
+    Relocation start = new Relocation(parts, opened);
+    LongConsumer record =
+        value -> opened.metadata().listedPeers(value).onFailure(storageFailed::accept);
+    boolean isSuspect = start.isSuspect();
+    if (isSuspect) {
+      record.accept(SUSPECT);
+    }
+    long hash = start.hashOfPeers();
+    parts.addresses().watch(isSuspect, () -> record.accept(hash));
+    boolean isRelocated = isSuspect && start.logged.isKnown();
+    if (isRelocated) {
+      LOG.log(
+          Logger.Level.INFO,
+          "group ''{0}'' on node ''{1}'': the log may hold the addresses of another deployment, so"
+              + " only those in the options are used until a running peer confirms others",
+          parts.options().getGroupId(),
+          parts.options().getNodeId());
+    }
+    return isRelocated;
+  }
+
+  private boolean isSuspect() {
+    long recorded = opened.metadata().listedPeers();
+    if (recorded == SUSPECT || !logged.isKnown()) {
+      return true;
+    }
+    return hasMoved() && (recorded == UNRECORDED ? seemsRewritten() : recorded != hashOfPeers());
+  }
+
+  /** Among remote peers, an own address such as 0.0.0.0 is the same in every deployment. */
+  private boolean hasMoved() {
+    return !lists(logged, self)
+        || (OwnHost.isLocal(self.getHost())
+            && peers.stream().anyMatch(peer -> !OwnHost.isLocal(peer.getHost())));
+  }
+
+  /**
+   * Judges the options without a record of the earlier ones. They are unchanged if they name an
+   * address that the group has had, or if they have never named a peer.
+   */
+  private boolean seemsRewritten() {
+    boolean namesFormerAddress =
+        options.getMembers().stream()
+            .filter(member -> !member.equals(self))
+            .anyMatch(
+                member -> opened.memberships().values().stream().anyMatch(m -> lists(m, member)));
+    return !namesFormerAddress && (!peers.isEmpty() || opened.listsOtherIds());
+  }
+
+  private static boolean lists(MembershipEntry membership, Member member) {
+    MembershipEntry.Member known = membership.member(member.getNodeId());
+    return known != null
+        && known.host().equalsIgnoreCase(member.getHost())
+        && known.port() == member.getPort();
+  }
+
+  private long hashOfPeers() {
+    List<String> addresses =
+        peers.stream()
+            .map(peer -> peer.getNodeId() + "=" + peer.getHost() + ":" + peer.getPort())
+            .sorted()
+            .toList();
+    String text = String.join(",", addresses) + " " + options.getAddressPattern();
+    // The version bits of the UUID keep it apart from the two reserved values.
+    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getMostSignificantBits();
+  }
+}
