@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +105,34 @@ class EmbeddedVotersTest {
     assertThat(readiness(removed).isOk()).isTrue();
     result(removed.close());
     assertThat(result(voter(group, "n3").counter("c").incrementAndGet())).isEqualTo(2);
+  }
+
+  @Test
+  void aCopiedVoterThatNamesTheOriginalGroupOpensNoSession() {
+    CoordinationOptions group = group(3);
+    Coordination first = voter(group, "n1");
+    Coordination second = voter(group, "n2");
+    Coordination third = voter(group, "n3");
+    until(() -> readiness(third).isOk());
+    result(third.close());
+    vertx.fileSystem().copyRecursiveBlocking(directory + "/n3", directory + "/copy", true);
+    Coordination original = voter(group, "n3");
+    until(() -> Stream.of(first, second, original).allMatch(EmbeddedVotersTest::isConnectedToAll));
+
+    CoordinationOptions copied = new CoordinationOptions(group).setJoinTimeoutMs(5_000);
+    copied.getRaft().setAddress("127.0.0.1:" + FreePorts.next());
+    Coordination copy =
+        Coordination.create(
+            vertx, copied.setVoterId("n3").setDirectory(directory.resolve("copy").toString()));
+    copy.counter("c").incrementAndGet();
+
+    assertThat(failure(copy.whenReady())).hasMessageContaining("two processes run as 'n3'");
+    assertThat(result(original.counter("c").get())).isZero();
+  }
+
+  private static boolean isConnectedToAll(Coordination node) {
+    return result(result(node.voter()).status()).getContacts().stream()
+        .allMatch(peer -> peer.getTrouble() == null);
   }
 
   private static Status readiness(Coordination node) {

@@ -122,7 +122,8 @@ public final class ClusterNode {
     return withinJoinTimeout(
         host.start()
             .compose(ready -> membership.loaded())
-            .compose(loaded -> HaInfo.removeLeftovers(host, membership.all()))
+            .compose(loaded -> InheritedNodes.awaitExpiry(host, membership))
+            .compose(expired -> HaInfo.removeLeftovers(host, membership.all()))
             .compose(
                 done -> host.adopt(host.vertx().executeBlocking(this::findEventBusHost, false))));
   }

@@ -1,0 +1,78 @@
+package io.vertxraft.cluster.impl.node;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertxraft.RaftNode;
+import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.logging.Logs;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a node with a copied voter away from the nodes of the original cluster. The copied state
+ * lists them, with their consumers and event bus addresses, until their sessions expire. A node
+ * that stays listed for longer renews its session in this group, and so belongs to this cluster.
+ * Confined to the client's context.
+ */
+final class InheritedNodes {
+  private static final System.Logger LOG = Logs.of(InheritedNodes.class);
+  private static final long PAUSE_MS = 100;
+
+  private final CoordinationHost host;
+  private final Membership membership;
+  private final Set<String> inherited;
+  private final Promise<Void> gone = Promise.promise();
+
+  private InheritedNodes(CoordinationHost host, Membership membership) {
+    this.host = host;
+    this.membership = membership;
+    // A node without an event bus is still joining, like this one.
+    this.inherited =
+        membership.all().stream()
+            .filter(node -> node.info() != null)
+            .map(Views.Node::nodeId)
+            .collect(Collectors.toSet());
+  }
+
+  /** Completes when the node may contact the listed ones; at once unless its voter has moved. */
+  static Future<Void> awaitExpiry(CoordinationHost host, Membership membership) {
+    return host.adopt(host.voter().compose(InheritedNodes::isRelocated))
+        .compose(
+            isRelocated ->
+                isRelocated
+                    ? new InheritedNodes(host, membership).await()
+                    : Future.succeededFuture());
+  }
+
+  private static Future<Boolean> isRelocated(RaftNode voter) {
+    return voter == null
+        ? Future.succeededFuture(false)
+        : voter.status().map(status -> status.getAttributes().containsKey(Observation.RELOCATED));
+  }
+
+  private Future<Void> await() {
+    long limitMs =
+        Math.min(2 * host.options().getSessionTimeoutMs(), host.options().getJoinTimeoutMs() / 2);
+    if (!inherited.isEmpty()) {
+      LOG.log(
+          System.Logger.Level.INFO,
+          "the voter may run on a copy of another cluster''s data, so this node waits up to {0} ms"
+              + " for the sessions of the {1} listed nodes to expire",
+          Long.toString(limitMs),
+          inherited.size());
+    }
+    check(limitMs);
+    return gone.future();
+  }
+
+  private void check(long remainingMs) {
+    if (remainingMs <= 0
+        || membership.all().stream().noneMatch(node -> inherited.contains(node.nodeId()))) {
+      gone.complete();
+    } else {
+      host.client().after(PAUSE_MS, () -> check(remainingMs - PAUSE_MS));
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.vertxraft.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.VertxOptions;
+import io.vertxraft.Member;
+import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.testkit.FreePorts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "copies the locked files of a running voter")
+class CopiedClusterTest {
+  private final List<TestNode> nodes = new ArrayList<>();
+  @TempDir Path directory;
+
+  @AfterEach
+  void close() {
+    nodes.forEach(node -> Outcomes.await(node.vertx.close()));
+  }
+
+  /** Starts a cluster of one node, at a new address. */
+  private TestNode start(String name, long sessionTimeoutMs) {
+    CoordinationOptions options =
+        new CoordinationOptions()
+            .addMember(new Member("n1", "127.0.0.1", FreePorts.next()))
+            .setVoterId("n1")
+            .setSessionTimeoutMs(sessionTimeoutMs)
+            .setDirectory(directory.resolve(name).toString());
+    options.getStorage().setFreeSpaceBytesMin(0);
+    TestNode node = new TestNode(options, new VertxOptions());
+    nodes.add(node);
+    return node;
+  }
+
+  @Test
+  void aCopyJoinsOnlyAfterTheNodesOfTheOriginalHaveExpiredInIt() {
+    TestNode original = start("original", 4_000);
+    Outcomes.await(original.consume("orders").completion());
+    Outcomes.await(original.vertx.sharedData().getAsyncMap("m").compose(map -> map.put("k", "v")));
+    original
+        .vertx
+        .fileSystem()
+        .copyRecursiveBlocking(directory + "/original", directory + "/copy", true);
+
+    TestNode copy = start("copy", 30_000);
+
+    assertThat(copy.manager.getNodes()).containsExactly(copy.id());
+    assertThat(copy.consumersOf("orders")).isEmpty();
+    Object value =
+        Outcomes.await(copy.vertx.sharedData().getAsyncMap("m").compose(m -> m.get("k")));
+    assertThat(value).isEqualTo("v");
+  }
+}
