@@ -1,0 +1,78 @@
+package io.vertxraft.testkit.bugs;
+
+import static io.vertxraft.testkit.bugs.SourceEdits.runtime;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.testkit.impl.copy.CopySimulation;
+import io.vertxraft.testkit.impl.copy.CopySimulation.Options;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The simulation of copies notices the removal of each rule that keeps them from the original. */
+@SuppressWarnings("deprecation")
+@Tag("search")
+class CopyBugsTest {
+  private static final int SEEDS = 60;
+
+  static List<Arguments> bugs() {
+    return List.of(
+        Arguments.of(
+            "recorded addresses are always dialled",
+            runtime(
+                "Relocation",
+                "boolean isSuspect = start.isSuspect();",
+                "boolean isSuspect = false;"),
+            Options.OWN),
+        Arguments.of(
+            "a restart ends the restriction",
+            runtime("Relocation", "record.accept(SUSPECT);", "record.accept(start.hashOfPeers());"),
+            Options.OWN),
+        Arguments.of(
+            "an empty member trusts the log of a copy",
+            runtime(
+                "Relocation",
+                "SUSPECT || !logged.isKnown()) {",
+                "SUSPECT || !logged.isKnown()) {\nif (!logged.isKnown()) { return false; }"),
+            Options.OWN),
+        Arguments.of(
+            "the directory of an earlier release is never a copy",
+            runtime("Relocation", "? seemsRewritten() :", "? false :"),
+            Options.OWN),
+        Arguments.of(
+            "a copy passes the recorded addresses to its peers",
+            runtime("MessageReceiver", "hosted::located", "member -> member"),
+            Options.OWN),
+        Arguments.of(
+            "the latest caller gets the id",
+            new SourceEdit(
+                "io.vertxraft.impl.net.Takeover",
+                "return isRefused ? Verdict.REFUSED : Verdict.PENDING;",
+                "return Verdict.ALLOWED;"),
+            Options.ORIGINAL));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("bugs")
+  void aSeedFindsTheBug(String name, SourceEdit edit, Options options)
+      throws ReflectiveOperationException {
+    PlantedBug bug =
+        new PlantedBug(name, "classic", name, List.of(edit), null, CopySimulation.RULE);
+    Method run =
+        new BugPlanter()
+            .plant(bug)
+            .loader()
+            .loadClass(CopySimulation.class.getName())
+            .getMethod("run", long.class, String.class);
+
+    List<?> found = List.of();
+    for (long seed = 1; seed <= SEEDS && found.isEmpty(); seed++) {
+      found = (List<?>) run.invoke(null, seed, options.name());
+    }
+
+    assertThat(found).first().isEqualTo(CopySimulation.RULE);
+  }
+}
