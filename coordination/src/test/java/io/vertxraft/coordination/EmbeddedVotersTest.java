@@ -119,7 +119,7 @@ class EmbeddedVotersTest {
     Coordination original = voter(group, "n3");
     until(() -> Stream.of(first, second, original).allMatch(EmbeddedVotersTest::isConnectedToAll));
 
-    CoordinationOptions copied = new CoordinationOptions(group).setJoinTimeoutMs(5_000);
+    CoordinationOptions copied = new CoordinationOptions(group).setJoinTimeoutMs(8_000);
     copied.getRaft().setAddress("127.0.0.1:" + FreePorts.next());
     Coordination copy =
         Coordination.create(

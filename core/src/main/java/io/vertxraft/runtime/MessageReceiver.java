@@ -11,7 +11,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.net.PeerList;
+import io.vertxraft.impl.peer.PeerList;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;

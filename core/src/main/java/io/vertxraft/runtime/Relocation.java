@@ -52,7 +52,7 @@ final class Relocation {
   /**
    * Restricts the member's addresses if necessary; call before its first write.
    *
-   * @return whether the member has a log whose addresses it does not use
+   * @return whether the options place the member and all its peers elsewhere than its log does
    */
   static boolean check(
       MemberContext parts, MemberRecovery.Opened opened, Consumer<Throwable> storageFailed) {
@@ -65,8 +65,8 @@ final class Relocation {
     }
     long hash = start.hashOfPeers();
     parts.addresses().watch(isSuspect, () -> record.accept(hash));
-    boolean isRelocated = isSuspect && start.logged.isKnown();
-    if (isRelocated) {
+    boolean isRestricted = isSuspect && start.logged.isKnown();
+    if (isRestricted) {
       LOG.log(
           Logger.Level.INFO,
           "group ''{0}'' on node ''{1}'': the log may hold the addresses of another deployment, so"
@@ -74,7 +74,9 @@ final class Relocation {
           parts.options().getGroupId(),
           parts.options().getNodeId());
     }
-    return isRelocated;
+    return start.logged.members().size() == 1
+        ? start.hasMoved()
+        : isRestricted && start.peers.stream().noneMatch(peer -> lists(start.logged, peer));
   }
 
   private boolean isSuspect() {

@@ -3,9 +3,9 @@ package io.vertxraft.peer;
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.vertxraft.impl.net.Takeover;
-import io.vertxraft.impl.net.Takeover.Incumbent;
-import io.vertxraft.impl.net.Takeover.Verdict;
+import io.vertxraft.impl.peer.Takeover;
+import io.vertxraft.impl.peer.Takeover.Incumbent;
+import io.vertxraft.impl.peer.Takeover.Verdict;
 import io.vertxraft.spi.PeerAddress;
 import java.util.Map;
 import java.util.WeakHashMap;

@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.SocketAddress;
-import io.vertxraft.impl.net.Takeover.Verdict;
+import io.vertxraft.impl.peer.Takeover.Verdict;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.impl.Overload;
 import io.vertxraft.peer.impl.PendingConnections;

@@ -1,6 +1,6 @@
 package io.vertxraft.peer;
 
-import io.vertxraft.impl.net.PeerList;
+import io.vertxraft.impl.peer.PeerList;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.protocol.StatusRequest;

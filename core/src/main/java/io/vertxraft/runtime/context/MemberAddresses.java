@@ -7,7 +7,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.net.PeerList;
+import io.vertxraft.impl.peer.PeerList;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.RaftScheduler;

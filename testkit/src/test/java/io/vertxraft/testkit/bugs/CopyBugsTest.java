@@ -49,7 +49,7 @@ class CopyBugsTest {
         Arguments.of(
             "the latest caller gets the id",
             new SourceEdit(
-                "io.vertxraft.impl.net.Takeover",
+                "io.vertxraft.impl.peer.Takeover",
                 "return isRefused ? Verdict.REFUSED : Verdict.PENDING;",
                 "return Verdict.ALLOWED;"),
             Options.ORIGINAL));

@@ -68,8 +68,13 @@ final class InheritedNodes {
   }
 
   private void check(long remainingMs) {
-    if (remainingMs <= 0
-        || membership.all().stream().noneMatch(node -> inherited.contains(node.nodeId()))) {
+    if (membership.all().stream().noneMatch(node -> inherited.contains(node.nodeId()))) {
+      gone.complete();
+    } else if (remainingMs <= 0) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "the listed nodes have not all expired, so this node joins them; if it is a copy of"
+              + " a node of another cluster, stop it and give it another clusterName");
       gone.complete();
     } else {
       host.client().after(PAUSE_MS, () -> check(remainingMs - PAUSE_MS));

@@ -172,7 +172,12 @@ public final class CoordinationHost {
         same -> {
           if (!started && !closing) {
             started = true;
-            adopt(startVoter()).onComplete(this::connect);
+            VoterAdmission admission = new VoterAdmission(vertx, options);
+            adopt(startVoter())
+                .onSuccess(voterStarted::tryComplete)
+                .compose(
+                    node -> voter == null ? Future.succeededFuture() : adopt(admission.await(node)))
+                .onComplete(this::connect);
           }
           return client.whenReady();
         });
@@ -188,13 +193,12 @@ public final class CoordinationHost {
     return voter.started();
   }
 
-  private void connect(AsyncResult<RaftNode> node) {
+  private void connect(AsyncResult<Void> admitted) {
     try {
-      if (node.succeeded()) {
-        voterStarted.tryComplete(node.result());
+      if (admitted.succeeded()) {
         client.start();
       } else {
-        failStart(format("voter '%s' cannot start", options.getVoterId()), node.cause());
+        failStart(format("voter '%s' cannot start", options.getVoterId()), admitted.cause());
       }
     } catch (RuntimeException e) {
       failStart("the client cannot start", e);

@@ -35,11 +35,9 @@ public final class Voter {
     Context context = Contexts.newEventLoop(vertx);
     member = new MemberAssembly(context, raft);
     sequence = StopSequence.closing(vertx);
-    VoterAdmission admission = new VoterAdmission(vertx, options);
     context.runOnContext(
         ignored ->
             CallerFutures.guarded(() -> start(context, options, raft))
-                .compose(done -> admission.await(member.node()))
                 .map(done -> member.node())
                 .onComplete(started::tryComplete, started::tryFail));
   }
@@ -105,7 +103,7 @@ public final class Voter {
     return copy;
   }
 
-  /** Completes when the node runs and is not refused, possibly before the group has a leader. */
+  /** Completes when the node runs, possibly before the group has a leader. */
   Future<RaftNode> started() {
     return started.future();
   }

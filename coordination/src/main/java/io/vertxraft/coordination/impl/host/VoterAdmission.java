@@ -13,7 +13,7 @@ import io.vertxraft.coordination.CoordinationOptions;
 /**
  * Holds back a node's session until the other voters have accepted its own. If they refuse it as a
  * second process with its id, the node is a copy whose options name the original group. That group
- * would serve it like any other client. Confined to the voter's context.
+ * would serve it like any other client. Confined to the client's context.
  */
 final class VoterAdmission {
   private static final long PAUSE_MS = 20;
@@ -32,7 +32,8 @@ final class VoterAdmission {
 
   /**
    * Completes when a started voter has heard a peer, or has been refused by none for the connect
-   * timeout. Fails if it is still refused at the join timeout.
+   * timeout. Fails if it is still refused after three quarters of the join timeout, so that the
+   * join reports the refusal instead of a timeout.
    */
   Future<Void> await(RaftNode voter) {
     startedAfterMs = ageMs();
@@ -53,7 +54,7 @@ final class VoterAdmission {
             .filter(alarm -> RaftAlarm.DUPLICATE_NODE.equals(alarm.getCode()))
             .findFirst()
             .orElse(null);
-    boolean isOverdue = ageMs() >= options.getJoinTimeoutMs();
+    boolean isOverdue = ageMs() >= options.getJoinTimeoutMs() / 4 * 3;
     boolean isUnanswered = ageMs() - startedAfterMs >= options.getTransport().getConnectTimeoutMs();
     if (isAccepted || (refusal == null && (isUnanswered || isOverdue))) {
       admitted.complete();

@@ -1,9 +1,9 @@
 package io.vertxraft.testkit.impl.copy;
 
 import io.vertx.core.Future;
-import io.vertxraft.impl.net.Takeover;
-import io.vertxraft.impl.net.Takeover.Incumbent;
-import io.vertxraft.impl.net.Takeover.Verdict;
+import io.vertxraft.impl.peer.Takeover;
+import io.vertxraft.impl.peer.Takeover.Incumbent;
+import io.vertxraft.impl.peer.Takeover.Verdict;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.GroupIdentity;

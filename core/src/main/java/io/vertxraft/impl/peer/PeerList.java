@@ -1,4 +1,4 @@
-package io.vertxraft.impl.net;
+package io.vertxraft.impl.peer;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;

@@ -1,11 +1,11 @@
-package io.vertxraft.impl.net;
+package io.vertxraft.impl.peer;
 
-import static io.vertxraft.impl.net.Takeover.Incumbent.ANSWERS;
-import static io.vertxraft.impl.net.Takeover.Incumbent.GONE;
-import static io.vertxraft.impl.net.Takeover.Incumbent.SILENT;
-import static io.vertxraft.impl.net.Takeover.Verdict.ALLOWED;
-import static io.vertxraft.impl.net.Takeover.Verdict.PENDING;
-import static io.vertxraft.impl.net.Takeover.Verdict.REFUSED;
+import static io.vertxraft.impl.peer.Takeover.Incumbent.ANSWERS;
+import static io.vertxraft.impl.peer.Takeover.Incumbent.GONE;
+import static io.vertxraft.impl.peer.Takeover.Incumbent.SILENT;
+import static io.vertxraft.impl.peer.Takeover.Verdict.ALLOWED;
+import static io.vertxraft.impl.peer.Takeover.Verdict.PENDING;
+import static io.vertxraft.impl.peer.Takeover.Verdict.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

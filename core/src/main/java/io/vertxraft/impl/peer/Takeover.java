@@ -1,4 +1,4 @@
-package io.vertxraft.impl.net;
+package io.vertxraft.impl.peer;
 
 /**
  * The attempt of one process to use a node id that another process has had. The transport asks the

@@ -1,0 +1,2 @@
+/** The rules by which members recognize their peers: which addresses, and which process. */
+package io.vertxraft.impl.peer;
