@@ -174,7 +174,7 @@ groups:
           summary: "{{ $labels.group }} has not reached application version {{ $value }} for an hour"
           description: "A member is older or down, so commands that need this version are rejected. 'raftctl status' shows which."
       - alert: RaftAlarm
-        expr: raft_alarm{code!~"STATE_DIVERGED|SECOND_GROUP|SPLIT_BRAIN|WITNESS_LOG"} == 1
+        expr: raft_alarm{code!~"STATE_DIVERGED|SECOND_GROUP|SPLIT_BRAIN|WITNESS_LOG|DISK_FULL"} == 1
         for: 1m
         labels: {severity: warning}
         annotations:

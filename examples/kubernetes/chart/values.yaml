@@ -22,6 +22,7 @@ initialMembers: 3
 shards: 0
 clusterId: vertx-raft
 storage:
+  # At least three times the state plus 1 GiB.
   size: 10Gi
   className: ""
 

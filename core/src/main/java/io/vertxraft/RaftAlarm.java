@@ -128,7 +128,7 @@ public class RaftAlarm {
    */
   public static final String WITNESS_LOG = "WITNESS_LOG";
 
-  /** The disk of this {@link RaftHost} is too full for its replicas to accept entries. */
+  /** The disk of this member or {@link RaftHost} is too full to accept entries. */
   public static final String DISK_FULL = "DISK_FULL";
 
   private String code;

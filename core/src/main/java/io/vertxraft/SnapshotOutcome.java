@@ -15,7 +15,7 @@ public enum SnapshotOutcome {
   SKIPPED_INSTALLING,
   /** Skipped: the state machine is loading a snapshot. */
   SKIPPED_LOADING,
-  /** Skipped: disk space is low. */
+  /** Skipped: the disk has no space for a snapshot. */
   SKIPPED_NO_ROOM,
   /** Skipped: the state machine or the storage does not support snapshots. */
   SKIPPED_UNSUPPORTED

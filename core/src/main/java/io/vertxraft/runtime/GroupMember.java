@@ -360,6 +360,7 @@ final class GroupMember {
     handshake.start(endpoint, peers.calls());
     peers.removal().start();
     room.start();
+    health.watchDisk(room::diskAlarm);
     events.publish(
         RaftEventType.STARTED,
         null,

@@ -8,6 +8,7 @@ import io.vertxraft.consensus.DiskReserve;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.Room;
 import java.util.ArrayList;
@@ -15,9 +16,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Tells the consensus core whether this member has space for entries. A witness has none either
- * once the log that it retains for the data members has reached its limit. Its disk is then the
- * reserve for the entries that replace such a member. Confined to the node's context.
+ * Tells the consensus core whether this member has space for entries. A data member has none while
+ * a due snapshot needs the rest. A witness has none once the log that it retains for the data
+ * members has reached its limit. Its disk is then the reserve for the entries that replace such a
+ * member. Confined to the node's context.
  */
 final class LogRoom {
   /** The retained size is measured in steps of this fraction of the limit. */
@@ -42,6 +44,7 @@ final class LogRoom {
   private long savedTotal;
   private boolean isFull;
   private boolean isAlarming;
+  private boolean wasDiskLow;
 
   /**
    * Creates the watch of one member; {@code alarm} takes the text of a witness's alarm, or null.
@@ -59,12 +62,36 @@ final class LogRoom {
   void start() {
     if (core.witnesses().isLocal()) {
       samples.add(new Sample(0, 0));
+    }
+    // A leader must commit its first entry before the members can replay, save and compact.
+    if (core.witnesses().isLocal() || hasOwnBudget()) {
       core.eligibility().reserve(new DiskReserve(parts.storage()::reserveBytes, false));
     }
-    parts.storage().roomHandler(room -> changed());
-    if (disk().low()) {
+    parts.storage().roomHandler(this::diskChanged);
+    wasDiskLow = disk().low();
+    if (wasDiskLow) {
       changed();
     }
+  }
+
+  /** A host has one reserve and one alarm for all its replicas. */
+  private boolean hasOwnBudget() {
+    return disk().budget() != null && !parts.shared().isHosted();
+  }
+
+  private void diskChanged(Room room) {
+    if (room.budget() == null || room.low() != wasDiskLow) {
+      wasDiskLow = room.low();
+      changed();
+    }
+    if (room.budget() != null) {
+      snapshots.saveIfDue();
+    }
+  }
+
+  /** Returns the text of the alarm of a low disk, or null. */
+  String diskAlarm() {
+    return disk().low() && hasOwnBudget() ? disk().reason() : null;
   }
 
   private Room disk() {
@@ -73,7 +100,12 @@ final class LogRoom {
 
   /** Returns why the member accepts no commands, or null. */
   String shortage() {
-    return disk().low() ? disk().reason() : isFull ? advice("has reached") : null;
+    if (!disk().low() && !isFull) {
+      return null;
+    }
+    return core.witnesses().isLocal() && !disk().low()
+        ? advice("has reached")
+        : Rejections.shortage(disk(), core.nodeId());
   }
 
   private void changed() {
@@ -90,11 +122,20 @@ final class LogRoom {
             shortage == null ? "disk space is sufficient again" : shortage);
   }
 
-  /** Compares the retained log of a witness with its limit. */
   void turnEnded() {
-    if (!core.witnesses().isLocal()) {
-      return;
+    boolean wasFull = isFull;
+    if (core.witnesses().isLocal()) {
+      checkRetainedLog();
+    } else {
+      isFull = snapshots.needsRemainingSpace();
     }
+    if (isFull != wasFull) {
+      changed();
+    }
+  }
+
+  /** Compares the retained log of a witness with its limit. */
+  private void checkRetainedLog() {
     long total = applier.sizes().total();
     if (total - samples.get(samples.size() - 1).total() > bytesMax / STEPS) {
       samples.add(new Sample(applier.appliedIndex(), total));
@@ -112,9 +153,6 @@ final class LogRoom {
     if (isFull != wasFull || isAlarming != (retained > bytesMax / 2)) {
       isAlarming = retained > bytesMax / 2;
       alarm.accept(isAlarming ? advice(isFull ? "has reached" : "exceeds half of") : null);
-    }
-    if (isFull != wasFull) {
-      changed();
     }
   }
 

@@ -190,15 +190,17 @@ public interface GroupStorage {
 
   /**
    * Returns how many more bytes of entries can be stored, even while {@link #room()} is low. A full
-   * witness uses them for the entries that elect a leader and replace a member.
+   * witness, or a member whose storage has a {@link Room#budget()}, uses them for the entries that
+   * elect a leader and replace a member.
    */
   default long reserveBytes() {
     return room().low() ? 0 : room().usableBytes();
   }
 
   /**
-   * Sets the handler that is called on the group's context when {@link Room#low()} changes. It is
-   * still called after a change was rejected for lack of space, until the group is closed.
+   * Sets the handler that is called on the group's context when {@link Room#low()} changes, and
+   * when the headroom of the {@link Room#budget()} has shrunk considerably. It is still called
+   * after a change was rejected for lack of space, until the group is closed.
    *
    * @param handler replaces the previous handler; must not throw
    */

@@ -10,8 +10,16 @@ package io.vertxraft.spi;
  *     low}
  * @param totalBytes the size of the file system; -1 if it is unknown
  * @param lowBytes the free bytes below which the space is {@code low}; 0 if that is unknown
+ * @param budget what drives snapshots and compaction as the space runs out. Null if there is none:
+ *     only the options then cause snapshots, and none is saved while the space is {@code low}
  */
-public record Room(boolean low, long usableBytes, String reason, long totalBytes, long lowBytes) {
+public record Room(
+    boolean low,
+    long usableBytes,
+    String reason,
+    long totalBytes,
+    long lowBytes,
+    DiskBudget budget) {
   /** Unlimited space. */
   public static final Room UNLIMITED = new Room(false, Long.MAX_VALUE, "");
 
@@ -23,5 +31,10 @@ public record Room(boolean low, long usableBytes, String reason, long totalBytes
   /** Creates a measurement without the threshold. */
   public Room(boolean low, long usableBytes, String reason, long totalBytes) {
     this(low, usableBytes, reason, totalBytes, 0);
+  }
+
+  /** Creates a measurement without a budget. */
+  public Room(boolean low, long usableBytes, String reason, long totalBytes, long lowBytes) {
+    this(low, usableBytes, reason, totalBytes, lowBytes, null);
   }
 }

@@ -15,6 +15,7 @@
  *       copy.
  *   <li>Without {@code commitMark()}, {@code markCommitted()}: A restart forgets which entries
  *       after the last snapshot are committed, so members that were rolled back can replace them.
+ *   <li>Without {@code Room.budget()}: The log can fill the disk before a snapshot is due.
  *   <li>Without {@code events()}: Outage reports lose the member's history at a restart.
  *   <li>Without {@code RaftStorage.catalog()}: The storage serves plain nodes, but no {@code
  *       RaftHost}.

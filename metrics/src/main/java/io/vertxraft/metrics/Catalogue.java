@@ -262,6 +262,7 @@ final class Catalogue {
           RaftAlarm.CERTIFICATE_TRUST,
           RaftAlarm.TLS_OPTIONAL,
           RaftAlarm.DISK_FORGOT,
+          RaftAlarm.DISK_FULL,
           RaftAlarm.OTHER_GROUP,
           RaftAlarm.DUPLICATE_NODE,
           RaftAlarm.SECOND_GROUP,

@@ -319,6 +319,11 @@ final class Committer implements WriterThread.Sink {
 
   private static Room asLow(Room room, Throwable cause) {
     return new Room(
-        true, room.usableBytes(), cause.getMessage(), room.totalBytes(), room.lowBytes());
+        true,
+        room.usableBytes(),
+        cause.getMessage(),
+        room.totalBytes(),
+        room.lowBytes(),
+        room.budget());
   }
 }

@@ -296,7 +296,7 @@ final class GroupTable {
     LogTrimmer.trim(store, group);
     if (!LogTrimmer.isDue(group)) {
       trimming.remove(group);
-      if (group.deletedRuns >= LogTrimmer.COMPACTION_RUNS_MIN) {
+      if (LogTrimmer.needsCompaction(group, room)) {
         compacting.add(group);
       }
       store.reclaim();
@@ -312,6 +312,7 @@ final class GroupTable {
     GroupState group = compacting.iterator().next();
     compacting.remove(group);
     group.deletedRuns = 0;
+    group.deletedBytes = 0;
     return group;
   }
 }

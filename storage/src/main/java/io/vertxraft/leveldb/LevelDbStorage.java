@@ -15,6 +15,7 @@ import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.SafeLog;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
+import io.vertxraft.leveldb.impl.directory.SnapshotSizes;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.directory.Threads;
 import io.vertxraft.leveldb.impl.log.GroupState;
@@ -41,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -62,6 +64,11 @@ import java.util.function.Consumer;
 public final class LevelDbStorage implements RaftStorage {
   private static final System.Logger LOG = Logs.of(LevelDbStorage.class);
 
+  /**
+   * Limits the notifications of a shrinking budget, each of which wakes the contexts of all groups.
+   */
+  private static final long NOTICE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final LevelDbOptions options;
   private final FreeSpace freeSpace;
   private final Path home;
@@ -79,6 +86,7 @@ public final class LevelDbStorage implements RaftStorage {
   private final Deletions deletions;
   private final EventFiles events;
   private final CommitMarks commitMarks;
+  private final SnapshotSizes snapshotSizes = new SnapshotSizes();
   private volatile boolean closing;
 
   private volatile Room room = Room.UNLIMITED;
@@ -179,7 +187,8 @@ public final class LevelDbStorage implements RaftStorage {
   private void openDirectory(String clusterId, String nodeId) {
     if (opened == null) {
       ConfiguredPath.resolveUrl("directory", options.getDirectory());
-      opened = OpenStorage.open(home, options, freeSpace, events, clusterId, nodeId, () -> closing);
+      DiskSpaceGuard guard = new DiskSpaceGuard(home, options.settings(), freeSpace, snapshotSizes);
+      opened = OpenStorage.open(home, options, guard, events, clusterId, nodeId, () -> closing);
       durableFormat = opened.directory().formatVersion();
       opened.checkDiskSpace();
       room = opened.room();
@@ -255,6 +264,7 @@ public final class LevelDbStorage implements RaftStorage {
         identity.clusterId(),
         snapshotThread,
         new SnapshotSpaceGuard(home, options.settings(), freeSpace, this::room),
+        bytes -> snapshotSizes.put(identity.groupId(), bytes),
         manifest -> raiseFormat(RequiredFormat.of(manifest), context),
         context);
   }
@@ -290,18 +300,25 @@ public final class LevelDbStorage implements RaftStorage {
 
   /** Allows a group to be opened again after a failed attempt. */
   void notOpened(String groupId) {
+    snapshotSizes.remove(groupId);
     openGroups.remove(groupId);
     ownership.released();
   }
 
   void forget(LevelDbGroup group) {
     handles.remove(group);
+    snapshotSizes.remove(group.groupId());
     openGroups.remove(group.groupId());
     ownership.released();
   }
 
   /** Gives the committer access to this storage. */
   private final class WriterHost implements Committer.Host {
+    /** The largest headroom since the groups were last notified. */
+    private long peakBytes;
+
+    private long notifiedAt = System.nanoTime() - NOTICE_PAUSE_NANOS;
+
     @Override
     public OpenStorage opened() {
       return opened;
@@ -311,8 +328,10 @@ public final class LevelDbStorage implements RaftStorage {
     public void report(Room now) {
       boolean changed = room.low() != now.low();
       room = now;
-      if (changed) {
+      if (hasHalved(now) || changed) {
         handles.forEach(group -> group.reportDiskSpace(now));
+      }
+      if (changed) {
         if (now.low()) {
           SafeLog.log(LOG, System.Logger.Level.WARNING, now.reason(), null);
         } else {
@@ -322,9 +341,22 @@ public final class LevelDbStorage implements RaftStorage {
       }
     }
 
+    /** A group that applies entries checks the budget by itself, but an idle one does not. */
+    private boolean hasHalved(Room now) {
+      long headroom = now.budget() == null ? peakBytes : Math.max(0, now.budget().headroomBytes());
+      peakBytes = Math.max(peakBytes, headroom);
+      if (headroom >= peakBytes / 2 || System.nanoTime() - notifiedAt < NOTICE_PAUSE_NANOS) {
+        return false;
+      }
+      peakBytes = headroom;
+      notifiedAt = System.nanoTime();
+      return true;
+    }
+
     @Override
     public void compact(GroupState group) {
-      LevelDbStorage.this.compact(group.number, group.deletedFrom, group.meta.clearedTo());
+      LevelDbStorage.this.compact(group.number, group.compactedTo, group.meta.clearedTo());
+      group.compactedTo = group.meta.clearedTo();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.log.ChangeBatch;
 import io.vertxraft.leveldb.impl.log.GroupMeta;
 import io.vertxraft.leveldb.impl.log.GroupState;
@@ -20,7 +21,17 @@ final class LogTrimmer {
   /** The number of deleted runs that triggers a LevelDB compaction. */
   static final int COMPACTION_RUNS_MIN = 256;
 
+  /** The size of deleted runs that triggers one while disk space is not ample. */
+  private static final long COMPACTION_BYTES_MIN = 1024 * 1024;
+
   private LogTrimmer() {}
+
+  /** Returns whether the deleted runs of a group justify a LevelDB compaction. */
+  static boolean needsCompaction(GroupState group, DiskSpaceGuard room) {
+    return group.deletedRuns >= COMPACTION_RUNS_MIN
+        || (!room.isAmple() && group.deletedBytes >= COMPACTION_BYTES_MIN)
+        || (room.last().low() && group.compactedTo == 0);
+  }
 
   /** Returns whether a group may have runs to delete. */
   static boolean isDue(GroupState group) {
@@ -58,12 +69,10 @@ final class LogTrimmer {
       for (int i = 0; i < deleted; i++) {
         changes.noteRemoved(keys.get(i), records.get(i));
         changes.delete(keys.get(i));
+        group.deletedBytes += records.get(i).length;
       }
       long clearedTo = keepLast ? Keys.index(keys.get(deleted)) : meta.first();
       write(store, group, changes, clearedTo);
-      if (group.deletedRuns == 0) {
-        group.deletedFrom = Keys.index(keys.get(0));
-      }
       group.deletedRuns += deleted;
     }
   }

@@ -6,7 +6,6 @@ import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
-import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.SafeLog;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
@@ -66,7 +65,7 @@ final class OpenStorage implements AutoCloseable {
   static OpenStorage open(
       Path home,
       LevelDbOptions options,
-      FreeSpace freeSpace,
+      DiskSpaceGuard room,
       EventFiles events,
       String clusterId,
       String nodeId,
@@ -75,7 +74,6 @@ final class OpenStorage implements AutoCloseable {
     try {
       DataDirectory directory = closer.register(DataDirectory.open(home, clusterId, nodeId));
       int formatOfSnapshots = FormatScan.run(home);
-      DiskSpaceGuard room = new DiskSpaceGuard(home, options.settings(), freeSpace);
       room.requireLargeEnough();
       SegmentFiles.trimSpares(Journal.in(directory.database()));
       StorageException full = room.refusal(0);

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
+import io.vertxraft.leveldb.impl.directory.SnapshotSizes;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader;
 import io.vertxraft.leveldb.impl.log.Database;
 import io.vertxraft.leveldb.impl.log.Journal;
@@ -219,7 +221,11 @@ class InterruptedRecoveryTest {
                 OpenStorage.open(
                     killed,
                     options(killed),
-                    FreeSpace.ofFileSystem(),
+                    new DiskSpaceGuard(
+                        killed,
+                        options(killed).settings(),
+                        FreeSpace.ofFileSystem(),
+                        new SnapshotSizes()),
                     new EventFiles(killed, () -> false),
                     "c",
                     "n1",

@@ -9,6 +9,7 @@ import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.spi.DiskBudget;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.Room;
@@ -77,8 +78,25 @@ class RoomTest {
     free.set(220 * MIB);
     free.set(226 * MIB);
     Room enough = told.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
-    assertThat(enough).isEqualTo(new Room(false, 226 * MIB, "", -1, 200 * MIB));
+    assertThat(enough)
+        .isEqualTo(
+            new Room(
+                false, 226 * MIB, "", -1, 200 * MIB, DiskBudget.of(226 * MIB, 200 * MIB, 0, 1)));
     assertThat(told).isEmpty();
+  }
+
+  @Test
+  void anIdleGroupIsNotifiedWhenTheHeadroomHasHalved() throws Exception {
+    BlockingQueue<Room> told = new LinkedBlockingQueue<>();
+    group.roomHandler(told::add);
+    TestLog.await(group.write(TestLog.append(1, 3, 1, 10)));
+    awaitWriter();
+
+    free.set(300 * MIB);
+
+    Room room = told.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    assertThat(room.low()).isFalse();
+    assertThat(room.budget().headroomBytes()).isEqualTo(50 * MIB);
   }
 
   @Test

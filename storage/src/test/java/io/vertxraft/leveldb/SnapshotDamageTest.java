@@ -336,7 +336,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void onlyAWitnessBeginsASnapshotWhileDiskSpaceIsLow() {
+  void onlyAWitnessReceivesASnapshotWhileDiskSpaceIsLow() {
     SnapshotSpaceGuard room =
         new SnapshotSpaceGuard(
             directory,

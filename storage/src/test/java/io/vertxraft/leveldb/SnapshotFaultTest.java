@@ -109,6 +109,7 @@ class SnapshotFaultTest {
               thread,
               new SnapshotSpaceGuard(
                   HOME, options.settings(), home -> Long.MAX_VALUE, () -> Room.UNLIMITED),
+              bytes -> {},
               manifest -> Future.succeededFuture(),
               Runnable::run);
       snapshots.look();

@@ -80,6 +80,13 @@ public final class LogSizes {
     return last < first ? 0 : Math.max(0, Math.round(sumUpTo(last) - sumUpTo(first - 1)));
   }
 
+  /**
+   * Like {@link #between}, but without the entries from before the start, whose size is a guess.
+   */
+  public long seenBetween(long first, long last) {
+    return between(Math.max(first, indexes[0] + 1), last);
+  }
+
   private double sumUpTo(long index) {
     if (index <= indexes[0]) {
       return sums[0] - (indexes[0] - index) * average();

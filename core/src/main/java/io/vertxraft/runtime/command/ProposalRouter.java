@@ -232,7 +232,11 @@ public final class ProposalRouter {
       proposals.fail(proposal, tooLarge);
     } else if (core.eligibility().isDiskLow()) {
       proposals.fail(
-          proposal, new Rejected(Rejected.Reason.STORAGE_FULL, storage.room().reason(), null));
+          proposal,
+          new Rejected(
+              Rejected.Reason.STORAGE_FULL,
+              Rejections.shortage(storage.room(), core.nodeId()),
+              null));
     } else if (core.eligibility().isIsolated()
         && !proposal.isCheck
         && !core.leadership().holdsProposals()) {

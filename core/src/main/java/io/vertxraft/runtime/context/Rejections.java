@@ -11,6 +11,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.spi.Room;
 import java.util.Locale;
 
 /** Creates the rejections that several components share. */
@@ -132,6 +133,15 @@ public final class Rejections {
           null);
     }
     return notLeader(self, core.leaderId());
+  }
+
+  /** Returns why a data member accepts no entries for lack of disk space. */
+  public static String shortage(Room room, String nodeId) {
+    return room.low()
+        ? room.reason()
+        : format(
+            "the remaining disk space of %s is reserved for a snapshot, after which writes resume: enlarge the volume if this recurs",
+            nodeId);
   }
 
   /** Returns the rejection of a command that needs a witness whose log is full. */

@@ -1,6 +1,8 @@
 package io.vertxraft.runtime.context;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -13,6 +15,7 @@ public final class Slots {
   public final class Ticket {
     private final Executor context;
     private final Runnable task;
+    private boolean isExclusive;
     private boolean released;
 
     private Ticket(Executor context, Runnable task) {
@@ -27,14 +30,17 @@ public final class Slots {
       }
     }
 
+    /** Like {@link #enter}, but the task runs while no other one does. */
+    public void enterAlone() {
+      isExclusive = true;
+      enter();
+    }
+
     /** Frees the slot or leaves the queue; the task does not start afterwards. Idempotent. */
     public void release() {
       if (!released && Slots.this != UNLIMITED) {
         released = true;
-        Ticket next = leave(this);
-        if (next != null) {
-          next.context.execute(next::granted);
-        }
+        leave(this).forEach(next -> next.context.execute(next::granted));
       }
     }
 
@@ -61,21 +67,28 @@ public final class Slots {
   }
 
   private synchronized boolean take(Ticket ticket) {
-    boolean isFree = holders.size() < max;
+    boolean isFree = queue.isEmpty() && admits(ticket);
     (isFree ? holders : queue).add(ticket);
     return isFree;
   }
 
-  /** Removes a ticket, and returns the one that inherits its slot, or null. */
-  private synchronized Ticket leave(Ticket ticket) {
+  private boolean admits(Ticket ticket) {
+    return holders.isEmpty()
+        || (holders.size() < max && !ticket.isExclusive && !holders.iterator().next().isExclusive);
+  }
+
+  /** Removes a ticket, and returns those that get a slot now. */
+  private synchronized List<Ticket> leave(Ticket ticket) {
     queue.remove(ticket);
-    if (!holders.remove(ticket) || queue.isEmpty()) {
-      return null;
+    holders.remove(ticket);
+    List<Ticket> admitted = new ArrayList<>();
+    while (!queue.isEmpty() && admits(queue.iterator().next())) {
+      Ticket next = queue.iterator().next();
+      queue.remove(next);
+      holders.add(next);
+      admitted.add(next);
     }
-    Ticket next = queue.iterator().next();
-    queue.remove(next);
-    holders.add(next);
-    return next;
+    return admitted;
   }
 
   synchronized int held() {

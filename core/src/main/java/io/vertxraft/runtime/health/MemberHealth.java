@@ -24,6 +24,7 @@ import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The entry point to a member's health monitoring. Confined to the node's context. */
@@ -74,6 +75,11 @@ public final class MemberHealth {
   public void watchPeers(
       Transport.Endpoint endpoint, StartupHandshake handshake, MemberAddresses addresses) {
     monitor.start(endpoint, handshake, addresses);
+  }
+
+  /** Starts monitoring the disk space; the source returns the text of the alarm, or null. */
+  public void watchDisk(Supplier<String> shortage) {
+    monitor.watchDisk(shortage);
   }
 
   /** Starts the timers that detect pauses of the process and slow stages. */

@@ -81,6 +81,7 @@ final class MemberMonitor {
   private Supplier<String> trust = () -> null;
   private Supplier<String> plainText = () -> null;
   private Supplier<String> duplicates = () -> null;
+  private Supplier<String> diskShortage = () -> null;
   private Predicate<String> doubles = member -> false;
 
   MemberMonitor(
@@ -128,6 +129,10 @@ final class MemberMonitor {
           String stranger = handshake.trouble(member);
           return stranger == null ? addresses.explain(member, endpoint.trouble(member)) : stranger;
         });
+  }
+
+  void watchDisk(Supplier<String> shortage) {
+    diskShortage = shortage;
   }
 
   /** Returns whether a member is known to be unable to change the membership. */
@@ -282,6 +287,7 @@ final class MemberMonitor {
       report(RaftAlarm.DUPLICATE_NODE, duplicates.get(), "no second process is refused", now);
     }
     lookAtDirectory(now);
+    report(RaftAlarm.DISK_FULL, diskShortage.get(), "disk space is sufficient again", now);
     lookAtBindings(now);
     lookAtStateMachine(now);
   }

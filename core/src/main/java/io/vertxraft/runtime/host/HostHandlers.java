@@ -52,6 +52,7 @@ final class HostHandlers {
     calls.handle(HostProtocol.CANCEL, node.duties()::cancel);
     calls.handle(HostProtocol.RETIRE, node.duties().unrecorded()::retired);
     calls.handle(HostProtocol.COLLECT_GARBAGE, none -> operations.collectGarbage());
+    calls.handle(HostProtocol.SAVE_SNAPSHOT, group -> operations.saveSnapshot(group.groupId()));
     calls.handleFrom(HostProtocol.OFFER, node.offers()::answer);
     calls.handle(HostProtocol.SWITCH_MODE, node.readOnly()::batch);
     calls.handle(HostProtocol.FINALIZE, node.upgrade()::batch);

@@ -8,9 +8,9 @@ import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides how far to compact the log. It never compacts beyond the oldest retained snapshot, and
- * only if there are at least two, so that the older one and the log can replace a corrupt newest
- * snapshot. Confined to the node's context.
+ * Decides how far to compact the log. Unless disk space is short, it compacts only up to the oldest
+ * retained snapshot, and only if there are at least two, so that the older one and the log can
+ * replace a corrupt newest snapshot. Confined to the node's context.
  */
 final class LogCompactor {
   /** The interval for checking whether a follower that delays compaction has caught up. */
@@ -40,16 +40,25 @@ final class LogCompactor {
   /** Compacts the log as far as allowed. */
   void cut() {
     long oldest = catalog.oldestKeptIndex();
+    cut(oldest, true);
+  }
+
+  /**
+   * Compacts the log up to a verified snapshot.
+   *
+   * @param retains whether to retain the entries that followers need, or soon may
+   */
+  void cut(long snapshotIndex, boolean retains) {
     LogView log = parts.core().log();
-    if (stopped || oldest == 0) {
+    if (stopped || snapshotIndex == 0) {
       return;
     }
     // A snapshot may include committed entries that are not yet durable in the local log.
-    long end = Math.min(oldest, Math.min(parts.core().appliedIndex(), log.durableIndex()));
+    long end = Math.min(snapshotIndex, Math.min(parts.core().appliedIndex(), log.durableIndex()));
     // Later code may lack a conversion, so a member that is behind one gets a snapshot instead.
     long afterConversion = applier.convertedIndex(end) + 1;
-    long first = Math.max(withMargin(end + 1), afterConversion);
-    long forFollowers = forFollowers(first, afterConversion);
+    long first = retains ? Math.max(withMargin(end + 1), afterConversion) : end + 1;
+    long forFollowers = retains ? forFollowers(first, afterConversion) : first;
     if (forFollowers < first) {
       lookAgain();
       first = forFollowers;

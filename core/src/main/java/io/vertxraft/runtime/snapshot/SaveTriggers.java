@@ -25,7 +25,7 @@ final class SaveTriggers {
   /** A proportional trigger waits only while so many snapshots would fit on the disk. */
   private static final int SNAPSHOTS_OF_SPACE = 4;
 
-  /** A member with a low disk cannot save, so the wait must end well before that. */
+  /** The wait ends well before the disk is low. */
   private static final long SPARE_BYTES_MIN = 1024L * 1024 * 1024;
 
   private static final int SPARE_PART_OF_DISK = 10;
@@ -135,6 +135,12 @@ final class SaveTriggers {
       return format("%d bytes of log since the last", logBytes());
     }
     return timeIsUp ? format("intervalMs = %d has elapsed", options.getIntervalMs()) : null;
+  }
+
+  /** Returns false during a backoff, and if the options leave all snapshots to the application. */
+  boolean areArmed() {
+    return retry == null
+        && (options.getEntries() > 0 || options.getLogBytes() > 0 || options.getIntervalMs() > 0);
   }
 
   /** Returns the size of the entries that were applied since the newest snapshot. */

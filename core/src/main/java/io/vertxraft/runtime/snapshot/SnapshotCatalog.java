@@ -27,6 +27,10 @@ final class SnapshotCatalog {
 
   private List<SnapshotManifest> readable = List.of();
   private long newestBytes;
+  private long olderBytes;
+
+  /** The snapshot that this process has last read back and verified. */
+  private long verifiedIndex;
 
   /** Snapshots that end before this index may hold a state that has diverged. */
   private long repairedIndex;
@@ -54,6 +58,7 @@ final class SnapshotCatalog {
                 || publishing.contains(manifest.lastIndex()));
     readable = List.copyOf(found);
     newestBytes = found.isEmpty() ? 0 : found.get(0).bytes();
+    olderBytes = found.stream().skip(1).mapToLong(SnapshotManifest::bytes).sum();
   }
 
   /** Returns the usable snapshots, newest first. */
@@ -76,6 +81,20 @@ final class SnapshotCatalog {
     return newestBytes;
   }
 
+  /** Returns the size of the other usable snapshots; in constant time. */
+  long olderBytes() {
+    return olderBytes;
+  }
+
+  /** Records that a snapshot has been read back and verified. */
+  void verified(long lastIndex) {
+    verifiedIndex = lastIndex;
+  }
+
+  boolean isVerified(long lastIndex) {
+    return verifiedIndex == lastIndex;
+  }
+
   /** Returns the last index of the oldest retained snapshot, or 0 if there are fewer than two. */
   long oldestKeptIndex() {
     int count = Math.min(kept, readable.size());
@@ -92,6 +111,7 @@ final class SnapshotCatalog {
   void published(long lastIndex) {
     publishing.remove(lastIndex);
     unreadable.remove(lastIndex);
+    verified(lastIndex);
     look();
   }
 
@@ -153,6 +173,19 @@ final class SnapshotCatalog {
           .filter(manifest -> manifest.lastIndex() < repairedIndex)
           .forEach(manifest -> deletions.add(delete(manifest.lastIndex())));
     }
+    return deletions.isEmpty()
+        ? Future.succeededFuture()
+        : lookAfter(Future.join(deletions).mapEmpty());
+  }
+
+  /** Deletes the snapshots that end before an index. */
+  Future<Void> deleteBefore(long lastIndex) {
+    List<Future<Void>> deletions =
+        storage.list().stream()
+            .map(SnapshotManifest::lastIndex)
+            .filter(older -> older < lastIndex)
+            .map(this::delete)
+            .toList();
     return deletions.isEmpty()
         ? Future.succeededFuture()
         : lookAfter(Future.join(deletions).mapEmpty());

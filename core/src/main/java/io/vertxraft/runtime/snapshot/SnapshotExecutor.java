@@ -24,6 +24,8 @@ import io.vertxraft.runtime.context.CacheLimit;
 import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.spi.DiskBudget;
+import io.vertxraft.spi.Room;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;
@@ -59,7 +61,15 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   private final Consumer<String> alarm;
 
   private SnapshotServer server;
+  private SpaceReclaimer reclaimer;
   private SnapshotSave save;
+
+  /** Whether the disk budget requires a snapshot. */
+  private boolean needsSpace;
+
+  /** The latest save that did not fit, or null. */
+  private Misfit misfit;
+
   private long loadingSince;
   private String unsupported;
 
@@ -128,6 +138,13 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
             catalog,
             endpoint::send,
             this::foundUnreadable);
+    reclaimer =
+        new SpaceReclaimer(
+            parts,
+            new SpaceReclaimer.Stores(catalog, compactor, server),
+            applier.sizes(),
+            this::saveIfDue,
+            this::foundUnreadable);
     loadingSince = parts.scheduler().nanoTime();
     foundAtStart.forEach(why -> report.failed(null, why));
     offerNewest();
@@ -159,6 +176,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     cacheLimit.stop();
     if (server != null) {
       server.stop();
+      reclaimer.stop();
     }
     if (save != null) {
       save.stop(cause);
@@ -245,12 +263,18 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   /** Starts an automatic snapshot if one is due; called whenever that may have changed. */
   public void saveIfDue() {
-    if (stopped || save != null || unsupported != null) {
+    if (stopped || unsupported != null) {
       return;
     }
-    String why =
-        triggers.reason(savableIndex(), owed(), catalog.newestBytes(), parts.storage().room());
-    if (why == null) {
+    needsSpace =
+        started && !isLoading() && reclaimer.check(triggers.logBytes()) && triggers.areArmed();
+    Room room = parts.storage().room();
+    if (save != null || (misfit != null && misfit.wouldRepeat(applier.appliedIndex(), room))) {
+      return;
+    }
+    String why = triggers.reason(savableIndex(), owed(), catalog.newestBytes(), room);
+    if (why == null
+        || (owed() == null && !triggers.isWanted() && reclaimer.protectsDownload(room))) {
       return;
     }
     SnapshotOutcome obstacle = obstacle(triggers.isWanted());
@@ -259,6 +283,25 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     } else if (obstacle == SnapshotOutcome.SKIPPED_NOTHING_NEW) {
       triggers.nothingNew();
     }
+  }
+
+  /**
+   * Returns whether the log must wait for a snapshot, whose space further entries would take. That
+   * ends with the save, whether or not it succeeds.
+   */
+  public boolean needsRemainingSpace() {
+    Room room = parts.storage().room();
+    boolean maySave = started && unsupported == null && misfit == null && triggers.areArmed();
+    if (room.budget() == null || room.budget().headroomBytes() > 0 || !maySave) {
+      return false;
+    }
+    RaftCore core = parts.core();
+    long committed = Math.min(core.commitIndex(), core.log().lastIndex());
+    long unappliedBytes = applier.sizes().between(applier.appliedIndex() + 1, committed);
+    return committed > catalog.newestIndex()
+        && reclaimer
+            .pressure(room, triggers.logBytes() + unappliedBytes)
+            .pausesLog(Math.max(0, catalog.newestBytes() - (save == null ? 0 : save.bytesDone())));
   }
 
   /** Returns why a snapshot is needed regardless of the options, or null. */
@@ -274,12 +317,19 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (catalog.newestIndex() < safeIndex) {
       return "the witness can discard entries";
     }
-    return catalog.newestIndex() < borrowedIndex ? "a repair needs one" : null;
+    if (catalog.newestIndex() < borrowedIndex) {
+      return "a repair needs one";
+    }
+    return needsSpace ? "disk space is running out" : null;
   }
 
   private void begin(String why, boolean byItself) {
+    DiskBudget budget = parts.storage().room().budget();
     save = new SnapshotSave(parts, applier, catalog, this, why, byItself);
-    save.start(budgets.saves());
+    // The budget keeps space for one snapshot.
+    save.start(
+        budgets.saves(),
+        budget != null && (misfit != null || budget.headroomBytes() < catalog.newestBytes()));
   }
 
   /**
@@ -298,7 +348,8 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (save != null) {
       return SnapshotOutcome.SKIPPED_SAVING;
     }
-    if (parts.storage().room().low() && !parts.core().witnesses().isLocal()) {
+    Room room = parts.storage().room();
+    if (room.low() && room.budget() == null && !parts.core().witnesses().isLocal()) {
       return SnapshotOutcome.SKIPPED_NO_ROOM;
     }
     // A snapshot that the log does not continue from is useless to a follower.
@@ -356,6 +407,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   @Override
   public void saved(SnapshotSave ended, SnapshotManifest manifest) {
     save = null;
+    misfit = null;
     alarm.accept(null);
     SnapshotResult result = report.saved(ended, manifest);
     triggers.taken(manifest.lastIndex(), ended.sum());
@@ -390,8 +442,11 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     String what = "no snapshot was saved: " + cause.getMessage();
     report.failed(null, what);
     String gapAlarm = gap.failed(ended, cause);
+    misfit = Misfit.of(cause, ended);
     if (gapAlarm != null) {
       alarm.accept(gapAlarm);
+    } else if (misfit != null) {
+      alarm.accept(misfit.describe(catalog.newestBytes()));
     } else if (!(cause instanceof Preempted
         || cause instanceof SnapshotPostponedException
         || cause instanceof StorageException)) {
@@ -400,6 +455,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
     if (ended.isByItself() && !(cause instanceof Preempted)) {
       triggers.failed();
+    }
+    if (misfit != null && ended.roomAtStart().low()) {
+      String why = misfit.describe(catalog.newestBytes());
+      requests.answer(report.skipped(SnapshotOutcome.SKIPPED_NO_ROOM, why));
     }
     requests.fail(cause);
     saveIfDue();

@@ -14,6 +14,7 @@ import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Slots;
 import io.vertxraft.spi.RaftScheduler;
+import io.vertxraft.spi.Room;
 import io.vertxraft.spi.SnapshotChunk;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotManifest;
@@ -105,6 +106,8 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   private SnapshotDraft draft;
   private long sum;
   private long bytesDone;
+  private boolean isAlone;
+  private Room roomAtStart;
   private int underWay;
   private boolean draftWanted;
   private boolean pumping;
@@ -136,13 +139,29 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   }
 
   /** Starts the save as soon as one of the host's slots is free. */
-  void start(Slots slots) {
+  void start(Slots slots, boolean needsAllSpace) {
+    isAlone = needsAllSpace;
+    roomAtStart = parts.storage().room();
     slot = slots.ticket(parts.scheduler(), this::run);
-    slot.enter();
+    if (isAlone) {
+      slot.enterAlone();
+    } else {
+      slot.enter();
+    }
+  }
+
+  /** Returns whether no other replica of the host saves meanwhile. */
+  boolean isAlone() {
+    return isAlone;
+  }
+
+  Room roomAtStart() {
+    return roomAtStart;
   }
 
   /** Starts the timeout, and waits for the current batch to end. */
   private void run() {
+    roomAtStart = parts.storage().room();
     startedAt = parts.scheduler().nanoTime();
     long longestMs = parts.options().getSnapshots().getSaveTimeoutMs();
     timer =

@@ -43,6 +43,9 @@ final class SnapshotServer {
     long usedAt;
     int reads;
 
+    /** Known once it is open. */
+    long bytes;
+
     Pin(Future<StoredSnapshot> opening) {
       this.opening = opening;
     }
@@ -92,6 +95,26 @@ final class SnapshotServer {
 
   long sentBytes() {
     return sentBytes;
+  }
+
+  /** Returns the size of the snapshots that are deleted, but take space while they are open. */
+  long supersededBytes() {
+    return pins.isEmpty() ? 0 : superseded().stream().mapToLong(i -> pins.get(i).bytes).sum();
+  }
+
+  /** Closes those snapshots, if no peer has used them for a time. */
+  void closeSuperseded(long idleNanos) {
+    superseded().stream()
+        .filter(index -> scheduler.nanoTime() - pins.get(index).usedAt >= idleNanos)
+        .forEach(this::unpin);
+  }
+
+  private List<Long> superseded() {
+    return pins.keySet().stream().filter(index -> !isListed(index)).toList();
+  }
+
+  private boolean isListed(long index) {
+    return catalog.readable().stream().anyMatch(manifest -> manifest.lastIndex() == index);
   }
 
   /** Queues a peer's request. */
@@ -197,10 +220,7 @@ final class SnapshotServer {
 
   private Future<SnapshotReply> piece(Reader reader, SnapshotRequest request) {
     long index = request.lastIndex();
-    boolean there =
-        pins.containsKey(index)
-            || catalog.readable().stream().anyMatch(manifest -> manifest.lastIndex() == index);
-    if (!there) {
+    if (!pins.containsKey(index) && !isListed(index)) {
       return refused(request, "there is no snapshot that ends at index " + index);
     }
     return pin(index)
@@ -255,6 +275,7 @@ final class SnapshotServer {
     if (pin != null && failed) {
       pins.remove(index);
     } else if (pin != null) {
+      pin.bytes = pin.opening.succeeded() ? pin.opening.result().manifest().bytes() : 0;
       pin.usedAt = scheduler.nanoTime();
     }
   }

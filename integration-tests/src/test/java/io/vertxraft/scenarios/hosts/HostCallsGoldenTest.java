@@ -235,6 +235,7 @@ class HostCallsGoldenTest {
   private void reconcile() {
     hosts.await(call("n4", "n1", "registry.format.2", new JsonObject()));
     hosts.await(call("n4", "n1", "heap.collect", new JsonObject()));
+    hosts.await(call("n4", "n1", "replica.snapshot", JsonObject.of("group", "l", "identity", 0)));
     hosts.await(hosts.api("n4").createGroup("l", on("n1")));
     hosts.await(hosts.api("n4").createGroup("m", on("n3")));
     hosts.await(hosts.api("n2").rebalance(new DrainOptions().setReplicaCount(2)));

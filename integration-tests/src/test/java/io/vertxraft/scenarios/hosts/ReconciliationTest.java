@@ -28,12 +28,14 @@ import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import io.vertxraft.testkit.impl.host.SimReplica;
+import io.vertxraft.testkit.impl.host.Tally;
 import io.vertxraft.testkit.sim.SimScheduler;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,9 @@ class ReconciliationTest {
   private static final long MIB = 1 << 20;
 
   private SimHosts hosts;
+
+  /** Takes no snapshots by default, so that its log remains its size. */
+  private Supplier<StateMachine> filledState = () -> StateMachine.of(command -> null);
 
   private Set<String> voters(String groupId) {
     return hosts.leader(groupId).core().configuration().voters();
@@ -294,9 +299,7 @@ class ReconciliationTest {
         new SimHosts(1, zones.length(), unbalanced().setReplaceAfterMs(replaceAfterMs));
     hosts =
         OperatedHosts.started(
-            cluster
-                .withoutOracles()
-                .stateMachines((nodeId, groupId) -> StateMachine.of(command -> null)));
+            cluster.withoutOracles().stateMachines((nodeId, groupId) -> filledState.get()));
     createGroups(hosts, 6, "n1", "n2", "n3");
     for (int i = 0; i < 6; i++) {
       hosts.await(hosts.api("n2").group(id(i)).apply(Buffer.buffer(new byte[2 << 20])));
@@ -375,6 +378,16 @@ class ReconciliationTest {
         .extracting(Step::problem)
         .asString()
         .startsWith("n4 is short of heap: 28 of 40 MiB are in use, and 16 MiB");
+  }
+
+  @Test
+  void aGroupWhoseLogExceedsTheFreeHeapOfItsTargetSavesASnapshotAndMoves() {
+    filledState = () -> new Tally(() -> 0);
+    startFilled("----", 0);
+    storeTwelveMib(id(0));
+    heap("n4", 40, () -> 28, () -> 28);
+
+    assertThat(emptyIntoN4()).isOne();
   }
 
   @Test

@@ -54,6 +54,7 @@ final class InvariantNames {
       case "L4" -> "Progress of Hosted Groups";
       case "L5" -> "Quiescence";
       case "L6" -> "Service under Load";
+      case "L7" -> "Progress on a Limited Disk";
       case "D1" -> "Determinism";
       case "R-01" -> "Command Ordering";
       case "R-06" -> "Single Outcome";

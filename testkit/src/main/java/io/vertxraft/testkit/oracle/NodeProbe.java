@@ -129,6 +129,11 @@ public interface NodeProbe {
     return false;
   }
 
+  /** Returns whether the node's disk has a budget, for which it may keep a single snapshot. */
+  default boolean hasDiskBudget() {
+    return false;
+  }
+
   /** Returns whether the link from this node to another is intact. */
   default boolean reaches(String nodeId) {
     return true;

@@ -6,9 +6,10 @@ import io.vertxraft.testkit.snapshot.SnapshotShelf;
 
 /**
  * Recoverable Disk (R-23): at every instant, each disk durably holds either a log that starts at 1,
- * or an intact snapshot and the log that follows it. Compaction requires two such snapshots.
- * Injected snapshot corruption excuses a disk until it has a new snapshot. A member cannot know of
- * corruption that it has not encountered, so a corrupt snapshot counts as the second one.
+ * or an intact snapshot and the log that follows it. Compaction requires two such snapshots, unless
+ * the disk has a budget. Injected snapshot corruption excuses a disk until it has a new snapshot. A
+ * member cannot know of corruption that it has not encountered, so a corrupt snapshot counts as the
+ * second one.
  */
 public final class RebuildableDisk implements DiskOracle {
   private final OracleContext context;
@@ -54,7 +55,7 @@ public final class RebuildableDisk implements DiskOracle {
       }
     }
     boolean lost = good == 0 && !shelf.isDamaged();
-    if (lost || (cut && good + damaged < 2)) {
+    if (lost || (cut && good + damaged < 2 && !node.hasDiskBudget())) {
       throw context.violation(
           id(),
           "the log of %s %s %d, and of its snapshots %s %s intact and recent enough to"

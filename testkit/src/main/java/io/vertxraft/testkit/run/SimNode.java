@@ -557,6 +557,11 @@ public final class SimNode implements NodeProbe {
   }
 
   @Override
+  public boolean hasDiskBudget() {
+    return machine.disk().room().budget() != null;
+  }
+
+  @Override
   public boolean isShortOfRoom() {
     return machine.disk().room().low();
   }

@@ -73,7 +73,7 @@ final class DiskSnapshots {
 
   /** Returns how a step fails, or null if it does not. */
   StorageException failure(SnapshotFault fault, Step step, long bytes) {
-    if (step.writes() && bytes > room.freeBytes()) {
+    if (!room.hasSpaceFor(step, bytes)) {
       loop.reached(WorldMark.DISK_FULL_REFUSED);
       return room.refusal();
     }

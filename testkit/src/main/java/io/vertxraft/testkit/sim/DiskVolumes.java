@@ -1,6 +1,7 @@
 package io.vertxraft.testkit.sim;
 
 import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.testkit.LogChain;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,6 +69,22 @@ final class DiskVolumes {
     clear();
     catalog = others.catalog.copy();
     others.volumes.forEach((id, volume) -> volumes.put(id, volume.copy(chains.apply(id))));
+  }
+
+  /** Measures the durable logs and the snapshots. */
+  DiskRoom.Content content() {
+    long bytes = 0;
+    long snapshotBytes = 0;
+    for (DiskVolume volume : volumes.values()) {
+      LogChain log = volume.durable.log();
+      for (long index = log.firstIndex(); index <= log.lastIndex(); index++) {
+        bytes += log.entryAt(index).encodedBytes();
+      }
+      bytes += volume.shelf.shelf.bytes();
+      List<SnapshotManifest> snapshots = volume.shelf.shelf.list();
+      snapshotBytes = Math.max(snapshotBytes, snapshots.isEmpty() ? 0 : snapshots.get(0).bytes());
+    }
+    return new DiskRoom.Content(bytes, snapshotBytes, volumes.size());
   }
 
   void forEach(Consumer<DiskVolume> action) {

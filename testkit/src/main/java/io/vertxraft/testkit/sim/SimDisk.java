@@ -340,6 +340,17 @@ public final class SimDisk {
     return this;
   }
 
+  /**
+   * Limits the size of the disk. Its logs and snapshots then decide its free space, and it gives
+   * its members a {@link io.vertxraft.spi.DiskBudget}.
+   */
+  public SimDisk capacity(long bytes) {
+    loop.record(TraceKind.FAULT, owner, bytes, 0, "a capacity of " + bytes + " bytes");
+    room.capacity(bytes, volumes::content);
+    tellRoom(room.use(0));
+    return this;
+  }
+
   /** Returns the free space in bytes. */
   public long freeBytes() {
     return room.freeBytes();
@@ -511,6 +522,7 @@ public final class SimDisk {
     if (stranger != null) {
       return stranger;
     }
+    room.use(0);
     if (room.freeBytes() <= 0) {
       loop.reached(WorldMark.DISK_FULL_REFUSED);
       return room.refusal();
@@ -599,9 +611,7 @@ public final class SimDisk {
   }
 
   void snapshotStepDone(Step step, long bytes) {
-    if (step == Step.APPEND || step == Step.REMOVE) {
-      tellRoom(room.use(step == Step.APPEND ? bytes : -bytes));
-    }
+    tellRoom(room.use(step == Step.APPEND ? bytes : step == Step.REMOVE ? -bytes : 0));
   }
 
   /** Where a future completes whose caller named no context. */

@@ -6,7 +6,9 @@ import io.vertxraft.spi.SnapshotManifest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One group's snapshots on a disk: the published ones, leftover drafts, and possibly one whose
@@ -63,6 +65,15 @@ public final class SnapshotShelf {
   public SnapshotDirectory get(long lastIndex) {
     SnapshotDirectory directory = published.get(lastIndex);
     return directory == null || !directory.isReadable() ? null : directory;
+  }
+
+  /** Returns the size of all snapshots and drafts. */
+  public long bytes() {
+    return Stream.concat(published.values().stream(), Stream.of(saving, receiving, renamed))
+        .filter(Objects::nonNull)
+        .distinct()
+        .mapToLong(SnapshotDirectory::bytes)
+        .sum();
   }
 
   /** The received part of an unpublished snapshot, or null. */

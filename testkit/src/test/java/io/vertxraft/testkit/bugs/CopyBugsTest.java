@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.testkit.impl.copy.CopySimulation;
 import io.vertxraft.testkit.impl.copy.CopySimulation.Options;
-import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("deprecation")
 @Tag("search")
 class CopyBugsTest {
-  private static final int SEEDS = 60;
-
   static List<Arguments> bugs() {
     return List.of(
         Arguments.of(
@@ -59,20 +56,7 @@ class CopyBugsTest {
   @MethodSource("bugs")
   void aSeedFindsTheBug(String name, SourceEdit edit, Options options)
       throws ReflectiveOperationException {
-    PlantedBug bug =
-        new PlantedBug(name, "classic", name, List.of(edit), null, CopySimulation.RULE);
-    Method run =
-        new BugPlanter()
-            .plant(bug)
-            .loader()
-            .loadClass(CopySimulation.class.getName())
-            .getMethod("run", long.class, String.class);
-
-    List<?> found = List.of();
-    for (long seed = 1; seed <= SEEDS && found.isEmpty(); seed++) {
-      found = (List<?>) run.invoke(null, seed, options.name());
-    }
-
-    assertThat(found).first().isEqualTo(CopySimulation.RULE);
+    assertThat(PlantedSearch.firstViolation(name, edit, CopySimulation.class, options))
+        .isEqualTo(CopySimulation.RULE);
   }
 }

@@ -163,6 +163,15 @@ public final class HostOperations {
     return Future.succeededFuture();
   }
 
+  /** Lets a running replica save a snapshot, without waiting for it. */
+  public Future<Void> saveSnapshot(String groupId) {
+    Replica replica = parts.replicas().get(groupId);
+    if (replica != null && replica.node() != null) {
+      replica.node().snapshot();
+    }
+    return Future.succeededFuture();
+  }
+
   public Future<GroupOverview> overview(boolean isLocal) {
     return census.overview(isLocal);
   }

@@ -6,6 +6,7 @@ import io.vertxraft.runtime.host.listing.ReplicaMirror;
 import io.vertxraft.runtime.host.listing.ReplicaRow;
 import io.vertxraft.runtime.host.wire.ListingMessages.Resources;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -106,6 +107,16 @@ public final class Capacity {
   boolean lacksHeap(String nodeId, String groupId) {
     Resources node = resources(nodeId);
     return shares(node) < sharesOf(groupId, node);
+  }
+
+  /** Returns the nodes that hold a group, if its size demands more than one share of a target. */
+  List<String> holdersIfLarge(String targetId, String groupId) {
+    return sharesOf(groupId, resources(targetId)) == 1
+        ? List.of()
+        : nodes.keySet().stream()
+            .filter(id -> nodes.get(id).rows().containsKey(groupId))
+            .sorted()
+            .toList();
   }
 
   private long diskWith(String nodeId, String groupId) {

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -168,8 +167,8 @@ public final class Mover {
             .filter(operation -> operation.hold.get() == null)
             .flatMap(operation -> operation.waiting.stream())
             .filter(survey::lacksHeap)
-            .map(Step::to)
-            .collect(Collectors.toCollection(TreeSet::new)));
+            .toList(),
+        survey.capacity());
     isPlanning = false;
     // A group may yet be created with a lost node as a member, so a repair never ends by itself.
     boolean isIdle = operations.stream().allMatch(each -> each.isDone && each.ending.succeeded());

@@ -180,6 +180,10 @@ public final class HostProtocol {
   public static final HostCall<Void, Void> COLLECT_GARBAGE =
       new HostCall<>("heap.collect", Codec.EMPTY, Codec.DONE);
 
+  /** Tells a node that a step waits because of its replica's size, which includes the log. */
+  public static final HostCall<GroupRef, Void> SAVE_SNAPSHOT =
+      new HostCall<>("replica.snapshot", GroupRef.CODEC, Codec.DONE);
+
   public static final HostCall<Offer, Acceptance> OFFER =
       new HostCall<>(
           "leaderships",

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.spi.DiskBudget;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
@@ -30,14 +31,22 @@ public final class DiskSpaceGuard {
   /** The minimum gap between the two limits, reserved for terms, votes and truncations. */
   private static final long RESERVE_BYTES = 32L * 1024 * 1024;
 
+  /**
+   * A volume should hold this many snapshots of each group, beside twice the low-space threshold.
+   */
+  private static final int SNAPSHOTS_PER_VOLUME = 3;
+
   private final Path home;
+  private final SnapshotSizes snapshots;
   private final FreeSpace freeSpace;
   private final long floorBytes;
   private final long lowBytes;
   private final long journalBytes;
   private Room room = Room.UNLIMITED;
 
-  public DiskSpaceGuard(Path home, StorageSettings settings, FreeSpace freeSpace) {
+  public DiskSpaceGuard(
+      Path home, StorageSettings settings, FreeSpace freeSpace, SnapshotSizes snapshots) {
+    this.snapshots = snapshots;
     this.home = home;
     this.freeSpace = freeSpace;
     this.floorBytes = floorBytes(settings);
@@ -73,7 +82,7 @@ public final class DiskSpaceGuard {
   /** Measures the free space. A low state ends only at one eighth above the threshold. */
   public Room look() throws IOException {
     long usable = freeSpace.usableBytes(home);
-    boolean low = usable < (room.low() ? lowBytes + lowBytes / 8 : lowBytes);
+    boolean low = usable < (room.low() ? resumeBytes() : lowBytes);
     // The size rarely changes, so it is not measured again before every write.
     boolean isKnown = room.totalBytes() >= usable && usable <= room.usableBytes();
     long total = isKnown ? room.totalBytes() : freeSpace.totalBytes(home);
@@ -83,8 +92,13 @@ public final class DiskSpaceGuard {
             usable,
             low ? lowReason(usable) : "",
             total == Long.MAX_VALUE ? -1 : total,
-            lowBytes);
+            lowBytes,
+            DiskBudget.of(usable, lowBytes, snapshots.largestBytes(), snapshots.groups()));
     return room;
+  }
+
+  private long resumeBytes() {
+    return lowBytes + lowBytes / 8;
   }
 
   /** Returns the last measurement. */
@@ -123,11 +137,21 @@ public final class DiskSpaceGuard {
   }
 
   private String lowReason(long usable) {
+    long stateBytes = snapshots.totalBytes();
     return format(
-        "storage directory '%s' has %d bytes free on disk, below the %d required to"
-            + " accept entries (freeSpaceBytesMin): free some space; the member resumes"
-            + " automatically",
-        home, usable, lowBytes);
+        "storage directory '%s' has %d bytes free on disk, and accepts no entries since less than"
+            + " %d were free (freeSpaceBytesMin). It resumes automatically once %d more are free."
+            + " If its own compaction does not achieve that, free some space or enlarge the"
+            + " volume%s",
+        home,
+        usable,
+        lowBytes,
+        resumeBytes() - usable,
+        stateBytes == 0
+            ? ""
+            : format(
+                ": a state of %d bytes needs %d",
+                stateBytes, SNAPSHOTS_PER_VOLUME * stateBytes + 2 * lowBytes));
   }
 
   /**

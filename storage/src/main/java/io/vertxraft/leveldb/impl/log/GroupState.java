@@ -23,10 +23,16 @@ public final class GroupState {
   /** The first index for which all preceding runs have been deleted. */
   public long trimmedFor;
 
-  /** The runs deleted since the last compaction; {@link #deletedFrom} is the index of the first. */
+  /** The runs deleted since the last compaction, and the bytes that they took in the database. */
   public int deletedRuns;
 
-  public long deletedFrom;
+  public long deletedBytes;
+
+  /**
+   * The index before which the database holds no deleted runs. It starts at 0, because a crash may
+   * have prevented a compaction.
+   */
+  public long compactedTo;
 
   public GroupState(int number, String groupId, GroupMeta meta) {
     this.number = number;

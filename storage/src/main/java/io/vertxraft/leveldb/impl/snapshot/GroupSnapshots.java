@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /**
  * Stores the snapshots of one group as directories. Methods are called on the group's context, and
@@ -39,7 +40,7 @@ public final class GroupSnapshots implements SnapshotStorage {
   private final SnapshotSpaceGuard room;
   private final Function<SnapshotManifest, Future<Void>> raiseFormat;
   private final Executor context;
-  private final PublishedSnapshots registry = new PublishedSnapshots();
+  private final PublishedSnapshots registry;
 
   /** The lanes of local and of received drafts. */
   private final Lane saving;
@@ -59,6 +60,7 @@ public final class GroupSnapshots implements SnapshotStorage {
   /**
    * Creates the storage. Call {@link #look} to load the existing snapshots.
    *
+   * @param newestBytes takes the size of the newest snapshot whenever that changes; on any thread
    * @param raiseFormat completes on the context once the directory's format allows for a manifest
    */
   public GroupSnapshots(
@@ -67,8 +69,10 @@ public final class GroupSnapshots implements SnapshotStorage {
       String clusterId,
       SnapshotThread thread,
       SnapshotSpaceGuard room,
+      LongConsumer newestBytes,
       Function<SnapshotManifest, Future<Void>> raiseFormat,
       Executor context) {
+    this.registry = new PublishedSnapshots(newestBytes);
     this.raiseFormat = raiseFormat;
     this.files = files;
     this.paths = paths;
@@ -145,7 +149,6 @@ public final class GroupSnapshots implements SnapshotStorage {
     DraftFiles content = DraftFiles.any(files, paths.saving(), room);
     DraftDirectory draft = new DraftDirectory(this, saving, paths.saving(), content, head, false);
     SteppedTask<SnapshotDraft> work = new SteppedTask<>();
-    work.then(() -> room.requireNotLow(head));
     work.then(() -> FileTrees.delete(files, paths.saving()));
     work.then(() -> FileTrees.createDirectories(files, SnapshotPaths.files(paths.saving())));
     work.then(() -> thread.opened(content));

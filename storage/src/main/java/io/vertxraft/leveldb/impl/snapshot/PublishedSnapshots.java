@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /**
  * The published snapshots of a group, with reference counts. Used on the group's context and on the
@@ -25,6 +26,16 @@ final class PublishedSnapshots {
   }
 
   private final NavigableMap<Long, Entry> entries = new TreeMap<Long, Entry>().descendingMap();
+  private final LongConsumer newestBytes;
+
+  PublishedSnapshots(LongConsumer newestBytes) {
+    this.newestBytes = newestBytes;
+    reportNewest();
+  }
+
+  private void reportNewest() {
+    newestBytes.accept(entries.isEmpty() ? 0 : entries.firstEntry().getValue().manifest.bytes());
+  }
 
   /** Returns the snapshots that have not been deleted, newest first. */
   synchronized List<SnapshotManifest> list() {
@@ -39,6 +50,7 @@ final class PublishedSnapshots {
 
   synchronized void put(SnapshotManifest manifest) {
     entries.put(manifest.lastIndex(), new Entry(manifest));
+    reportNewest();
   }
 
   /** Adds a snapshot that has just been verified. */
@@ -112,5 +124,6 @@ final class PublishedSnapshots {
   /** Forgets a snapshot whose directory has been renamed, or could not be. */
   synchronized void gone(long lastIndex) {
     entries.remove(lastIndex);
+    reportNewest();
   }
 }

@@ -33,7 +33,7 @@ public final class SnapshotSpaceGuard {
   }
 
   /**
-   * Checks the space before a snapshot is started. That of a witness needs none, and frees some.
+   * Checks the space before a snapshot is received. That of a witness needs none, and frees some.
    *
    * @throws StorageException DISK_FULL if disk space is low
    */

@@ -3,6 +3,7 @@ package io.vertxraft.console.impl.actions;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOutcome;
@@ -348,6 +349,12 @@ public final class RaftActions {
     }
 
     private static String told(String nodeId, SnapshotResult result) {
+      if (result.getOutcome() == SnapshotOutcome.SKIPPED_NO_ROOM) {
+        throw new Rejected(
+            Rejected.Reason.STORAGE_FULL,
+            nodeId + " took no snapshot: " + result.getDetail(),
+            null);
+      }
       return result.getOutcome() == SnapshotOutcome.TAKEN
           ? format(
               "%s has a snapshot up to index %d, %s, after %s",

@@ -84,8 +84,9 @@ final class MemberFindings {
 
   /** The finding on an absent member has these alarms as its evidence. */
   private static boolean isExplained(QuorumVerdict verdict, RaftAlarm alarm) {
-    return RaftAlarm.PEER_UNREACHABLE.equals(alarm.getCode())
-        && verdict.member(alarm.getPeerId()).filter(m -> m.condition().isAbsent()).isPresent();
+    return RaftAlarm.DISK_FULL.equals(alarm.getCode())
+        || (RaftAlarm.PEER_UNREACHABLE.equals(alarm.getCode())
+            && verdict.member(alarm.getPeerId()).filter(m -> m.condition().isAbsent()).isPresent());
   }
 
   private void ofMember(MemberReport member) {
