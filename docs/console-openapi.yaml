@@ -325,6 +325,7 @@ paths:
         | `drain`, `undrain`, `decommission` | `node` |
         | `read-only` | `enabled`; applies to all groups |
         | `rebalance` | optionally `replicaCount`, to which it raises every group's number of voters |
+        | `delete-discarded` | optionally `force`; only for an application that discards a component |
         | `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}

@@ -14,11 +14,13 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.client.Subscriptions;
 import io.vertxraft.app.impl.member.AppMember;
+import io.vertxraft.app.impl.member.Deletion;
 import io.vertxraft.app.impl.member.HostedModels;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.impl.context.CallbackThreads;
+import io.vertxraft.impl.context.CallerFutures;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -41,17 +43,26 @@ public final class AppGroups {
   private final RaftHostClient client;
   private final Subscriptions subscriptions;
 
+  /** Null for a remote client. */
+  private final RaftHost host;
+
   /** Null unless this object has started its host. */
   private final AppMember member;
 
   private final String deployment;
 
   private AppGroups(Vertx vertx, Model<?> model, RaftHostClient client) {
-    this(vertx, model, client, null, null);
+    this(vertx, model, client, null, null, null);
   }
 
   private AppGroups(
-      Vertx vertx, Model<?> model, RaftHostClient client, AppMember member, String deployment) {
+      Vertx vertx,
+      Model<?> model,
+      RaftHostClient client,
+      RaftHost host,
+      AppMember member,
+      String deployment) {
+    this.host = host;
     this.vertx = Objects.requireNonNull(vertx, "vertx");
     this.model = model;
     this.client = Objects.requireNonNull(client, "client");
@@ -96,7 +107,15 @@ public final class AppGroups {
     return CallbackThreads.forCaller(
         vertx
             .deployVerticle(host)
-            .map(id -> new AppGroups(vertx, model, host.member.hostClient(), host.member, id)));
+            .map(
+                id ->
+                    new AppGroups(
+                        vertx,
+                        model,
+                        host.member.hostClient(),
+                        host.member.host(),
+                        host.member,
+                        id)));
   }
 
   private static final class HostVerticle implements Deployable {
@@ -135,7 +154,9 @@ public final class AppGroups {
 
   /** Returns the typed calls on a host, for the groups of all nodes. */
   public static AppGroups of(Vertx vertx, RaftModel<?> model, RaftHost host) {
-    return new AppGroups(vertx, Model.of(model), host.client(new SessionOptions()));
+    Model<?> definition = Model.of(model);
+    new Deletion(vertx, definition).advertise(host::advertise);
+    return new AppGroups(vertx, definition, host.client(new SessionOptions()), host, null, null);
   }
 
   /** Returns the typed calls of a client, which {@link #close} closes. */
@@ -187,6 +208,32 @@ public final class AppGroups {
                 session ->
                     new ModelClient(
                         vertx, model, group, session, session::close, subscriptions.of(groupId))));
+  }
+
+  /**
+   * Like {@link RaftApp#deleteDiscarded(boolean)}, in all groups, one after another. Every node of
+   * the cluster must report this release's discards.
+   *
+   * @throws IllegalStateException if this object is a remote client
+   */
+  public Future<Long> deleteDiscarded(boolean force) {
+    return delete(force, deletion -> deletion.run(host, this::group));
+  }
+
+  /** Like {@link #deleteDiscarded(boolean)}, in one group. */
+  public Future<Long> deleteDiscarded(String groupId, boolean force) {
+    AppClient group = group(groupId);
+    return delete(force, deletion -> deletion.run(group));
+  }
+
+  private Future<Long> delete(boolean force, Function<Deletion, Future<Long>> run) {
+    if (host == null) {
+      throw new IllegalStateException(
+          "a remote client cannot check the releases of the nodes: delete on a host, or with raftctl");
+    }
+    Deletion deletion = new Deletion(vertx, model);
+    return CallbackThreads.forCaller(
+        CallerFutures.bind(deletion.check(host, force).compose(checked -> run.apply(deletion))));
   }
 
   /**

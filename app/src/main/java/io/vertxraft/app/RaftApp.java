@@ -250,6 +250,26 @@ public final class RaftApp<S> implements Deployable, AppClient {
     return member().consoleUrl();
   }
 
+  /** Like {@link #deleteDiscarded(boolean)}, without force. */
+  public Future<Long> deleteDiscarded() {
+    return deleteDiscarded(false);
+  }
+
+  /**
+   * Deletes the stored values that the model {@linkplain RaftModel#discard discards}, in batches
+   * between other writes. <b>This cannot be undone:</b> a rollback finds them unset. Repeating the
+   * call continues an interrupted deletion.
+   *
+   * @param force whether to delete although a member cannot report its release, because it is down
+   *     or has an earlier library
+   * @return the number of values that are kept because their replacement is unset. Fails with
+   *     {@link io.vertxraft.RaftException.Rejected} while a member's release has other discards
+   * @throws IllegalStateException before the application is deployed
+   */
+  public Future<Long> deleteDiscarded(boolean force) {
+    return CallbackThreads.forCaller(CallerFutures.bind(member().deleteDiscarded(node(), force)));
+  }
+
   private AppMember member() {
     AppMember current = member;
     if (current == null) {

@@ -241,16 +241,13 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Only for {@link #transactional(Class) transactional} models: declares that the values of a
-   * removed component are no longer needed. Otherwise rows keep them, so that an earlier release
-   * can return. Keep the declaration in later releases.
-   *
-   * <p>From the first write that this release leads, it deletes the values in the background. Once
-   * that has ended, a release that has the component again finds it unset. Pending timers and the
-   * writes of earlier releases may still hold a value, which is ignored.
+   * Only for {@link #transactional(Class) transactional} models: declares that a component was
+   * removed on purpose. Rows keep its values, so that an earlier release can return, until {@link
+   * RaftApp#deleteDiscarded} deletes them. Pending timers and the writes of earlier releases may
+   * still hold a value, which is ignored. Keep the declaration in later releases.
    *
    * @param owner the record that had the component. For the state's own class, the component is a
-   *     container, whose rows are deleted at once
+   *     container
    */
   default RaftModel<S> discard(Class<?> owner, String component) {
     throw new UnsupportedOperationException("this model does not support discard");
@@ -258,7 +255,8 @@ public interface RaftModel<S> {
 
   /**
    * Like {@link #discard(Class, String)}, for the last step of a rename. A member refuses to start
-   * with a state that has the component but has never had its replacement, such as an old backup.
+   * with a state that has the component but has never had its replacement, such as an old backup. A
+   * deletion keeps each value whose replacement is unset.
    *
    * @param replacement the component of the same class to which a backfill has copied the values
    */

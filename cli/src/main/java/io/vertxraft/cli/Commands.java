@@ -5,6 +5,7 @@ import io.vertxraft.cli.impl.cluster.BackupCommand;
 import io.vertxraft.cli.impl.cluster.BootstrapCommand;
 import io.vertxraft.cli.impl.cluster.BundleCommand;
 import io.vertxraft.cli.impl.cluster.CoordinationCommand;
+import io.vertxraft.cli.impl.cluster.DeleteDiscardedCommand;
 import io.vertxraft.cli.impl.cluster.ElectionCommand;
 import io.vertxraft.cli.impl.cluster.EntriesCommand;
 import io.vertxraft.cli.impl.cluster.ExplainCommand;
@@ -54,6 +55,7 @@ final class Commands {
           "read-only",
           "settings",
           "finalize-upgrade",
+          "delete-discarded",
           "backup",
           "restore",
           "snapshot",
@@ -93,6 +95,7 @@ final class Commands {
       case "read-only" -> ReadOnlyCommand.class;
       case "settings" -> SettingsCommand.class;
       case "finalize-upgrade" -> FinalizeUpgradeCommand.class;
+      case "delete-discarded" -> DeleteDiscardedCommand.class;
       case "backup" -> BackupCommand.class;
       case "restore" -> RestoreCommand.class;
       case "snapshot" -> SnapshotCommand.class;

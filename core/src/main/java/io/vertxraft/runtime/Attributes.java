@@ -23,6 +23,7 @@ public final class Attributes {
           Observation.RECOVERING,
           Observation.UNRECOVERED,
           Observation.RELOCATED,
+          Observation.DISCARDS,
           Observation.NOTICE);
 
   private volatile Map<String, String> all = Map.of();

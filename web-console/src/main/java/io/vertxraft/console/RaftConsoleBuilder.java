@@ -41,6 +41,7 @@ public final class RaftConsoleBuilder {
   private Supplier<List<String>> warnings = List::of;
   private boolean backups;
   private RowService rows;
+  private final List<ConsoleAction> offered = new ArrayList<>();
 
   private RaftConsoleBuilder(Function<ConsoleSetup, RaftConsole> factory) {
     this.factory = factory;
@@ -119,6 +120,12 @@ public final class RaftConsoleBuilder {
   /** Internal, and may change: applications set {@code console.rows} of a {@code RaftApp}. */
   public RaftConsoleBuilder enableRows(RowService service) {
     this.rows = Objects.requireNonNull(service, "service");
+    return this;
+  }
+
+  /** Internal, and may change: adds an action of the library, if actions are enabled. */
+  public RaftConsoleBuilder offer(ConsoleAction action) {
+    offered.add(action);
     return this;
   }
 
@@ -222,6 +229,7 @@ public final class RaftConsoleBuilder {
       actions.addAll(RaftActions.all());
       // The executor keeps the last action of each name.
       actions.addAll(RaftActions.replaceable());
+      actions.addAll(offered);
       actions.addAll(added.values());
       actions.addAll(tableActions.values());
     }

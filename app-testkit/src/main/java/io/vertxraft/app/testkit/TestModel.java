@@ -10,6 +10,7 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.OperatorCalls;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
@@ -128,6 +129,23 @@ public final class TestModel<S> {
     timeMs = endMs;
     execute(null, 0);
     return this;
+  }
+
+  /**
+   * Deletes the discarded values, as {@link io.vertxraft.app.RaftApp#deleteDiscarded} does.
+   *
+   * @return the number of values that are kept because their replacement is unset
+   */
+  public long deleteDiscarded() {
+    if (!model.isTransactional()) {
+      throw new IllegalStateException("only a transactional model has discarded values to delete");
+    }
+    long kept = apply(OperatorCalls.Delete.of(model)).getLong("kept");
+    if (log != null) {
+      // The next release may discard something else, and could not replay it.
+      log.remove(log.size() - 1);
+    }
+    return kept;
   }
 
   /** Sets the session of the following writes; 1 at first. */

@@ -33,6 +33,9 @@ public record Observation(
   /** The status attribute of a member that has started with the log of other addresses. */
   public static final String RELOCATED = "raft.relocated";
 
+  /** The status attribute with a digest of the components that an application discards. */
+  public static final String DISCARDS = "raft.discards";
+
   /** The status attribute with advice that consoles show like a warning, and no check reads. */
   public static final String NOTICE = "raft.notice";
 

@@ -52,6 +52,11 @@ public interface ObservedState {
     return null;
   }
 
+  /** Returns advice that the status shows and no health check reads, or null. */
+  default String notice() {
+    return null;
+  }
+
   /** Returns the containers and indexes of a row state; otherwise none. */
   default List<Container> containers() {
     return List.of();

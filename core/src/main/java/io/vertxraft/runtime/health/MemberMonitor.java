@@ -16,6 +16,7 @@ import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.StrictRestart;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -257,6 +259,12 @@ final class MemberMonitor {
     List<ObservedState.Container> containers = observed.containers();
     if (!containers.isEmpty()) {
       target.setContainers(JsonLists.array(containers, ObservedState.Container::toJson));
+    }
+    String notice = observed.notice();
+    if (notice != null) {
+      Map<String, String> attributes = new TreeMap<>(target.getAttributes());
+      attributes.putIfAbsent(Observation.NOTICE, notice);
+      target.setAttributes(attributes);
     }
   }
 

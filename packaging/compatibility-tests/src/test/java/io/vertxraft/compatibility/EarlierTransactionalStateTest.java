@@ -86,6 +86,7 @@ class EarlierTransactionalStateTest {
     cluster.assertContent(release);
     if (!release.hasDeletedDiscards()) {
       cluster.deploy(Third.MODEL, Cluster.INITIAL_MEMBERS);
+      Calls.retried(() -> result(cluster.apps.get("n2").deleteDiscarded()));
     }
 
     for (String id : List.of("snapshot-later", "log-later")) {
@@ -94,7 +95,6 @@ class EarlierTransactionalStateTest {
     cluster.snapshot();
     cluster.deploy(Second.MODEL, Cluster.INITIAL_MEMBERS);
 
-    // A leader has also deleted the discarded values of the rows that no call has written.
     assertThat(describe())
         .containsExactly(
             "parcel first-kept bonus 0 null",

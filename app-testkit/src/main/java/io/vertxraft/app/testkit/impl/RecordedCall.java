@@ -13,6 +13,7 @@ import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.OperatorCalls;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.EntryCodec;
@@ -78,6 +79,11 @@ public record RecordedCall(
     int calls = effects.size();
     for (Buffer piece; (piece = machine.evaluateBackground(at)) != null; ) {
       effects.add(piece);
+    }
+    if (write != null && write.tag().equals(OperatorCalls.Delete.TAG)) {
+      // Only the repeated request learns the result.
+      effects.add(machine.evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
+      calls = effects.size();
     }
     machine.restart();
     for (int i = 0; i < effects.size(); i++) {

@@ -3,6 +3,9 @@ package io.vertxraft.app.scenarios.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Future;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftNode;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
@@ -11,6 +14,8 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.quorum.Observation;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -127,22 +132,86 @@ class DeclarationsTest {
     assertThat(declarations("n2", "(types)")).isZero();
   }
 
-  @Test
-  void aLeaderDeletesDiscardedValuesFromItsFirstWriteOnWithoutFurtherOnes() {
+  private static final RaftModel<First> DISCARDING =
+      FIRST
+          .discard(Plain.class, "note")
+          .writeVoid(
+              "swap", Swap.class, (s, w, ctx) -> s.accounts().put(0L, s.accounts().get(w.id())));
+
+  record Swap(long id) implements Write<Void> {}
+
+  private void fillAndDiscardOnN3(int rows) {
     cluster.restart("n1", SECOND).whenReady().await();
     cluster.restart("n2", SECOND).whenReady().await();
     lead("n1");
-    cluster.member("n1").apply(new Fill(2_000)).await();
-    cluster.restart("n3", FIRST.discard(Plain.class, "note")).whenReady().await();
+    cluster.member("n1").apply(new Fill(rows)).await();
+    cluster.restart("n3", DISCARDING).whenReady().await();
     lead("n3");
+  }
+
+  private String notice(String id) {
+    return cluster.member(id).node().status().await().getAttributes().get(Observation.NOTICE);
+  }
+
+  @Test
+  void aLeaderDeletesNothingByItselfNorWhileAMemberHasTheComponent() {
+    fillAndDiscardOnN3(600);
+
+    cluster.member("n3").apply(new Fill(10)).await();
+
+    assertThatThrownBy(() -> cluster.member("n3").deleteDiscarded(true).await())
+        .hasMessageContaining("other discards runs on n1 and n2");
     assertThat(cluster.member("n2").read(new Distinct()).await())
         .containsExactly("Noted[balance=1, note=note]");
+    assertThat(notice("n3")).contains(".accounts[*].note", "raftctl delete-discarded");
+    assertThat(cluster.member("n3").node().status().await().getAlarms())
+        .noneMatch(alarm -> alarm.getCode().equals(RaftAlarm.COMPONENT_DROPPED));
+  }
 
-    cluster.member("n3").apply(new Fill(0)).await();
+  @Test
+  void aForcedDeletionRunsInBatchesAndAlsoCleansTheRowsThatCallsCopy() {
+    fillAndDiscardOnN3(5_000);
+    cluster.restart("n1", DISCARDING).whenReady().await();
+    cluster.kill("n2");
+    assertThatThrownBy(() -> cluster.member("n1").deleteDiscarded().await())
+        .hasMessageContaining("the release on n2 is unknown");
 
-    awaitDeclaration("\"kind\":\"discarded\"");
+    Future<Long> kept = cluster.member("n1").deleteDiscarded(true);
+    // Each call copies the last row, which the deletion reaches last, to the first.
+    while (!kept.isComplete() && declarations("n3", "(types)") < 10) {
+      cluster.member("n3").apply(new Swap(4_999)).await();
+    }
+
+    assertThat(kept.await()).isZero();
+    assertThat(declarations("n3", "(types)")).isBetween(20L, 40L);
+    assertThat(notice("n3")).isNull();
+    cluster.restart("n2", SECOND).whenReady().await();
     assertThat(cluster.member("n2").read(new Distinct()).await())
         .containsExactly("Noted[balance=1, note=null]");
-    assertThat(declarations("n2", "(types)")).isBetween(8L, 20L);
+  }
+
+  @Test
+  void aRefusalThatEndsAChainOfTimersIsShownUntilTheWriteSucceeds() {
+    record Step(int left) implements Write<Void> {}
+    RaftModel<First> chained =
+        FIRST.writeVoid(
+            "step",
+            Step.class,
+            (s, w, ctx) -> {
+              if (w.left() == 1) {
+                throw new CommandRefusedException("BAD_ROW", "the row cannot be converted");
+              } else if (w.left() > 1) {
+                ctx.schedule(Duration.ofMillis(1), new Step(w.left() - 1));
+              }
+            });
+    cluster.restart("n1", chained).whenReady().await();
+    lead("n1");
+
+    cluster.member("n1").apply(new Step(3)).await();
+
+    Await.until("the notice", () -> notice("n1") != null);
+    assertThat(notice("n1")).contains("write 'step' was refused with BAD_ROW");
+    cluster.member("n1").apply(new Step(0)).await();
+    assertThat(notice("n1")).isNull();
   }
 }

@@ -56,14 +56,14 @@ class DiscardTest {
 
   @Test
   void aReleaseFromBeforeAFinishedRenameDoesNotStart() {
-    Release<LastLines> last = backfilled(1).then(LAST).write(s -> {});
+    Release<LastLines> last = backfilled(2).then(LAST).deleteDiscarded();
 
     assertThatThrownBy(() -> last.then(Lines.class))
         .hasMessageContaining("lack .orders[*][*].credit and add .orders[*][*].bonusPoints");
     // Without a replacement, one component was removed and another added.
     first()
         .then(RaftModel.transactional(LastLines.class).discard(Last.class, "bonusPoints"))
-        .write(s -> {})
+        .deleteDiscarded()
         .then(Lines.class);
   }
 
@@ -89,14 +89,16 @@ class DiscardTest {
   }
 
   @Test
-  void aDiscardedNameThatIsAddedAgainStartsUnset() {
+  void onlyAfterTheDeletionIsADiscardedNameUnsetAndFree() {
     record Text(String sku, String bonusPoints, int credit) {}
     record TextLines(StateMap<Long, List<Text>> orders) {}
-    Release<LastLines> last = backfilled(600).then(LAST);
+    Release<LastLines> last =
+        backfilled(600).then(LAST).write(s -> s.orders().put(0L, s.orders().get(1L)));
+    assertThatThrownBy(() -> last.then(TextLines.class)).hasMessageContaining("delete-discarded");
     assertThat(last.then(BothLines.class).state().orders().values())
         .containsOnly(List.of(new Both("tea", 5, 5)));
 
-    last.write(s -> {});
+    last.deleteDiscarded();
 
     assertThat(last.then(BothLines.class).state().orders().values())
         .hasSize(600)
@@ -108,14 +110,43 @@ class DiscardTest {
   @Test
   void valuesThatARollbackHasStoredAreDeletedAgain() {
     Release<BothLines> returned =
-        backfilled(1)
+        backfilled(2)
             .then(LAST)
-            .write(s -> {})
+            .deleteDiscarded()
             .then(BothLines.class)
             .write(s -> s.orders().put(0L, List.of(new Both("tea", 7, 7))));
 
-    assertThat(returned.then(LAST).write(s -> {}).then(BothLines.class).state().orders().get(0L))
+    assertThat(returned.then(LAST).deleteDiscarded().then(BothLines.class).state().orders().get(0L))
         .containsExactly(new Both("tea", 0, 7));
+  }
+
+  @Test
+  void aValueWhoseReplacementIsUnsetIsKeptAndCounted() {
+    Release<LastLines> last =
+        backfilled(3).write(s -> s.orders().put(1L, List.of(new Both("tea", 9, 0)))).then(LAST);
+
+    assertThat(last.test.deleteDiscarded()).isOne();
+
+    assertThat(last.then(BothLines.class).state().orders().values().map(lines -> lines.get(0)))
+        .containsExactly(new Both("tea", 0, 5), new Both("tea", 9, 0), new Both("tea", 0, 5));
+    assertThat(last.test.deleteDiscarded()).as("the path stays on record").isOne();
+  }
+
+  @Test
+  void aDiscardedMapStaysUntilTheDeletionAndWhileItsReplacementIsEmpty() {
+    record Two(StateMap<Long, List<Line>> orders, StateMap<Long, List<Line>> carts) {}
+    record Renamed(StateMap<Long, List<Line>> carts) {}
+    Release<Renamed> renamed =
+        first()
+            .then(Two.class)
+            .write(s -> {})
+            .then(RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders", "carts"));
+
+    assertThat(renamed.test.deleteDiscarded()).isOne();
+    renamed.write(s -> s.carts().put(1L, List.of()));
+    assertThat(renamed.then(Two.class).state().orders().values()).hasSize(1);
+
+    assertThat(renamed.deleteDiscarded().then(Two.class).state().orders().values()).isEmpty();
   }
 
   @Test

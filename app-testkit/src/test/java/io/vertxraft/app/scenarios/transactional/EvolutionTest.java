@@ -338,17 +338,19 @@ class EvolutionTest {
 
     assertThat(second.then(First.class).state().scores().get("ada")).isEqualTo(new Score(70));
     assertThat(third.then(Second.class).state().scores().values())
+        .containsExactly(new Both(70, 71), new Both(0, 71));
+    assertThat(third.deleteDiscarded().then(Second.class).state().scores().values())
         .containsExactly(new Both(0, 71), new Both(0, 71));
   }
 
   @Test
-  void aDiscardedContainerIsDeletedByTheFirstWrite() {
+  void aDiscardedContainerIsDeletedOnlyOnRequest() {
     record Others(StateValue<Long> others) {}
     Release<Others> next =
         scored().then(RaftModel.transactional(Others.class).discard(Others.class, "scores"));
 
-    assertThat(next.then(First.class).state().scores().size()).isEqualTo(1);
-    assertThat(next.write(s -> {}).then(First.class).state().scores()).isEmpty();
+    assertThat(next.write(s -> {}).then(First.class).state().scores().size()).isEqualTo(1);
+    assertThat(next.deleteDiscarded().then(First.class).state().scores()).isEmpty();
   }
 
   @Test

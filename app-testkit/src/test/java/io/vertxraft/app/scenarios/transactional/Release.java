@@ -1,5 +1,7 @@
 package io.vertxraft.app.scenarios.transactional;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.testkit.TestModel;
@@ -25,6 +27,11 @@ final class Release<S> {
   Release<S> write(Consumer<S> handler) {
     script = handler;
     test.apply(new Run());
+    return this;
+  }
+
+  Release<S> deleteDiscarded() {
+    assertThat(test.deleteDiscarded()).as("kept values").isZero();
     return this;
   }
 

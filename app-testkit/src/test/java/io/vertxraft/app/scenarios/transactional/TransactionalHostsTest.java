@@ -2,20 +2,24 @@ package io.vertxraft.app.scenarios.transactional;
 
 import static io.vertxraft.app.scenarios.transactional.Vouchers.HOUR_MS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.GroupOptions;
+import io.vertxraft.LogRecord;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.Event;
+import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.scenarios.transactional.Vouchers.Codes;
@@ -44,7 +48,7 @@ class TransactionalHostsTest {
     vertx.close().await();
   }
 
-  private List<RaftHost> startHosts() {
+  private List<RaftHost> startHosts(RaftModel<?> model) {
     LocalNetwork network = new LocalNetwork();
     List<RaftHost> hosts = new ArrayList<>();
     for (int own = 1; own <= 3; own++) {
@@ -58,7 +62,7 @@ class TransactionalHostsTest {
               options,
               new MemoryStorage(),
               network.transport(),
-              AppGroups.stateMachines(vertx, Vouchers.MODEL)));
+              AppGroups.stateMachines(vertx, model)));
     }
     Future.all(hosts.stream().map(RaftHost::start).toList()).await();
     return hosts;
@@ -66,7 +70,7 @@ class TransactionalHostsTest {
 
   @Test
   void eachGroupHasItsOwnRowsTimersAndEventsOnEveryHost() {
-    List<RaftHost> hosts = startHosts();
+    List<RaftHost> hosts = startHosts(Vouchers.MODEL);
     for (String group : List.of("a", "b")) {
       hosts.get(0).createGroup(group, new GroupOptions().setReplicas("n1", "n2", "n3")).await();
     }
@@ -94,6 +98,31 @@ class TransactionalHostsTest {
     for (AppGroups each : callers) {
       assertThat(each.group("a").read(new Codes()).await()).isEqualTo(kept);
       assertThat(each.group("b").read(new Codes()).await()).isEmpty();
+    }
+  }
+
+  @Test
+  void aDeletionCoversAllGroupsOnceEveryHostReportsItsRelease() {
+    RaftModel<State> model = Vouchers.MODEL.discard(State.class, "coupons");
+    List<RaftHost> hosts = startHosts(model);
+    List<String> groups = List.of("a", "b");
+    groups.forEach(
+        id -> hosts.get(0).createGroup(id, new GroupOptions().setReplicas("n2")).await());
+    AppGroups first = AppGroups.of(vertx, model, hosts.get(0));
+    AppGroups.of(vertx, model, hosts.get(1));
+
+    assertThatThrownBy(() -> first.deleteDiscarded(false).await())
+        .hasMessageContaining("the release on n3 is unknown");
+    AppGroups.of(vertx, Vouchers.MODEL, hosts.get(2));
+    assertThatThrownBy(() -> first.deleteDiscarded("a", true).await())
+        .hasMessageContaining("other discards runs on n3");
+    AppGroups.of(vertx, model, hosts.get(2));
+
+    assertThat(first.deleteDiscarded(false).await()).isZero();
+    for (String id : groups) {
+      assertThat(hosts.get(1).replica(id).readLog(1, 100, 1 << 20).await())
+          .flatMap(LogRecord::commands)
+          .anyMatch(command -> Payloads.describe(command).toString().contains("$delete"));
     }
   }
 

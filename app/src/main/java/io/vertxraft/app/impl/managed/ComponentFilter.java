@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.managed;
 import io.vertxraft.app.impl.managed.CollectionTypes.ListType;
 import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,16 +14,13 @@ import java.util.stream.Stream;
  * @param sorts whether sets and maps are sorted by their JSON, so that results can be compared
  */
 record ComponentFilter(Condition keeps, boolean sorts) {
-  /** Decides on one stored component, which the record's class may lack. */
+  /** Decides on one of the stored components of a record, which its class may lack. */
   interface Condition {
-    boolean test(RecordType owner, String name, Json value);
+    boolean test(RecordType owner, String name, Map<String, Json> record);
 
     /** Is called for each record, before its components. */
     default void enter(RecordType owner) {}
   }
-
-  static final ComponentFilter WITHOUT_DISCARDED =
-      new ComponentFilter((owner, name, value) -> !owner.discarded().contains(name), false);
 
   Json apply(ValueType declared, Json value) {
     ValueType type = declared.writtenAs();
@@ -31,14 +29,13 @@ record ComponentFilter(Condition keeps, boolean sorts) {
     } else if (type instanceof RecordType record) {
       keeps.enter(record);
       JsonText out = new JsonText().open("{");
-      value
-          .properties()
-          .forEach(
-              (name, part) -> {
-                if (keeps.test(record, name, part)) {
-                  append(name, record.typeOf(name), part, out);
-                }
-              });
+      Map<String, Json> parts = value.properties();
+      parts.forEach(
+          (name, part) -> {
+            if (keeps.test(record, name, parts)) {
+              append(name, record.typeOf(name), part, out);
+            }
+          });
       return new Json(out + "}");
     } else if (type instanceof SealedType sealed) {
       JsonText out = new JsonText().open("{");

@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.util.Objects.requireNonNull;
 
 /**
- * A removed component whose values are no longer needed; see {@code RaftModel.discard}.
+ * A component that was removed on purpose; see {@code RaftModel.discard}.
  *
  * @param replacement the component of the same class that has taken its place, or null
  */

@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.managed;
 
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,10 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Deletes the values that a release discards from a leader's fork, a few rows at a time.
+ * One deletion of the values that a release discards, on a leader's fork and a few rows at a time.
+ * A value stays if its replacement is unset. For example, with {@code discard(Account.class,
+ * "points", "credit")}, <code>{"credit":5,"points":5}</code> loses its points and <code>
+ * {"points":5}</code> keeps them.
  *
- * <p>Invariant: no row before the position has such a value. Calls may run in between, because they
- * store none. So the result of {@link #deleted} is true for as long as this release leads.
+ * <p>Invariant: no row before the position has a value at a path that will be declared as deleted.
+ * Calls may run in between, because their rows pass through {@link #withoutDiscarded} too.
  */
 public final class DiscardedValues {
   private static final int ROWS_MAX = 256;
@@ -23,15 +27,25 @@ public final class DiscardedValues {
   private static final int OVERHEAD_BYTES = 128;
 
   private final ManagedState<?> state;
+  private final Schema<?> schema;
   private final Deque<String> containers = new ArrayDeque<>();
+
+  /** The paths that are not declared as deleted yet, except for those at which a value stays. */
   private final List<TypePath> paths;
+
+  private final long rowsTotal;
 
   /** The last key that is done in the first of the containers, or null. */
   private byte[] position;
 
-  /** Begins with the first row. */
-  public DiscardedValues(ManagedState<?> state) {
+  private long request;
+  private long kept;
+  private volatile long rowsDone;
+  private volatile boolean isRunning;
+
+  DiscardedValues(ManagedState<?> state) {
     this.state = state;
+    this.schema = state.schema();
     this.paths = new ArrayList<>(state.types().undeleted());
     // Whole containers go first, because they take no time.
     paths.stream()
@@ -39,34 +53,69 @@ public final class DiscardedValues {
         .distinct()
         .sorted(Comparator.comparing(name -> !isRemoved(name)))
         .forEach(containers::add);
+    this.rowsTotal = containers.stream().mapToLong(this::rowsOf).sum();
+    this.isRunning = !paths.isEmpty();
   }
 
   private boolean isRemoved(String container) {
-    return state.schema().positionOf(container) < 0;
+    return schema.positionOf(container) < 0;
+  }
+
+  private long rowsOf(String container) {
+    return state.table(container).rows().size();
+  }
+
+  /** Returns whether there are rows to examine or paths to declare; on any thread. */
+  public boolean isRunning() {
+    return isRunning;
   }
 
   /** Returns whether all rows have been examined. */
-  public boolean isDone() {
+  public boolean hasExaminedAll() {
     return containers.isEmpty();
+  }
+
+  /** Returns the examined part of the rows in percent; on any thread. */
+  public long percentDone() {
+    return Math.min(100, 100 * rowsDone / Math.max(1, rowsTotal));
+  }
+
+  /** Returns whether this deletion answers a request: the one that has last seen it running. */
+  boolean answers(long otherRequest) {
+    return isRunning || request == otherRequest;
+  }
+
+  /** Returns {@code done}, and the number of values that are {@code kept}. */
+  JsonObject report(long newRequest) {
+    request = newRequest;
+    return JsonObject.of("done", !isRunning, "kept", kept);
   }
 
   /** Deletes the next values from the state, and reports that in effects of limited size. */
   public void deleteSome(RowChanges effects, int entryBytesMax) {
-    while (!isDone() && isRemoved(containers.element())) {
-      String name = containers.remove();
-      effects.clear(name, null, null);
-      state.clear(name, null, null);
+    while (!hasExaminedAll() && isRemoved(containers.element())) {
+      deleteContainer(containers.remove(), effects);
     }
-    if (!isDone() && deleteFrom(containers.element(), effects, entryBytesMax)) {
+    if (!hasExaminedAll() && deleteFrom(containers.element(), effects, entryBytesMax)) {
       containers.remove();
       position = null;
     }
   }
 
+  private void deleteContainer(String name, RowChanges effects) {
+    rowsDone += rowsOf(name);
+    if (rowsOf(name) == 0 || schema.isReplaced(schema.type(), name, each -> rowsOf(each) > 0)) {
+      effects.clear(name, null, null);
+      state.clear(name, null, null);
+    } else {
+      kept += rowsOf(name);
+      paths.removeIf(path -> path.container().equals(name));
+    }
+  }
+
   /** Returns whether the container's last row has been reached. */
   private boolean deleteFrom(String name, RowChanges effects, int entryBytesMax) {
-    int at = state.schema().positionOf(name);
-    Table table = state.table(at);
+    Table table = state.table(name);
     int rows = 0;
     long bytes = 0;
     for (Map.Entry<byte[], byte[]> row :
@@ -76,28 +125,55 @@ public final class DiscardedValues {
         return false;
       }
       position = row.getKey();
-      byte[] kept =
-          ComponentFilter.WITHOUT_DISCARDED
-              .apply(state.container(at).valueType(), Json.of(row.getValue()))
-              .toBytes();
-      if (Arrays.equals(kept, row.getValue())) {
+      rowsDone++;
+      byte[] rest = filter(state.container(schema.positionOf(name)), row.getValue(), () -> kept++);
+      if (Arrays.equals(rest, row.getValue())) {
         continue;
       }
-      if (bytes - row.getValue().length + kept.length > entryBytesMax) {
+      if (bytes - row.getValue().length + rest.length > entryBytesMax) {
         // No call can store this row either.
+        kept++;
         paths.removeIf(path -> path.container().equals(name));
       } else {
-        effects.put(name, position, kept);
-        state.put(name, position, kept);
+        effects.put(name, position, rest);
+        state.put(name, position, rest);
       }
     }
     return true;
   }
 
-  /** Returns the declaration that no row has the values any longer; call when it is done. */
-  public Map<String, String> deleted() {
+  /** Returns a row that a call stores, without the values that this deletion would take from it. */
+  byte[] withoutDiscarded(Container container, byte[] row) {
+    return isRunning ? filter(container, row, () -> {}) : row;
+  }
+
+  private byte[] filter(Container container, byte[] row, Runnable keptOne) {
+    ComponentFilter.Condition keeps =
+        (owner, name, record) -> {
+          if (!owner.discarded().contains(name)) {
+            return true;
+          } else if (schema.isReplaced(owner.type(), name, record::containsKey)) {
+            return false;
+          }
+          keptOne.run();
+          schema.discards().keySet().stream()
+              .filter(each -> each.container().equals(container.name()) && each.isNamed(name))
+              .forEach(each -> paths.removeIf(path -> path.isWithin(each)));
+          return true;
+        };
+    return new ComponentFilter(keeps, false).apply(container.valueType(), Json.of(row)).toBytes();
+  }
+
+  /** Returns the declaration that no row has the values any longer; call after the last row. */
+  public Map<String, String> undeclared() {
     Map<String, String> kinds = new TreeMap<>();
     paths.forEach(path -> kinds.put(path.text(), StoredKind.DISCARDED.text()));
     return kinds;
+  }
+
+  /** Notes that a part of {@link #undeclared} is declared; the last part ends the deletion. */
+  public void declared(Map<String, String> kinds) {
+    paths.removeIf(path -> kinds.containsKey(path.text()));
+    isRunning = !paths.isEmpty();
   }
 }

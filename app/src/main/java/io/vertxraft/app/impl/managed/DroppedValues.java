@@ -68,9 +68,9 @@ final class DroppedValues {
 
   private void count(Rows rows, byte[] row, int sign, Map<Value, Integer> counts) {
     ComponentFilter.Condition counter =
-        (owner, name, json) -> {
-          if (owner.isUnknown(name)) {
-            counts.merge(new Value(owner.type(), name, json), sign, Integer::sum);
+        (owner, name, record) -> {
+          if (owner.isUnknown(name) && !owner.discarded().contains(name)) {
+            counts.merge(new Value(owner.type(), name, record.get(name)), sign, Integer::sum);
           } else if (caller.lacks(owner, name)) {
             // The handler may set another value.
             counts.merge(new Value(owner.type(), name, Json.NONE), sign, Integer::sum);

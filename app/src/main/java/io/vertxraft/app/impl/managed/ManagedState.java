@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.managed;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
@@ -51,6 +52,9 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Null unless the state is transactional. */
   private volatile StoredTypes types;
+
+  /** The latest deletion that was requested from this fork, or null. */
+  private volatile DiscardedValues deletion;
 
   /** Receives the changes of the current write, or is null. */
   private RowChanges recorder;
@@ -156,6 +160,27 @@ public final class ManagedState<S> implements RowChanges {
     if (!types.areDeclared()) {
       types = types.onlyDeclared();
     }
+  }
+
+  /**
+   * Begins to delete the discarded values, unless that has begun or ended for this request.
+   *
+   * @param digest that of the discards which the caller means
+   * @return the {@linkplain DiscardedValues#report progress}
+   */
+  public JsonObject deleteDiscarded(String digest, long request) {
+    if (!schema.digestOfDiscards().equals(digest)) {
+      throw new IllegalArgumentException("its release has other discards");
+    } else if (deletion == null || !deletion.answers(request)) {
+      deletion = new DiscardedValues(this);
+    }
+    return deletion.report(request);
+  }
+
+  /** Returns the deletion that is under way, or null; on any thread. */
+  public DiscardedValues runningDeletion() {
+    DiscardedValues latest = deletion;
+    return latest != null && latest.isRunning() ? latest : null;
   }
 
   /** See {@link StoredTypes#misfit}. */

@@ -24,7 +24,7 @@ final class RecordType implements ValueType {
   private Component[] sorted;
   private Object[] absent;
 
-  /** The removed components whose values need not be kept; null if no other one is read. */
+  /** The components that were removed on purpose; null if no other one is read. */
   private final Set<String> discarded;
 
   RecordType(Components components, Set<String> discarded) {
@@ -63,9 +63,9 @@ final class RecordType implements ValueType {
     return components.type(byName.get(name).position());
   }
 
-  /** Returns whether the class lacks a stored component whose values must be kept. */
+  /** Returns whether the class lacks a stored component, which it may discard. */
   boolean isUnknown(String name) {
-    return !byName.containsKey(name) && !discarded().contains(name);
+    return !byName.containsKey(name);
   }
 
   Object get(Object record, String name) {

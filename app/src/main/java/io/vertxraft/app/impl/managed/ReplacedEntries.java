@@ -19,7 +19,7 @@ final class ReplacedEntries {
 
   ReplacedEntries(Origins origins, CallerClasses caller) {
     this.origins = origins;
-    this.known = new ComponentFilter((owner, name, value) -> !caller.lacks(owner, name), true);
+    this.known = new ComponentFilter((owner, name, record) -> !caller.lacks(owner, name), true);
   }
 
   /**

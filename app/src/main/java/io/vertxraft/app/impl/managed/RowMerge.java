@@ -118,7 +118,7 @@ final class RowMerge {
       ValueType known = type.typeOf(name);
       Json stored = source.get(name);
       if (known == null) {
-        if (isBuilt && caller.mayUnset(type, name)) {
+        if (isBuilt && !type.discarded().contains(name) && caller.mayUnset(type, name)) {
           conflict = mayUnset(type, name);
         }
         out.next().quote(name).append(":").append(stored.text());
@@ -126,8 +126,7 @@ final class RowMerge {
       }
       Object value = type.get(record, name);
       if (isBuilt && stored != null && caller.leavesUnset(type, record, name, isRowRead)) {
-        String kept = ComponentFilter.WITHOUT_DISCARDED.apply(known, stored).text();
-        out.next().quote(name).append(":").append(kept);
+        out.next().quote(name).append(":").append(stored.text());
       } else if (!known.isAbsent(value)) {
         write(
             known, value, stored == null ? Json.NONE : stored, out.next().quote(name).append(":"));
@@ -163,7 +162,7 @@ final class RowMerge {
       write(type.element(), element, first(replaced.get(i)), own);
       List<Json> equal = equalEntries(type, element, replaced.get(i));
       Set<String> all = new LinkedHashSet<>(List.of(own.toString()));
-      equal.stream().skip(1).forEach(hidden -> all.add(kept(type, hidden)));
+      equal.stream().skip(1).forEach(hidden -> all.add(hidden.text()));
       written.add(new Written(element, String.join(",", all)));
     }
     return written;
@@ -182,11 +181,11 @@ final class RowMerge {
       Json seen = last(equal.isEmpty() ? replaced.get(i) : equal);
       JsonText own = out.nested();
       for (Json hidden : equal.subList(0, Math.max(0, equal.size() - 1))) {
-        own.append(kept(type, hidden)).append(",");
+        own.append(hidden.text()).append(",");
       }
       own.open("[");
       if (equal.size() > 1 && origins.isRead(key)) {
-        own.append(ComponentFilter.WITHOUT_DISCARDED.apply(type.key(), seen.element(0)).text());
+        own.append(seen.element(0).text());
       } else {
         write(type.key(), key, seen.element(0), own);
       }
@@ -200,10 +199,6 @@ final class RowMerge {
   /** Returns the stored entries for which an element or key stands, by the first two rules. */
   private List<Json> equalEntries(ValueType collection, Object key, List<Json> replaced) {
     return origins.isRead(key) ? origins.entriesOf(key, collection) : replaced;
-  }
-
-  private static String kept(ValueType collection, Json entry) {
-    return ComponentFilter.WITHOUT_DISCARDED.applyToEntry(collection, entry).text();
   }
 
   /** An unchanged set or map keeps its order, which may depend on unknown components. */

@@ -57,6 +57,9 @@ record Rows(ManagedState<?> state, int position) {
     state.note(position, ManagedState.Use.REPLACE);
     byte[] own = container().value(current == null ? key : null, value);
     byte[] next = state.merge() == null ? own : state.merge().store(this, key, current, value);
+    if (state.runningDeletion() != null) {
+      next = state.runningDeletion().withoutDiscarded(container(), next);
+    }
     if (!Arrays.equals(current, next)) {
       change(key, current, next);
     }

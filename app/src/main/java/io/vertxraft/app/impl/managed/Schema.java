@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.vertxraft.Codec;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
+import io.vertxraft.impl.bytes.Digests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * The containers of a row state, and their types. Immutable and thread-safe.
@@ -49,6 +52,7 @@ public final class Schema<S> {
   /** The path of each discarded component, with that of its replacement or null. */
   private final Map<TypePath, TypePath> discards = new TreeMap<>();
 
+  private final List<Discard> removed = new ArrayList<>();
   private final Map<Class<?>, StoredClass> classes = new HashMap<>();
   private final boolean isEvolving;
 
@@ -86,6 +90,7 @@ public final class Schema<S> {
                   + " the component",
               discard.owner().getName(), type.getSimpleName()));
     }
+    removed.add(discard);
     for (String owner : records.get(discard.owner())) {
       TypePath path = TypePath.parse(owner + "." + discard.component());
       if (paths.containsKey(path)) {
@@ -229,6 +234,48 @@ public final class Schema<S> {
   /** Returns the path of each discarded component, with that of its replacement or null. */
   Map<TypePath, TypePath> discards() {
     return discards;
+  }
+
+  /** Returns the paths of the discarded components. */
+  public List<String> discardedPaths() {
+    return discards.keySet().stream().map(TypePath::text).toList();
+  }
+
+  /** Returns a text that is equal for releases that discard the same paths in the same way. */
+  public String digestOfDiscards() {
+    return Digests.sha256Hex(discards.toString().getBytes(UTF_8)).substring(0, 16);
+  }
+
+  /**
+   * Returns whether a discarded component can be deleted: it needs no replacement, or that or a
+   * successor of it is set.
+   *
+   * @param isSet tests the name of a component beside it
+   */
+  boolean isReplaced(Class<?> owner, String component, Predicate<String> isSet) {
+    String name = component;
+    // The bound ends a cycle of replacements.
+    for (int i = 0; i < removed.size(); i++) {
+      Discard discard = discardOf(owner, name);
+      if (discard == null) {
+        return false;
+      } else if (discard.replacement() == null || isSet.test(discard.replacement())) {
+        return true;
+      }
+      name = discard.replacement();
+    }
+    return false;
+  }
+
+  private Discard discardOf(Class<?> owner, String component) {
+    return removed.stream()
+        .filter(each -> each.owner() == owner && each.component().equals(component))
+        .reduce((earlier, later) -> later)
+        .orElse(null);
+  }
+
+  Class<S> type() {
+    return type;
   }
 
   /** Like {@link #kinds}, with parsed paths. */

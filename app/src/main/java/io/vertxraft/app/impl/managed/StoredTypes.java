@@ -36,7 +36,7 @@ public final class StoredTypes {
     this.hasUnknown =
         schema.isTruncated()
             || stored.keySet().stream()
-                .anyMatch(path -> isUnknown(path) && schema.positionOf(path.container()) >= 0);
+                .anyMatch(path -> isLacked(path) && schema.positionOf(path.container()) >= 0);
     stored.forEach(
         (path, each) -> {
           if (each.isInherited()) {
@@ -101,9 +101,9 @@ public final class StoredTypes {
     return stored.getOrDefault(path, StoredKind.DISCARDED).hasValues();
   }
 
-  /** Returns whether rows may have values at a path that the classes lack and do not discard. */
-  private boolean isUnknown(TypePath path) {
-    return hasValues(path) && !schema.paths().containsKey(path) && !schema.discards(path);
+  /** Returns whether rows may have values at a path that the classes lack. */
+  private boolean isLacked(TypePath path) {
+    return hasValues(path) && !schema.paths().containsKey(path);
   }
 
   /** Returns the kind of value at each path, in the form of a snapshot. */
@@ -137,6 +137,11 @@ public final class StoredTypes {
             .toList();
   }
 
+  /** Returns the discarded components and containers of which values may remain. */
+  public List<String> remaining() {
+    return schema.discards().keySet().stream().filter(this::hasValues).map(TypePath::text).toList();
+  }
+
   /** Returns the names of the parts of a container's key, as in {@link KeyType#partNames}. */
   List<String> keyParts(String container) {
     TypePath key = TypePath.parse("." + container + "[key]");
@@ -150,7 +155,7 @@ public final class StoredTypes {
       if (hasValues(path) && !Schema.isSameForm(stored.get(path).kind(), own.getValue())) {
         return format(
             "%s has changed from %s to %s: restore the type, and add a component or container with"
-                + " a new name",
+                + " a new name. A discarded name is free again after raftctl delete-discarded",
             path, stored.get(path).kind(), own.getValue());
       }
     }
@@ -167,7 +172,8 @@ public final class StoredTypes {
   public String misfit(Predicate<String> hasRows) {
     for (TypePath path : stored.keySet()) {
       if (hasValues(path) && (!path.isContainer() || hasRows.test(path.container()))) {
-        String problem = isUnknown(path) ? rename(path) : missingReplacement(path);
+        String problem =
+            isLacked(path) && !schema.discards(path) ? rename(path) : missingReplacement(path);
         if (problem != null) {
           return problem;
         }

@@ -25,9 +25,9 @@ final class UnknownValues implements ComponentFilter.Condition {
   }
 
   @Override
-  public boolean test(RecordType owner, String name, Json json) {
+  public boolean test(RecordType owner, String name, Map<String, Json> record) {
     if (owner.isUnknown(name)) {
-      values.merge(new Value(owner, name, json), 1, Integer::sum);
+      values.merge(new Value(owner, name, record.get(name)), 1, Integer::sum);
     }
     return true;
   }

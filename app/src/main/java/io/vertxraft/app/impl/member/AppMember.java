@@ -139,6 +139,7 @@ public final class AppMember {
                         new HostBackend(host(), models::apply, never -> {}, options.getMetrics())))
         .compose(
             serving -> {
+              deletion().advertise(host()::advertise);
               hostClient = host().client(options.getClient());
               closeFirst(() -> subscriptions.closeAfterWrites(hostClient::close));
               started.complete();
@@ -172,6 +173,7 @@ public final class AppMember {
             () -> new MemberBackend(node(), options.getMetrics()))
         .compose(
             serving -> {
+              deletion().advertise(node()::advertise);
               client = new ModelClient(vertx, model, node().client(options.getClient()));
               closeFirst(client::close);
               started.complete();
@@ -201,6 +203,9 @@ public final class AppMember {
     if (options.getConsole().isRows()) {
       console.enableRows(new ConsoleRows(model, this::clientOf));
     }
+    if (model.isTransactional() && !model.schema().discardedPaths().isEmpty()) {
+      console.offer(new DeletionAction(this, String.join(", ", model.schema().discardedPaths())));
+    }
   }
 
   /** The console listens shortly before the client exists. */
@@ -208,16 +213,35 @@ public final class AppMember {
     return started
         .future()
         .compose(now -> replica.status())
-        .map(
-            status -> {
-              if (hostClient == null) {
-                return client;
-              }
-              String id = status.getGroupId();
-              RaftClient group = hostClient.group(id);
-              return new ModelClient(
-                  vertx, model, group, group, group::close, subscriptions.of(id));
-            });
+        .map(status -> hostClient == null ? client : clientOf(status.getGroupId()));
+  }
+
+  private AppClient clientOf(String groupId) {
+    RaftClient group = hostClient.group(groupId);
+    return new ModelClient(vertx, model, group, group, group::close, subscriptions.of(groupId));
+  }
+
+  private Deletion deletion() {
+    return new Deletion(vertx, model);
+  }
+
+  Future<Void> checkDeletion(boolean force) {
+    return started
+        .future()
+        .compose(
+            now ->
+                hostClient == null
+                    ? deletion().check(node(), force)
+                    : deletion().check(host(), force));
+  }
+
+  /** Deletes the discarded values in the group of this member, or of a replica of this host. */
+  public Future<Long> deleteDiscarded(RaftNode replica, boolean force) {
+    return checkDeletion(force).compose(checked -> clientOf(replica)).compose(deletion()::run);
+  }
+
+  Future<Long> deleteInAllGroups(boolean force) {
+    return checkDeletion(force).compose(checked -> deletion().run(host(), this::clientOf));
   }
 
   /** Finishes the calls in flight and ends the sessions. Without a quorum they expire instead. */

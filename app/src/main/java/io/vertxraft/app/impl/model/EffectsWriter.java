@@ -10,10 +10,12 @@ import java.util.Arrays;
 
 /** Encodes the {@link Effects} of one call, and ends a call that exceeds their limit. */
 final class EffectsWriter implements RowChanges {
+  private final String tag;
   private final long bytesMax;
   private final int entryBytesMax;
   private byte[] bytes = new byte[128];
   private int length;
+  private boolean hasScheduledItself;
 
   /** Kept, because a handler might catch the exception. */
   private boolean isFull;
@@ -24,6 +26,7 @@ final class EffectsWriter implements RowChanges {
    * @param entryBytesMax the limit that a failure names
    */
   EffectsWriter(String tag, long bytesMax, int entryBytesMax) {
+    this.tag = tag;
     this.bytesMax = bytesMax;
     this.entryBytesMax = entryBytesMax;
     bytes[length++] = Effects.FORMAT;
@@ -48,6 +51,11 @@ final class EffectsWriter implements RowChanges {
   void addTimer(Timer timer) {
     begin(Operation.ADD_TIMER).number(timer.id()).number(timer.dueMs()).text(timer.tag());
     array(timer.payload()).requireRoom();
+    hasScheduledItself |= timer.tag().equals(tag);
+  }
+
+  boolean hasScheduledItself() {
+    return hasScheduledItself;
   }
 
   void removeTimer(long id) {

@@ -7,6 +7,7 @@ import io.vertxraft.Command;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.json.StoredJson;
+import io.vertxraft.app.impl.managed.DiscardedValues;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
@@ -92,9 +93,9 @@ final class Evaluator<S> {
     fork.revisions().formatVersion(at.formatVersion());
   }
 
-  /** Returns whether discarded values remain to be deleted; may be called on any thread. */
-  boolean isDeleting() {
-    return declarations.isDeleting();
+  /** Returns the deletion that is under way, or null; may be called on any thread. */
+  DiscardedValues deletion() {
+    return fork.managed().runningDeletion();
   }
 
   /** Returns the next of the {@link Declarations}, or null. */
@@ -107,7 +108,7 @@ final class Evaluator<S> {
   /** Returns a declaration that must precede a call, or else fires a timer; or returns null. */
   Buffer evaluateDue(Moment at) {
     enter(at);
-    byte[] declaration = declarations.beforeCall(at.entryBytesMax());
+    byte[] declaration = declarations.beforeCall();
     if (declaration != null) {
       return pending(declaration);
     }
@@ -137,7 +138,9 @@ final class Evaluator<S> {
     }
     EffectsWriter undone = EffectsWriter.unlimited(tag);
     undone.removeTimer(timer.id());
-    if (!(outcome.cause() instanceof CommandRefusedException)) {
+    if (outcome.cause() instanceof CommandRefusedException refusal) {
+      applied.endedChains().refused(tag, refusal);
+    } else {
       report(outcome, at, "it runs again in a minute");
       Timer later = new Timer(timer.id(), at.timeMs() + POSTPONED_MS, 0, tag, timer.payload());
       fork.timers().add(later);
@@ -196,6 +199,7 @@ final class Evaluator<S> {
           applied.dropped().add(subject(), dropped);
         }
         call.commit();
+        applied.endedChains().ran(tag, out.hasScheduledItself());
         return new Outcome(ByteBuffer.wrap(effects), null);
       }
     } catch (Throwable thrown) {

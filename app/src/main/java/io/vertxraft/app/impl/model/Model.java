@@ -545,7 +545,10 @@ public final class Model<S> implements RaftModel<S> {
     }
     Class<?> type =
         value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-    Registered<S> registered = byClass.get(kind).get(type);
+    Registered<S> registered =
+        type == OperatorCalls.Delete.class
+            ? find(OperatorCalls.Delete.TAG)
+            : byClass.get(kind).get(type);
     if (registered == null) {
       throw new IllegalArgumentException(
           format(
@@ -567,11 +570,18 @@ public final class Model<S> implements RaftModel<S> {
               "the model of this member has no %s '%s': deploy a model that registers it",
               kind, tag));
     }
-    return byTag.get(tag);
+    return find(tag);
+  }
+
+  private Registered<S> find(String tag) {
+    Registered<S> own = byTag.get(tag);
+    return own == null && isTransactional() && tag.equals(OperatorCalls.Delete.TAG)
+        ? OperatorCalls.delete(this)
+        : own;
   }
 
   boolean has(Kind kind, String tag) {
-    Registered<S> registered = byTag.get(tag);
+    Registered<S> registered = find(tag);
     return registered != null && registered.kind() == kind;
   }
 

@@ -139,6 +139,12 @@ public final class ModelStateMachine<S>
   }
 
   @Override
+  public String notice() {
+    Transactions current = transactions;
+    return current == null ? null : current.notice();
+  }
+
+  @Override
   public String duplicates() {
     ManagedState<?> rows = replica.managed();
     return rows == null ? null : rows.duplicates();

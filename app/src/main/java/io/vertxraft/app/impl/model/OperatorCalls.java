@@ -12,14 +12,16 @@ import io.vertxraft.app.impl.managed.RowCorrection;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.rows.RowFilter;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The query and the write with which the console browses and corrects rows. Only a member with
- * {@code console.rows} registers them, so any other rejects them like an earlier release. They have
- * tags that no application can use, and the log holds only their effects.
+ * The calls with which an operator browses and corrects rows, and deletes discarded values. Only a
+ * member with {@code console.rows} registers the first two, so any other rejects them like an
+ * earlier release. They have tags that no application can use, and the log holds only their
+ * effects.
  */
 public final class OperatorCalls {
   /** The kind of the refusal of an invalid request. */
@@ -31,7 +33,31 @@ public final class OperatorCalls {
   /** Has the arguments of {@link RowCorrection#apply}. */
   public record Correct(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {}
 
+  /** Has the arguments of {@link ManagedState#deleteDiscarded}. */
+  public record Delete(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
+    public static final String TAG = "$delete";
+
+    /** Returns a new request for what a model discards. */
+    public static Delete of(Model<?> model) {
+      long request = UUID.randomUUID().getLeastSignificantBits();
+      return new Delete(
+          JsonObject.of("digest", model.schema().digestOfDiscards(), "request", request));
+    }
+  }
+
   private OperatorCalls() {}
+
+  /** Returns the write that every transactional model has. */
+  static <S> Registered<S> delete(Model<S> model) {
+    return call(
+        model,
+        Kind.WRITE,
+        Delete.TAG,
+        Delete.class,
+        Delete::new,
+        (rows, request) ->
+            rows.deleteDiscarded(request.getString("digest"), request.getLong("request")));
+  }
 
   /** Returns the calls that a model's kind supports. */
   static <S> List<Registered<S>> of(Model<S> model) {

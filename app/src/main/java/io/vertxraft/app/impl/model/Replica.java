@@ -41,6 +41,7 @@ final class Replica<S> {
   private final Revisions revisions;
   private final HandlerFailures failures = new HandlerFailures();
   private final DroppedComponents dropped = new DroppedComponents();
+  private final EndedChains endedChains = new EndedChains();
   private final Timers timers;
   private S state;
   private volatile ManagedState<S> managed;
@@ -219,6 +220,10 @@ final class Replica<S> {
 
   HandlerFailures failures() {
     return failures;
+  }
+
+  EndedChains endedChains() {
+    return endedChains;
   }
 
   DroppedComponents dropped() {

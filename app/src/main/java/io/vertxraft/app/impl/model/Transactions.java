@@ -1,10 +1,14 @@
 package io.vertxraft.app.impl.model;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
+import io.vertxraft.app.impl.managed.DiscardedValues;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
+import java.util.List;
 
 /**
  * Applies the log to a transactional replica, and keeps the leader's fork of it. Confined to the
@@ -35,8 +39,25 @@ final class Transactions {
   boolean hasDeclarations() {
     Evaluator<?> current = evaluator;
     ManagedState<?> rows = replica.managed();
-    return (current != null && current.isDeleting())
+    return (current != null && current.deletion() != null)
         || (rows != null && !rows.types().undeclared().isEmpty());
+  }
+
+  /** Returns what an operator should know, or null; may be called on any thread. */
+  String notice() {
+    Evaluator<?> current = evaluator;
+    DiscardedValues deletion = current == null ? null : current.deletion();
+    ManagedState<?> rows = replica.managed();
+    List<String> remaining = rows == null ? List.of() : rows.types().remaining();
+    if (deletion != null) {
+      return format(
+          "discarded values are being deleted: %d %% of the rows are done", deletion.percentDone());
+    } else if (replica.endedChains().text() != null || remaining.isEmpty()) {
+      return replica.endedChains().text();
+    }
+    return format(
+        "the rows keep the discarded values of %.500s: run raftctl delete-discarded once you want no rollback",
+        String.join(", ", remaining));
   }
 
   /**

@@ -23,6 +23,17 @@ record HostAction(
     Function<JsonObject, Future<ActionRuns.Preview>> preview,
     Function<JsonObject, Future<ReportingAction.Report>> run) {
 
+  static HostAction of(ClusterAction action) {
+    return new HostAction(
+        action.name(),
+        action.title(),
+        action.description(),
+        "node",
+        action.parameters(),
+        given -> action.effectOnAll(given).map(HostAction::allow),
+        given -> action.runOnAll(given).map(text -> new ReportingAction.Report(text, null)));
+  }
+
   static ActionRuns.Preview allow(String text) {
     return new ActionRuns.Preview(
         text, null, null, new JsonObject().put("text", text).putNull("refusal"));

@@ -8,6 +8,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftHost;
+import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.spi.GroupIdentity;
@@ -38,6 +39,15 @@ public final class HostActions {
     this.changed = changed;
     new GroupActions(host, silentAfterMs).all().forEach(one -> actions.put(one.name(), one));
     new NodeActions(host).all().forEach(one -> actions.put(one.name(), one));
+  }
+
+  /** Adds the form for all groups of each action that has one; call before any other method. */
+  public void addClusterActions(List<ConsoleAction> ofGroups) {
+    for (ConsoleAction each : ofGroups) {
+      if (each instanceof ClusterAction action) {
+        actions.put(action.name(), HostAction.of(action));
+      }
+    }
   }
 
   /** Returns the action names. */

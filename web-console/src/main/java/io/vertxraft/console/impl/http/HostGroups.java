@@ -56,6 +56,7 @@ final class HostGroups implements GroupSource {
             console.audit(),
             setup.options().getSilentAfterMs(),
             survey::expire);
+    actions.addClusterActions(setup.actions());
     this.requests = new ActionRequests(setup.authorizer(), this::denied);
   }
 

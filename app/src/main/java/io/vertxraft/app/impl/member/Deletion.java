@@ -1,0 +1,213 @@
+package io.vertxraft.app.impl.member;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.HostStatus;
+import io.vertxraft.Member;
+import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftNode;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.app.AppClient;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.OperatorCalls;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.text.Words;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * The step that deletes the values which a release discards. Each process advertises a digest of
+ * its discards. The step requires that of this model from all of them, and the leader compares it
+ * once more, so only what the caller's release discards is deleted. Thread-safe.
+ */
+public record Deletion(Vertx vertx, Model<?> model) {
+  private static final long PAUSE_MS = 100;
+
+  /** Advertises the digest of a transactional model. */
+  public void advertise(BiConsumer<String, String> attributes) {
+    if (model.isTransactional()) {
+      attributes.accept(Observation.DISCARDS, model.schema().digestOfDiscards());
+    }
+  }
+
+  /** Fails with {@link Rejected} unless all data members of a group permit the deletion. */
+  public Future<Void> check(RaftNode node, boolean force) {
+    return node.status()
+        .compose(
+            own ->
+                check(
+                    own.getMembers().stream()
+                        .filter(member -> !member.isWitness())
+                        .map(Member::getNodeId)
+                        .toList(),
+                    id -> node.memberStatus(id).map(RaftStatus::getAttributes),
+                    force));
+  }
+
+  /** The same for all nodes of a cluster, because a replica can move to any of them. */
+  public Future<Void> check(RaftHost host, boolean force) {
+    return host.status()
+        .compose(
+            own ->
+                check(
+                    own.nodes().stream().map(NodeInfo::nodeId).toList(),
+                    id -> host.nodeStatus(id).map(HostStatus::attributes),
+                    force));
+  }
+
+  private Future<Void> check(
+      List<String> ids, Function<String, Future<Map<String, String>>> attributes, boolean force) {
+    if (!model.isTransactional()) {
+      throw new IllegalStateException("only a transactional model has discarded values to delete");
+    }
+    List<Future<String>> digests =
+        ids.stream()
+            .map(
+                id ->
+                    attributes.apply(id).map(all -> all.get(Observation.DISCARDS)).otherwiseEmpty())
+            .toList();
+    return Future.all(digests)
+        .map(
+            all -> {
+              judge(ids, all.list(), force);
+              return null;
+            });
+  }
+
+  /** A digest is null if its member cannot say. */
+  private void judge(List<String> ids, List<String> digests, boolean force) {
+    List<String> different = new ArrayList<>();
+    List<String> silent = new ArrayList<>();
+    for (int i = 0; i < ids.size(); i++) {
+      if (!model.schema().digestOfDiscards().equals(digests.get(i))) {
+        (digests.get(i) == null ? silent : different).add(ids.get(i));
+      }
+    }
+    if (!different.isEmpty()) {
+      throw new Rejected(
+          Rejected.Reason.VERSION_UNSUPPORTED,
+          format(
+              "a release with other discards runs on %s, and may still have the components: deploy"
+                  + " one release on all members first",
+              Words.list(different)),
+          null);
+    } else if (!silent.isEmpty() && !force) {
+      throw new Rejected(
+          Rejected.Reason.NODE_UNAVAILABLE,
+          format(
+              "the release on %s is unknown, because it is down or has an earlier library: start or"
+                  + " upgrade it, or force the deletion if that release lacks the components",
+              Words.list(silent)),
+          null);
+    }
+  }
+
+  /** Deletes in one group, after a check, and returns the number of values that are kept. */
+  public Future<Long> run(AppClient group) {
+    Promise<Long> kept = Promise.promise();
+    poll(group, OperatorCalls.Delete.of(model), kept);
+    return kept.future();
+  }
+
+  /** The request also begins the deletion on a new leader. */
+  private void poll(AppClient group, OperatorCalls.Delete request, Promise<Long> kept) {
+    group
+        .apply(request)
+        .onComplete(
+            (JsonObject report) -> {
+              if (report.getBoolean("done")) {
+                kept.complete(report.getLong("kept"));
+              } else {
+                vertx.setTimer(PAUSE_MS, timer -> poll(group, request, kept));
+              }
+            },
+            cause -> kept.fail(explained(cause)));
+  }
+
+  private static Throwable explained(Throwable cause) {
+    boolean isOfOtherRelease =
+        cause instanceof CommandRefusedException
+            || (cause instanceof Rejected rejected
+                && rejected.reason() == Rejected.Reason.INVALID_COMMAND);
+    return isOfOtherRelease
+        ? new Rejected(
+            Rejected.Reason.VERSION_UNSUPPORTED,
+            format(
+                "the leader has not deleted the values (%s): let a member of this release lead",
+                cause.getMessage()),
+            null)
+        : cause;
+  }
+
+  /** Deletes in all groups, one after another. A group that fails does not stop the others. */
+  public Future<Long> run(RaftHost host, Function<String, AppClient> groups) {
+    return idsOf(host, null, new ArrayList<>())
+        .compose(ids -> new Sweep(ids.iterator(), groups).start());
+  }
+
+  private static Future<List<String>> idsOf(RaftHost host, String after, List<String> ids) {
+    return host.listGroups(new GroupFilter().setAfter(after).setLimit(GroupFilter.LIMIT_MAX))
+        .compose(
+            page -> {
+              page.groups().stream().map(GroupInfo::groupId).forEach(ids::add);
+              return page.next() == null
+                  ? Future.succeededFuture(ids)
+                  : idsOf(host, page.next(), ids);
+            });
+  }
+
+  private final class Sweep {
+    private final Iterator<String> ids;
+    private final Function<String, AppClient> groups;
+    private final Promise<Long> done = Promise.promise();
+    private long kept;
+    private int failures;
+    private String firstFailure;
+
+    Sweep(Iterator<String> ids, Function<String, AppClient> groups) {
+      this.ids = ids;
+      this.groups = groups;
+    }
+
+    Future<Long> start() {
+      next();
+      return done.future();
+    }
+
+    private void next() {
+      if (ids.hasNext()) {
+        String id = ids.next();
+        run(groups.apply(id))
+            .onComplete(count -> kept += count, cause -> failed(id, cause))
+            .onComplete(ended -> vertx.runOnContext(later -> next()));
+      } else if (failures == 0) {
+        done.complete(kept);
+      } else {
+        done.fail(
+            new IllegalStateException(
+                format(
+                    "the deletion has not ended in %d groups, so repeat it; the first is %s",
+                    failures, firstFailure)));
+      }
+    }
+
+    private void failed(String id, Throwable cause) {
+      if (failures++ == 0) {
+        firstFailure = format("'%s': %s", id, cause.getMessage());
+      }
+    }
+  }
+}
