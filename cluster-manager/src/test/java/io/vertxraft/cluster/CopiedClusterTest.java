@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.VertxOptions;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "copies the locked files of a running voter")
 class CopiedClusterTest {
@@ -27,6 +29,10 @@ class CopiedClusterTest {
 
   /** Starts a cluster of one node, at a new address. */
   private TestNode start(String name, long sessionTimeoutMs) {
+    return start(options(name, sessionTimeoutMs));
+  }
+
+  private CoordinationOptions options(String name, long sessionTimeoutMs) {
     CoordinationOptions options =
         new CoordinationOptions()
             .addMember(new Member("n1", "127.0.0.1", FreePorts.next()))
@@ -34,13 +40,18 @@ class CopiedClusterTest {
             .setSessionTimeoutMs(sessionTimeoutMs)
             .setDirectory(directory.resolve(name).toString());
     options.getStorage().setFreeSpaceBytesMin(0);
+    return options;
+  }
+
+  private TestNode start(CoordinationOptions options) {
     TestNode node = new TestNode(options, new VertxOptions());
     nodes.add(node);
     return node;
   }
 
-  @Test
-  void aCopyJoinsOnlyAfterTheNodesOfTheOriginalHaveExpiredInIt() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCopyJoinsOnlyAfterTheNodesOfTheOriginalHaveExpiredInIt(boolean hasRunBefore) {
     TestNode original = start("original", 4_000);
     Outcomes.await(original.consume("orders").completion());
     Outcomes.await(original.vertx.sharedData().getAsyncMap("m").compose(map -> map.put("k", "v")));
@@ -49,7 +60,15 @@ class CopiedClusterTest {
         .fileSystem()
         .copyRecursiveBlocking(directory + "/original", directory + "/copy", true);
 
-    TestNode copy = start("copy", 30_000);
+    CoordinationOptions copied = options("copy", 30_000);
+    if (hasRunBefore) {
+      // The voter then has its own address in the log.
+      CoordinationHost earlier = CoordinationHost.create(copied, false);
+      Outcomes.await(earlier.start());
+      Outcomes.await(earlier.close());
+    }
+
+    TestNode copy = start(copied);
 
     assertThat(copy.manager.getNodes()).containsExactly(copy.id());
     assertThat(copy.consumersOf("orders")).isEmpty();

@@ -237,6 +237,16 @@ class HostConsoleTest {
   }
 
   @Test
+  void aRefusedCopyOfANodeDegradesTheCluster() {
+    serveWithActions();
+    host.alarms.put(
+        "n2", List.of(new RaftAlarm().setCode(RaftAlarm.DUPLICATE_NODE).setText("two")));
+
+    assertThat(banner().getString("cause")).contains("two processes use one node id");
+    assertThat(banner().getString("nextStep")).startsWith("Stop the copy");
+  }
+
+  @Test
   void theWarningsOfAllNodesAreShownOnce() {
     serve(1, builder -> builder.securityWarnings(() -> List.of("own")));
     host.warnings.putAll(Map.of("n2", "no TLS", "n4", "no TLS"));

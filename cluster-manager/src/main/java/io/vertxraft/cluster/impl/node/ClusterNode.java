@@ -234,6 +234,7 @@ public final class ClusterNode {
     info = newInfo;
     Buffer encoded = Buffer.buffer();
     newInfo.writeToBuffer(encoded);
+    VoterAddresses.of(host.options()).appendTo(encoded);
     run(promise, client -> withinJoinTimeout(own.setInfo(Bytes.of(encoded))));
   }
 

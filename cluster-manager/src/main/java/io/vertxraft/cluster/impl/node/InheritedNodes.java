@@ -7,6 +7,7 @@ import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.logging.Logs;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -36,12 +37,22 @@ final class InheritedNodes {
             .collect(Collectors.toSet());
   }
 
-  /** Completes when the node may contact the listed ones; at once unless its voter has moved. */
+  /**
+   * Completes when the node may contact the listed ones; at once unless they seem to belong to
+   * another deployment.
+   */
   static Future<Void> awaitExpiry(CoordinationHost host, Membership membership) {
+    List<VoterAddresses> listed =
+        membership.all().stream()
+            .filter(node -> node.info() != null)
+            .map(node -> VoterAddresses.in(node.info()))
+            .toList();
+    boolean isApart = VoterAddresses.of(host.options()).isApartFrom(listed);
+    // The nodes of an earlier release have not recorded their voters' addresses.
     return host.adopt(host.voter().compose(InheritedNodes::isRelocated))
         .compose(
             isRelocated ->
-                isRelocated
+                isApart || isRelocated
                     ? new InheritedNodes(host, membership).await()
                     : Future.succeededFuture());
   }

@@ -51,12 +51,15 @@ final class ClusterBanner {
     this.unlisted =
         nodes(node -> node.up() && picture.groups().unreachable().contains(node.nodeId()));
     this.gaps = picture.registry().gaps().stream().filter(gap -> !GapText.isNote(gap)).toList();
-    this.lacksRegistry =
-        picture.statuses().stream()
-            .flatMap(status -> status.alarms().stream())
-            .anyMatch(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()));
+    this.lacksRegistry = hasAlarm(RaftAlarm.REGISTRY_UNAVAILABLE);
     this.state =
         totals.state() == State.HEALTHY && !problems().isEmpty() ? State.DEGRADED : totals.state();
+  }
+
+  private boolean hasAlarm(String code) {
+    return picture.statuses().stream()
+        .flatMap(status -> status.alarms().stream())
+        .anyMatch(alarm -> code.equals(alarm.getCode()));
   }
 
   private List<NodeInfo> nodes(Predicate<NodeInfo> test) {
@@ -65,6 +68,9 @@ final class ClusterBanner {
 
   private List<String> problems() {
     List<String> problems = new ArrayList<>();
+    if (hasAlarm(RaftAlarm.DUPLICATE_NODE)) {
+      problems.add("two processes use one node id");
+    }
     List<String> others = new ArrayList<>(ids(node -> !node.up()));
     picture
         .layout()
@@ -223,7 +229,9 @@ final class ClusterBanner {
   private String nextStep() {
     MemberVerdict culprit = totals.culprit();
     int missing = totals.missingShards();
-    if (missing > 0 && missing == totals.count(Writes.UNAVAILABLE)) {
+    if (hasAlarm(RaftAlarm.DUPLICATE_NODE)) {
+      return "Stop the copy that the alarm names, before you restart any node.";
+    } else if (missing > 0 && missing == totals.count(Writes.UNAVAILABLE)) {
       return namesMissingShards()
           ? GapText.remedy(gaps.get(0))
           : "Wait until a new store has its shards. Otherwise restore the missing ones with 'raftctl groups restore'.";
