@@ -4,17 +4,12 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.managed.CollectionTypes.ListType;
 import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
-import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
 import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
-import io.vertxraft.app.impl.managed.CollectionTypes.Written;
 import io.vertxraft.app.impl.managed.DroppedValues.Row;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,8 +24,28 @@ import java.util.TreeSet;
  *       list or set it replaces only an equal element.
  *   <li>In any other record they are unset.
  * </ol>
+ *
+ * <p>This class decides, and {@link MergeWriter} writes the result. In the examples, this release
+ * has {@code User(city)}, and the row of {@code ada} also holds a {@code nick}.
  */
 final class RowMerge {
+  /**
+   * A component of a record that is being stored.
+   *
+   * @param stored its value in the record's source, or {@link Json#NONE}
+   * @param isKept whether that value is stored instead of the record's own
+   */
+  record Component(String name, Json stored, boolean isKept) {}
+
+  /**
+   * An element of a set, or a pair of a map, that is being stored.
+   *
+   * @param replaced the stored entry that it replaces, or {@link Json#NONE}
+   * @param hidden the stored entries that the handler cannot distinguish from it, and which stay
+   * @param isKeyKept whether a pair keeps the stored key instead of its own
+   */
+  record Entry(Json replaced, List<Json> hidden, boolean isKeyKept) {}
+
   private final CallerClasses caller;
   private final Origins origins = new Origins();
   private final ReplacedEntries replacedEntries;
@@ -64,7 +79,7 @@ final class RowMerge {
     dropped.noteRow(place, current);
     isRowRead = readRows.contains(place);
     JsonText out = new JsonText();
-    write(rows.container().valueType(), value, Json.of(current), out);
+    new MergeWriter(this).write(rows.container().valueType(), value, Json.of(current), out);
     return out.toBytes();
   }
 
@@ -80,59 +95,60 @@ final class RowMerge {
     return dropped.components();
   }
 
-  private void write(ValueType declared, Object value, Json replaced, JsonText out) {
-    if (declared.isAbsent(value) || !declared.hasRecords()) {
-      declared.writeOrNull(value, out);
-      return;
-    }
-    ValueType type = declared.writtenAs();
-    Object content = declared instanceof OptionalType ? ((Optional<?>) value).get() : value;
-    if (type instanceof SealedType sealed) {
-      String name = sealed.nameOf(content);
-      Json sameSubtype = replaced.properties().getOrDefault(name, Json.NONE);
-      write(sealed.typeOf(name), content, sameSubtype, out.open("{").quote(name).append(":"));
-      out.close("}");
-      return;
-    }
-    Json source = origins.jsonOf(content, replaced);
-    if (type instanceof RecordType record) {
-      writeRecord(record, content, source.properties(), out);
-    } else if (type instanceof ListType list) {
-      writeList(list, new ArrayList<>((Collection<?>) content), source, out);
-    } else if (type instanceof SetType set) {
-      writeSorted(set.element(), elements(set, (Set<?>) content, source, out), source, out);
-    } else if (type instanceof MapType map) {
-      writeSorted(map.key(), pairs(map, (Map<?, ?>) content, source, out), source, out);
-    }
+  /**
+   * Returns the JSON from which a value gets its unknown values: its own if the handler has read
+   * it, and otherwise the one that it replaces.
+   *
+   * <pre>{@code
+   * users.put("bob", users.get("ada")); // rule 1: bob has the nick
+   * users.put("ada", new User("Rome")); // rule 2: ada keeps the nick
+   * users.put("eve", new User("Rome")); // rule 3: eve has none
+   * }</pre>
+   */
+  Json sourceOf(Object value, Json replaced) {
+    return origins.jsonOf(value, replaced);
   }
 
-  private void writeRecord(RecordType type, Object record, Map<String, Json> source, JsonText out) {
+  /**
+   * Returns what a value of a sealed type replaces. An {@code Open} replaces a stored {@code Open},
+   * but a {@code Closed} gets nothing from it.
+   */
+  Json replacedBySubtype(String subtype, Json replaced) {
+    return replaced.properties().getOrDefault(subtype, Json.NONE);
+  }
+
+  /**
+   * Returns the known and unknown components of a record, sorted by name. For {@code ada}, these
+   * are the record's {@code city} and the kept {@code nick}.
+   */
+  List<Component> componentsOf(RecordType type, Object record, Json source) {
     boolean isBuilt = !origins.isRead(record);
     if (isBuilt) {
       dropped.noteBuilt(type);
     }
+    Map<String, Json> stored = source.properties();
     Set<String> names = new TreeSet<>(type.names());
-    source.keySet().stream().filter(type::isUnknown).forEach(names::add);
-    out.open("{");
+    stored.keySet().stream().filter(type::isUnknown).forEach(names::add);
+    List<Component> components = new ArrayList<>(names.size());
     for (String name : names) {
-      ValueType known = type.typeOf(name);
-      Json stored = source.get(name);
-      if (known == null) {
-        if (isBuilt && !type.discarded().contains(name) && caller.mayUnset(type, name)) {
-          conflict = mayUnset(type, name);
-        }
-        out.next().quote(name).append(":").append(stored.text());
-        continue;
+      boolean isUnknownHere = type.typeOf(name) == null;
+      boolean isUnknownToCaller =
+          isBuilt && stored.containsKey(name) && caller.leavesUnset(type, record, name, isRowRead);
+      if (isUnknownHere && isBuilt) {
+        noteConflict(type, name);
       }
-      Object value = type.get(record, name);
-      if (isBuilt && stored != null && caller.leavesUnset(type, record, name, isRowRead)) {
-        out.next().quote(name).append(":").append(stored.text());
-      } else if (!known.isAbsent(value)) {
-        write(
-            known, value, stored == null ? Json.NONE : stored, out.next().quote(name).append(":"));
-      }
+      components.add(
+          new Component(
+              name, stored.getOrDefault(name, Json.NONE), isUnknownHere || isUnknownToCaller));
     }
-    out.close("}");
+    return components;
+  }
+
+  /** Rule 2 must not keep the {@code nick} for a caller that has sent {@code "nick":null}. */
+  private void noteConflict(RecordType type, String component) {
+    if (!type.discarded().contains(component) && caller.mayUnset(type, component)) {
+      conflict = mayUnset(type, component);
+    }
   }
 
   private static String mayUnset(RecordType type, String component) {
@@ -142,75 +158,47 @@ final class RowMerge {
         component, type.type().getSimpleName());
   }
 
-  private void writeList(ListType type, List<?> elements, Json source, JsonText out) {
-    List<List<Json>> replaced = replacedEntries.match(type, elements, source);
-    out.open("[");
-    for (int i = 0; i < elements.size(); i++) {
-      write(type.element(), elements.get(i), first(replaced.get(i)), out.next());
-    }
-    out.close("]");
+  /**
+   * Returns what each element of a list replaces. If the stored list has a user in Oslo, {@code new
+   * User("Oslo")} gets that user's nick at any position, and {@code new User("Rome")} gets none.
+   */
+  List<Json> replacedInList(ListType type, List<?> elements, Json source) {
+    return replacedEntries.match(type, elements, source).stream().map(RowMerge::first).toList();
   }
 
-  /** Of the stored elements that differ only in unknown components, a handler sees the first. */
-  private List<Written> elements(SetType type, Set<?> set, Json source, JsonText out) {
-    List<?> elements = new ArrayList<>(set);
+  /**
+   * Returns the entry of each element of a set. Of two stored users in Oslo with different nicks,
+   * the handler sees the first, and both stay while it keeps that one.
+   */
+  List<Entry> entriesOfSet(SetType type, List<?> elements, Json source) {
     List<List<Json>> replaced = replacedEntries.match(type, elements, source);
-    List<Written> written = new ArrayList<>();
+    List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < elements.size(); i++) {
-      Object element = elements.get(i);
-      JsonText own = out.nested();
-      write(type.element(), element, first(replaced.get(i)), own);
-      List<Json> equal = equalEntries(type, element, replaced.get(i));
-      Set<String> all = new LinkedHashSet<>(List.of(own.toString()));
-      equal.stream().skip(1).forEach(hidden -> all.add(hidden.text()));
-      written.add(new Written(element, String.join(",", all)));
+      List<Json> equal = equalEntries(type, elements.get(i), replaced.get(i));
+      entries.add(new Entry(first(replaced.get(i)), equal.stream().skip(1).toList(), false));
     }
-    return written;
+    return entries;
   }
 
-  /** Of the stored keys that differ only in unknown components, a handler sees the last value. */
-  private List<Written> pairs(MapType type, Map<?, ?> map, Json source, JsonText out) {
-    List<Map.Entry<?, ?>> pairs = new ArrayList<>(map.entrySet());
-    List<Object> keys = new ArrayList<>();
-    pairs.forEach(pair -> keys.add(pair.getKey()));
+  /**
+   * Returns the entry of each key of a map. If two stored keys are users in Oslo with different
+   * nicks, the handler sees the value of the last, and both pairs stay while it keeps the key.
+   */
+  List<Entry> entriesOfMap(MapType type, List<?> keys, Json source) {
     List<List<Json>> replaced = replacedEntries.match(type, keys, source);
-    List<Written> written = new ArrayList<>();
-    for (int i = 0; i < pairs.size(); i++) {
-      Object key = keys.get(i);
-      List<Json> equal = equalEntries(type, key, replaced.get(i));
+    List<Entry> entries = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      List<Json> equal = equalEntries(type, keys.get(i), replaced.get(i));
       Json seen = last(equal.isEmpty() ? replaced.get(i) : equal);
-      JsonText own = out.nested();
-      for (Json hidden : equal.subList(0, Math.max(0, equal.size() - 1))) {
-        own.append(hidden.text()).append(",");
-      }
-      own.open("[");
-      if (equal.size() > 1 && origins.isRead(key)) {
-        own.append(seen.element(0).text());
-      } else {
-        write(type.key(), key, seen.element(0), own);
-      }
-      write(type.content(), pairs.get(i).getValue(), seen.element(1), own.append(","));
-      own.close("]");
-      written.add(new Written(key, own.toString()));
+      List<Json> hidden = equal.subList(0, Math.max(0, equal.size() - 1));
+      entries.add(new Entry(seen, hidden, !hidden.isEmpty() && origins.isRead(keys.get(i))));
     }
-    return written;
+    return entries;
   }
 
   /** Returns the stored entries for which an element or key stands, by the first two rules. */
   private List<Json> equalEntries(ValueType collection, Object key, List<Json> replaced) {
     return origins.isRead(key) ? origins.entriesOf(key, collection) : replaced;
-  }
-
-  /** An unchanged set or map keeps its order, which may depend on unknown components. */
-  private static void writeSorted(ValueType key, List<Written> entries, Json source, JsonText out) {
-    JsonText sorted = new JsonText();
-    CollectionTypes.writeSorted(entries, key, sorted);
-    Json result = new Json(sorted.toString());
-    boolean isUnchanged =
-        result.text().length() == source.text().length()
-            && !entries.isEmpty()
-            && new HashSet<>(result.elements()).equals(new HashSet<>(source.elements()));
-    out.append(isUnchanged ? source.text() : result.text());
   }
 
   private static Json first(List<Json> entries) {
