@@ -10,6 +10,9 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -19,6 +22,7 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import java.io.IOException;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -276,6 +280,55 @@ class CallersTest {
     leader.apply("save", "{\"user\":{\"town\":\"Bergen\",\"first\":null}}");
 
     assertThat(leader.state().users().get("ada")).isEqualTo(new User("Bergen", new Name(null)));
+  }
+
+  @Test
+  void aComputedPropertyIsNoFurtherComponent() {
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record User(String city) {
+      @JsonProperty
+      String address() {
+        return "in " + city;
+      }
+    }
+    record State(StateMap<String, User> users) {}
+    record Save(User user) implements Write<Void> {}
+    RaftModel<State> model =
+        RaftModel.transactional(State.class)
+            .writeVoid("save", Save.class, (s, w, ctx) -> s.users().put("ada", w.user()));
+    Leader<State> leader = withAda(New.model(STANDARD)).then(model);
+
+    leader.apply(model, new Save(new User("Bergen")));
+    leader.apply("save", "{\"user\":{\"address\":\"at Rome\",\"city\":\"Rome\"}}");
+    assertThatThrownBy(() -> leader.apply("save", "{\"user\":{\"address\":\"\",\"nick\":null}}"))
+        .hasMessageContaining("may mean to unset");
+
+    assertThat(leader.then(New.model(STANDARD)).state().users().get("ada"))
+        .isEqualTo(new New.User("Rome", true, "ada"));
+  }
+
+  static final class ThroughCodec extends JsonDeserializer<New.User> {
+    @Override
+    public New.User deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      return in.getCodec().treeToValue(in.readValueAsTree(), New.User.class);
+    }
+  }
+
+  @Test
+  void aRecordThatADeserializerPassesToTheCodecKeepsThemToo() {
+    record Customer(@JsonDeserialize(using = ThroughCodec.class) New.User user) {}
+    record State(StateMap<String, Customer> customers) {}
+    record Save(Customer customer) implements Write<Void> {}
+    RaftModel<State> model =
+        RaftModel.transactional(State.class)
+            .writeVoid("save", Save.class, (s, w, ctx) -> s.customers().put("ada", w.customer()));
+    Leader<State> leader = new Leader<>(model);
+    leader.apply(model, new Save(new Customer(ADA)));
+
+    leader.apply("save", "{\"customer\":{\"user\":{\"city\":\"Bergen\"}}}\n");
+
+    assertThat(leader.state().customers().get("ada").user())
+        .isEqualTo(new New.User("Bergen", true, "ada"));
   }
 
   @Test

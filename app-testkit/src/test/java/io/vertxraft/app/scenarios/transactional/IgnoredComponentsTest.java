@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonSerializer;
@@ -138,7 +139,9 @@ class IgnoredComponentsTest {
         new ObjectMapper().registerModule(new SimpleModule().addSerializer(User.class, onlyName));
     TestModel<Users> test = TestModel.of(saving(RaftModel.transactional(mapper, Users.class)));
 
-    assertThatThrownBy(() -> test.apply(new Save(ADA))).hasMessageContaining("user.passwordHash");
+    assertThatThrownBy(() -> test.apply(new Save(ADA)))
+        .hasMessageContainingAll("user.passwordHash", "serializer that omits")
+        .hasMessageNotContaining("@JsonIgnore");
     assertThat(test.apply(new Save(new User("bob", null))).name()).isEqualTo("bob");
   }
 
@@ -155,29 +158,35 @@ class IgnoredComponentsTest {
   }
 
   @Test
-  void aCallerOfRelease007DoesNotEraseTheValue() {
+  void aCallerOfRelease007StoresWhatItStoresUnderALeaderOfThatRelease() {
     Leader<Users> leader = new Leader<>(MODEL);
     leader.apply(MODEL, new Save(ADA));
 
     leader.apply("save", "{\"user\":{\"name\":\"ada\"}}");
 
-    assertThat(leader.state().users().get("ada")).isEqualTo(ADA);
+    assertThat(leader.state().users().get("ada")).isEqualTo(new User("ada", null));
   }
 
   @Test
-  void itsHandlerCanStillUnsetTheValue() {
-    record Revoke(User user) implements Write<Void> {}
-    RaftModel<Users> model =
-        MODEL.writeVoid(
-            "revoke",
-            Revoke.class,
-            (s, w, ctx) -> s.users().put(w.user().name(), new User(w.user().name(), null)));
-    Leader<Users> leader = new Leader<>(model);
-    leader.apply(model, new Save(ADA));
+  void noFailureAdvisesToIgnoreAStoredComponent() {
+    @JsonIncludeProperties("name")
+    record Account(String name, @JsonIgnore String hash) {}
+    record State(StateMap<String, Account> accounts) {}
+    record Put(Account account) implements Write<Void> {}
+    record Get() implements Query<Account> {}
+    Account ada = new Account("ada", "hash");
+    TestModel<State> test =
+        TestModel.of(
+            RaftModel.transactional(State.class)
+                .writeVoid("put", Put.class, (s, w, ctx) -> s.accounts().put("ada", w.account()))
+                .query("get", Get.class, (s, q) -> ada));
 
-    leader.apply("revoke", "{\"user\":{\"name\":\"ada\"}}");
-
-    assertThat(leader.state().users().get("ada").passwordHash()).isNull();
+    assertThatThrownBy(() -> test.apply(new Put(ada)))
+        .hasMessageContainingAll("account.hash", "changing the annotation")
+        .hasMessageNotContaining("@JsonIgnore");
+    assertThatThrownBy(() -> test.read(new Get()))
+        .hasMessageContainingAll(".hash", "changing the annotation")
+        .hasMessageNotContaining("@JsonIgnore");
   }
 
   @Test

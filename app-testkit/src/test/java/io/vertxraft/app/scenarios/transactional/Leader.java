@@ -37,15 +37,17 @@ final class Leader<S> {
     apply(new Frame(0, tag, Buffer.buffer(json)));
   }
 
-  private void apply(Frame write) {
+  /** Returns the encoded reply. */
+  Buffer apply(Frame write) {
     model.versionFor(write);
     RecordedCall call =
         new RecordedCall(++index, 0, 1, 0, machine.formatVersion(), write, null, List.of());
-    CommandRefusedException refusal =
-        CommandRefusedException.in(call.applyTo(model, machine).reply());
+    Buffer reply = call.applyTo(model, machine).reply();
+    CommandRefusedException refusal = CommandRefusedException.in(reply);
     if (refusal != null) {
       throw refusal;
     }
+    return reply;
   }
 
   S state() {

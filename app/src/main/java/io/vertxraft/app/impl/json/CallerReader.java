@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.managed.StoredClass;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
@@ -27,14 +28,11 @@ import java.util.Map;
 /** Reads a write to report where its JSON differs from this release's classes. Thread-safe. */
 @SuppressWarnings("serial")
 final class CallerReader {
-  /** Receives the differences. */
-  interface Listener {
-    /** Reports a record that may be of a stored class, with its absent fields by property name. */
-    void absent(Object record, Map<String, String> components);
-
-    /** Reports a property that a class lacks. */
-    void further(Class<?> owner, String property);
-  }
+  /**
+   * The result of this thread's read. An attribute of the reader would not reach a nested read,
+   * which an application's deserializer can start through the parser's codec.
+   */
+  private static final ThreadLocal<Differences> FOUND = new ThreadLocal<>();
 
   private final ObjectMapper mapper;
 
@@ -44,7 +42,7 @@ final class CallerReader {
         writes
             .copy()
             .clearProblemHandlers()
-            .addHandler(new FurtherProperties())
+            .addHandler(new FurtherProperties(classes))
             .registerModules(
                 new SimpleModule("vertx-raft-further")
                     .setDeserializerModifier(new RenamedProperties.ReportingUnknown()),
@@ -52,15 +50,24 @@ final class CallerReader {
                     .setDeserializerModifier(new StoredRecords(classes)));
   }
 
-  void read(JavaType type, byte[] json, Listener listener) throws IOException {
-    SurrogateReader.readValue(mapper.readerFor(type).withAttribute(Listener.class, listener), json);
-  }
-
-  private static Listener listenerOf(DeserializationContext context) {
-    return (Listener) context.getAttribute(Listener.class);
+  Differences read(JavaType type, Buffer json) throws IOException {
+    Differences found = new Differences();
+    FOUND.set(found);
+    try {
+      SurrogateReader.readValue(mapper.readerFor(type), json.getBytes());
+    } finally {
+      FOUND.remove();
+    }
+    return found;
   }
 
   private static final class FurtherProperties extends DeserializationProblemHandler {
+    private final Map<Class<?>, StoredClass> classes;
+
+    FurtherProperties(Map<Class<?>, StoredClass> classes) {
+      this.classes = classes;
+    }
+
     @Override
     public boolean handleUnknownProperty(
         DeserializationContext context,
@@ -69,7 +76,11 @@ final class CallerReader {
         Object owner,
         String name)
         throws IOException {
-      listenerOf(context).further(UnsetProperties.classOf(owner), name);
+      Class<?> type = UnsetProperties.classOf(owner);
+      StoredClass stored = classes.get(type);
+      if (stored == null || !stored.discards(name)) {
+        FOUND.get().addFurther(type, name);
+      }
       UnsetProperties.skipValue(in);
       return true;
     }
@@ -96,21 +107,28 @@ final class CallerReader {
         components.put(
             each.getName(), each.hasField() ? each.getField().getName() : each.getInternalName());
       }
-      return new AbsentComponents(standard, components);
+      return new AbsentComponents(standard, components, classes);
     }
   }
 
   private static final class AbsentComponents extends DelegatingDeserializer {
+    /** The names of the fields, by the names of their properties. */
     private final Map<String, String> components;
 
-    AbsentComponents(JsonDeserializer<?> standard, Map<String, String> components) {
+    private final Map<Class<?>, StoredClass> classes;
+
+    AbsentComponents(
+        JsonDeserializer<?> standard,
+        Map<String, String> components,
+        Map<Class<?>, StoredClass> classes) {
       super(standard);
       this.components = components;
+      this.classes = classes;
     }
 
     @Override
     protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> standard) {
-      return new AbsentComponents(standard, components);
+      return new AbsentComponents(standard, components, classes);
     }
 
     /** The properties of an unwrapped record have no object of their own. */
@@ -141,8 +159,10 @@ final class CallerReader {
       }
       copy.writeEndObject();
       Object record = super.deserialize(copy.asParserOnFirstToken(), context);
-      if (record != null && !absent.isEmpty()) {
-        listenerOf(context).absent(record, absent);
+      StoredClass stored = record == null ? null : classes.get(record.getClass());
+      if (stored != null) {
+        absent.values().retainAll(stored.components().names());
+        absent.values().forEach(component -> FOUND.get().addAbsent(record.getClass(), component));
       }
       return record;
     }

@@ -1,24 +1,29 @@
 package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.app.impl.compat.CallMarks;
+import io.vertxraft.app.impl.json.Differences.Name;
 import io.vertxraft.app.impl.managed.CallerClasses;
 import io.vertxraft.app.impl.managed.Components;
-import io.vertxraft.app.impl.managed.StoredClass;
+import io.vertxraft.impl.json.JsonMapping;
 import io.vertxraft.impl.json.Redaction;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** The JSON of one type of a transactional model; see {@link StoredFormats}. Thread-safe. */
 public final class StoredJson {
+  /** Ends a failed round-trip check. Other models replicate that text, so it never changes. */
+  private static final String ADVICE_TO_EXCLUDE = "or exclude it with transient or @JsonIgnore";
+
+  private static final String ADVICE_FOR_STORED =
+      "by changing the annotation, creator or serializer that omits or alters it; a call must"
+          + " carry every component of a stored class";
+
   private final StoredFormats formats;
   private final JavaType type;
   private final String what;
@@ -29,8 +34,8 @@ public final class StoredJson {
   /** Names the components that the ordinary format ignores; empty if there are none. */
   private final String ignored;
 
-  /** Null until it is needed. */
-  private volatile Codec<Object> ordinaryCodec;
+  /** The codecs of writes in the two formats, each from its first use. */
+  private final Map<JsonFormat, Codec<Object>> codecs = new ConcurrentHashMap<>(2);
 
   StoredJson(
       StoredFormats formats,
@@ -67,15 +72,33 @@ public final class StoredJson {
   }
 
   /** Returns the codec of a write or query, given that of the {@link #format}. */
-  public Codec<Object> marking(Codec<Object> codec) {
+  public Codec<Object> inputCodec(Codec<Object> codec) {
     return holdsStored
-        ? Codec.of(value -> codec.encode(value).appendByte(CallMarks.ALL_WRITTEN), codec::decode)
+        ? Codec.of(value -> encode(codec, value).appendByte(CallMarks.ALL_WRITTEN), codec::decode)
         : codec;
+  }
+
+  /** Returns the codec of a reply or event, given that of the {@link #format}. */
+  public Codec<Object> outputCodec(Codec<Object> codec) {
+    return holdsStored ? Codec.of(value -> encode(codec, value), codec::decode) : codec;
+  }
+
+  /** Corrects the advice of a failure, because no annotation excludes a stored component. */
+  private static Buffer encode(Codec<Object> codec, Object value) throws Exception {
+    try {
+      return codec.encode(value);
+    } catch (IllegalArgumentException e) {
+      throw JsonMapping.isReplicated(e)
+          ? new IllegalArgumentException(
+              e.getMessage().replace(ADVICE_TO_EXCLUDE, ADVICE_FOR_STORED))
+          : e;
+    }
   }
 
   /**
    * Names the ignored components of a write or query if the ordinary format would decode it as
-   * another value; otherwise returns null.
+   * another value; otherwise returns null. For {@code User(name, @JsonIgnore hash)}, that is {@code
+   * User.hash} if the hash is set.
    *
    * @param codec has encoded it
    */
@@ -83,82 +106,71 @@ public final class StoredJson {
     if (ignored.isEmpty()) {
       return null;
     }
-    if (ordinaryCodec == null) {
-      ordinaryCodec = ordinary.inputCodec(type, what);
-    }
+    Codec<Object> earlier = codecOf(ordinary);
     try {
-      return codec.encode(ordinaryCodec.decode(json)).equals(json) ? null : ignored;
+      return codec.encode(earlier.decode(json)).equals(json) ? null : ignored;
     } catch (Exception refused) {
       return ignored;
     }
   }
 
-  /** Returns how the classes that have encoded a write differ from those that have decoded it. */
+  /**
+   * Returns how the classes that have encoded a write differ from those that have decoded it.
+   *
+   * <p>A difference counts only if this release's own JSON of the write lacks it, so a caller of
+   * this release has none. If {@code User(name, nick)} writes {@code {"name":"ada","nick":null,
+   * "initial":"a"}}, a caller that omits {@code nick} lacks that component, and the computed {@code
+   * initial} is no further one.
+   */
   public CallerClasses callerOf(Buffer json, Object write) {
-    Differences found = new Differences(json.getByte(json.length() - 1) == CallMarks.ALL_WRITTEN);
+    Buffer own = ownJson(write, json.getByte(json.length() - 1) == CallMarks.ALL_WRITTEN);
+    if (json.equals(own)) {
+      return new CallerClasses();
+    }
+    Differences found = differencesIn(json);
+    return toCaller(own == null ? found : found.minus(differencesIn(own)), write);
+  }
+
+  /**
+   * Returns the JSON that a caller of this release sends for a write, or null if it cannot send it.
+   *
+   * @param isAllWritten false for a caller whose library has only the ordinary format
+   */
+  private Buffer ownJson(Object write, boolean isAllWritten) {
     try {
-      formats.readerOf(format).read(type, json.getBytes(), found);
+      return (isAllWritten ? inputCodec(codecOf(format)) : codecOf(ordinary)).encode(write);
+    } catch (Exception refused) {
+      return null;
+    }
+  }
+
+  private Codec<Object> codecOf(JsonFormat chosen) {
+    return codecs.computeIfAbsent(chosen, key -> key.inputCodec(type, what));
+  }
+
+  private Differences differencesIn(Buffer json) {
+    try {
+      return formats.readerOf(format).read(type, json);
     } catch (IOException e) {
       throw new IllegalArgumentException(Redaction.of(e, type.getRawClass()));
     }
-    if (!found.missing.isEmpty()) {
-      // A constructor's default may differ between two decodings.
-      format.forEachObject(write, found::addMissing);
-    }
-    return found.caller;
   }
 
-  private final class Differences implements CallerReader.Listener {
-    final CallerClasses caller = new CallerClasses();
-    final Map<Class<?>, Set<String>> missing = new HashMap<>();
-    private final Map<Class<?>, Set<String>> ignoredByCaller = new HashMap<>();
-    private final JsonFormat ofCaller;
-
-    Differences(boolean areAllWritten) {
-      this.ofCaller = areAllWritten ? format : ordinary;
-    }
-
-    /** A property that the caller's mapper would omit for its value is no sign of another class. */
-    @Override
-    public void absent(Object record, Map<String, String> components) {
-      StoredClass stored = formats.stored(record.getClass());
-      if (stored == null) {
-        return;
-      }
-      components.values().retainAll(stored.components().names());
-      components.values().removeAll(missing.getOrDefault(record.getClass(), Set.of()));
-      if (components.isEmpty()) {
-        return;
-      }
-      JsonNode expected = ofCaller.mapper(true).valueToTree(record);
-      components.forEach(
-          (property, component) -> {
-            if (expected.has(property) || neverWritten(record).contains(component)) {
-              missing.computeIfAbsent(record.getClass(), key -> new HashSet<>()).add(component);
+  private CallerClasses toCaller(Differences found, Object write) {
+    CallerClasses caller = new CallerClasses();
+    found.further().keySet().forEach(name -> caller.addFurther(name.owner(), name.text()));
+    for (Name name : found.absent().keySet()) {
+      Components components = formats.stored(name.owner()).components();
+      int index = components.names().indexOf(name.text());
+      // The handler's own records are needed: a default may differ between two decodings.
+      format.forEachObject(
+          write,
+          record -> {
+            if (record.getClass() == name.owner()) {
+              caller.addMissing(record, name.text(), components.get(record, index));
             }
           });
     }
-
-    @Override
-    public void further(Class<?> owner, String property) {
-      StoredClass stored = formats.stored(owner);
-      if (stored == null || !stored.discards(property)) {
-        caller.addFurther(owner, property);
-      }
-    }
-
-    private Set<String> neverWritten(Object record) {
-      return ignoredByCaller.computeIfAbsent(
-          record.getClass(), type -> formats.ignored(ofCaller, type));
-    }
-
-    void addMissing(Object record) {
-      for (String name : missing.getOrDefault(record.getClass(), Set.of())) {
-        Components components = formats.stored(record.getClass()).components();
-        Object value = components.get(record, components.names().indexOf(name));
-        boolean isInClass = !neverWritten(record).contains(name);
-        caller.addMissing(record, name, value, isInClass);
-      }
-    }
+    return caller;
   }
 }

@@ -12,6 +12,7 @@ import io.vertxraft.app.impl.json.graph.SortedInputs;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * How the values of one type are encoded.
@@ -57,16 +58,15 @@ public record Encoding(
   /** Returns the JSON of a transactional model. */
   static Encoding json(StoredJson stored, JavaType type, boolean isInput, String what) {
     Encoding json = json(stored.format(), type, isInput, what, Set.of());
-    return isInput
-        ? new Encoding(
-            stored.marking(json.codec),
-            stored.marking(json.unmarked),
-            json.legacy,
-            json.description,
-            json.losses,
-            stored,
-            json.isLarge)
-        : json;
+    UnaryOperator<Codec<Object>> codec = isInput ? stored::inputCodec : stored::outputCodec;
+    return new Encoding(
+        codec.apply(json.codec),
+        codec.apply(json.unmarked),
+        json.legacy,
+        json.description,
+        json.losses,
+        isInput ? stored : null,
+        json.isLarge);
   }
 
   Codec<Object> at(int formatVersion) {
