@@ -9,17 +9,29 @@ final class AddedComponent {
   private AddedComponent() {}
 
   /**
-   * Returns the notice for a path that the state gains; null if it is a subtype or a constant.
+   * Returns the notice for a path that the state gains.
    *
    * @param kinds the kinds of the state by path
    */
   static String notice(String path, Map<String, String> kinds) {
+    String owner = ownerOf(path);
+    return owner == null
+        ? noticeOfNewValues(path)
+        : "notice: the previous release " + effect(path, owner, kinds);
+  }
+
+  /** Returns the notice for a constant, a subtype or a number that only the next release has. */
+  static String noticeOfNewValues(String values) {
+    return format(
+        "notice: the previous release fails the calls that read %s, so store that only once all"
+            + " members have this release",
+        values);
+  }
+
+  /** Returns the path of a component's record, which is empty for a container; otherwise null. */
+  static String ownerOf(String path) {
     int dot = path.lastIndexOf('.');
-    String owner = path.substring(0, Math.max(0, dot));
-    if (!path.substring(dot + 1).matches("[^\\[(=]+")) {
-      return null;
-    }
-    return "notice: the previous release " + effect(path, owner, kinds);
+    return dot >= 0 && path.substring(dot + 1).matches("[^\\[(=]+") ? path.substring(0, dot) : null;
   }
 
   private static String effect(String path, String owner, Map<String, String> kinds) {

@@ -30,7 +30,7 @@ import java.util.function.Function;
  * Commit it as a file, and check the next release against it in a unit test:
  *
  * <pre>{@code
- * // once per release, after calls that use every write
+ * // once per release, after calls that use every write and query
  * seats.release().save(Path.of("src/test/resources/seats-1.json"));
  *
  * // in every build
@@ -70,22 +70,28 @@ public final class ModelRelease {
 
   final MemorySnapshot snapshot;
 
+  /** Null unless the model is transactional, or if an earlier testkit wrote the file. */
+  final ReleaseFacts facts;
+
   private ModelRelease(
       int version,
       Map<String, Map<String, String>> types,
       Map<String, Map<String, String>> jsonPaths,
       List<RecordedCall> log,
       Map<String, String> checksums,
-      MemorySnapshot snapshot) {
+      MemorySnapshot snapshot,
+      ReleaseFacts facts) {
     this.version = version;
     this.types = types;
     this.jsonPaths = jsonPaths;
     this.log = log;
     this.checksums = checksums;
     this.snapshot = snapshot;
+    this.facts = facts;
   }
 
-  static ModelRelease of(Model<?> model, List<RecordedCall> log, MemorySnapshot snapshot) {
+  static ModelRelease of(
+      Model<?> model, List<RecordedCall> log, MemorySnapshot snapshot, ReleaseFacts facts) {
     Map<String, Map<String, String>> jsonPaths = describe(model, Description::jsonPaths);
     jsonPaths.values().removeIf(Map::isEmpty);
     return new ModelRelease(
@@ -94,7 +100,8 @@ public final class ModelRelease {
         jsonPaths,
         log,
         model.isTransactional() ? Map.of() : checksumsOf(model, log),
-        snapshot);
+        snapshot,
+        facts);
   }
 
   private static Map<String, String> checksumsOf(Model<?> model, List<RecordedCall> log) {
@@ -178,6 +185,9 @@ public final class ModelRelease {
             .put("checksums", JsonLists.object(checksums))
             .put("log", JsonLists.array(log, RecordedCall::toJson))
             .put("snapshot", files);
+    if (facts != null) {
+      json.put("facts", facts.toJson());
+    }
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
       Files.writeString(file, json.encodePrettily() + "\n");
@@ -218,6 +228,7 @@ public final class ModelRelease {
     MemorySnapshot snapshot = new MemorySnapshot(log.size(), json.getInteger("version"));
     JsonLists.texts(json.getJsonObject("snapshot"))
         .forEach((name, text) -> snapshot.writer().write(name, RecordedCall.bytes(text)));
+    JsonObject facts = json.getJsonObject("facts");
     JsonObject jsonPaths = json.getJsonObject("jsonPaths");
     return new ModelRelease(
         json.getInteger("version"),
@@ -225,7 +236,8 @@ public final class ModelRelease {
         jsonPaths == null ? null : pathsFrom(jsonPaths),
         log,
         JsonLists.texts(json.getJsonObject("checksums", new JsonObject())),
-        snapshot);
+        snapshot,
+        facts == null ? null : ReleaseFacts.fromJson(facts));
   }
 
   private static JsonObject toJson(Map<String, Map<String, String>> byType) {
@@ -247,8 +259,10 @@ public final class ModelRelease {
    * covers values that no recorded call produces. A {@linkplain RaftModel#after conversion} runs on
    * the recorded state.
    *
-   * <p>The handlers of a transactional model may change freely, so only its types are compared, and
-   * the snapshot is loaded.
+   * <p>The handlers of a transactional model may change freely, so their results are not compared.
+   * The next release must read the recorded rows, keep them in its indexes, and still have and
+   * write the containers and components, and handle the timers, that this release depends on. A
+   * change that the record cannot show to be safe is a problem too.
    */
   public UpgradeReport check(RaftModel<?> next) {
     return new UpgradeCheck(this, Model.of(next)).run();

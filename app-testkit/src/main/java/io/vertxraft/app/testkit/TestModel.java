@@ -7,6 +7,7 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.managed.RecordedIndex;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
@@ -54,6 +55,9 @@ public final class TestModel<S> {
   /** Everything that was applied; null if the model has begun with another one's snapshot. */
   private List<RecordedCall> log = new ArrayList<>();
 
+  /** The queries of a transactional model, which show what its release depends on. */
+  private final List<Replay.Read> reads = new ArrayList<>();
+
   private TestModel(Model<S> model) {
     this.model = model;
     this.check = new RestartCheck<>(model);
@@ -100,7 +104,8 @@ public final class TestModel<S> {
     Registered<S> registered = model.registered(Kind.QUERY, query);
     RestartCheck.requireComplete(registered, query);
     convertIfDue();
-    Buffer frame = Frame.of(registered, query).toBuffer();
+    Frame request = Frame.of(registered, query);
+    Buffer frame = request.toBuffer();
     boolean canChange = !stateMachine.running().hasRows();
     long before = canChange ? stateMachine.fullHash() : 0;
     Buffer reply = stateMachine.query(frame).result();
@@ -111,6 +116,9 @@ public final class TestModel<S> {
               registered));
     }
     check.query(stateMachine, registered, frame, reply);
+    if (log != null && model.isTransactional() && stateMachine.running() == model) {
+      reads.add(new Replay.Read(log.size(), request));
+    }
     return Replies.<R>decodeRevised(registered, reply).value();
   }
 
@@ -208,7 +216,8 @@ public final class TestModel<S> {
 
   /**
    * Returns the model's types, the calls so far and a snapshot, against which the next release can
-   * be checked.
+   * be checked. A transactional model first repeats the calls on copies of the state, to establish
+   * which containers and components they depend on.
    *
    * @throws IllegalStateException if this instance comes from {@link #upgradeTo}
    * @throws AssertionError if the snapshot cannot be saved
@@ -219,7 +228,14 @@ public final class TestModel<S> {
           "a release needs the log from its start: record it with TestModel.of(model)");
     }
     convertIfDue();
-    return ModelRelease.of(model, List.copyOf(log), save());
+    return ModelRelease.of(
+        model, List.copyOf(log), save(), model.isTransactional() ? facts() : null);
+  }
+
+  private ReleaseFacts facts() {
+    boolean hasOwnRows = stateMachine.running() == model;
+    return ReleaseFacts.of(
+        model, log, reads, hasOwnRows ? RecordedIndex.of(stateMachine.rows()) : List.of());
   }
 
   private MemorySnapshot save() {

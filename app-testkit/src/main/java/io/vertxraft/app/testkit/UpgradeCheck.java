@@ -9,7 +9,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.app.impl.json.Description;
-import io.vertxraft.app.impl.managed.IndexCheck;
 import io.vertxraft.app.impl.managed.Schema;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
@@ -29,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Runs an upgrade from a recorded release to a model, and the rollback. A problem is named after
@@ -103,18 +101,15 @@ final class UpgradeCheck {
   /** Applies the checks with which a member of a transactional model starts, and reads the rows. */
   private void checkLoad() {
     ModelStateMachine<?> machine = new ModelStateMachine<>(next, Worker.INLINE);
-    Throwable misfit = load(machine) ? machine.rehearse(machine.formatVersion()).cause() : null;
+    boolean loads = load(machine);
+    Throwable misfit = loads ? machine.rehearse(machine.formatVersion()).cause() : null;
     if (misfit != null) {
       upgrade.put(STATE, misfit.getMessage());
-    } else if (machine.rows() != null) {
-      try {
-        machine.rows().requireDecodable();
-        new IndexCheck(machine.rows())
-            .problems(recordedTypes.get(STATE).keySet())
-            .forEach((index, problem) -> upgrade.put("index " + index, problem));
-      } catch (IllegalStateException e) {
-        upgrade.put(STATE, e.getMessage());
-      }
+    }
+    if (release.isTransactional() && next.isTransactional()) {
+      boolean hasRows = loads && machine.running() == next;
+      new TransactionalCheck(release, next, changes, upgrade, rollback)
+          .run(hasRows ? machine : null);
     }
   }
 
@@ -291,10 +286,10 @@ final class UpgradeCheck {
     changes.add(change);
     String name = type + path;
     if (next.isTransactional()) {
-      // A member rejects what it cannot decode, and the load judges the types of the state.
+      // A member rejects what it cannot decode, and TransactionalCheck judges the rows.
       boolean isLost = type.equals(STATE) && !types.get(STATE).containsKey(path);
       if (type.equals(STATE) && !recordedTypes.get(STATE).containsKey(path)) {
-        Stream.ofNullable(AddedComponent.notice(path, types.get(STATE))).forEach(changes::add);
+        changes.add(AddedComponent.notice(path, types.get(STATE)));
       }
       if (isLost && !next.schema().discards(path)) {
         upgrade.putIfAbsent(
@@ -347,8 +342,7 @@ final class UpgradeCheck {
   }
 
   /** Returns whether no shorter path of {@code own} is missing from {@code other} too. */
-  private static boolean isOutermost(
-      String path, Map<String, String> own, Map<String, String> other) {
+  static boolean isOutermost(String path, Map<String, String> own, Map<String, String> other) {
     return IntStream.range(1, path.length())
         .filter(at -> ".[(=".indexOf(path.charAt(at)) >= 0)
         .mapToObj(at -> path.substring(0, at))

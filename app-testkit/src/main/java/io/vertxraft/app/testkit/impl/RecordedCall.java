@@ -37,6 +37,14 @@ public record RecordedCall(
     Frame write,
     Buffer reply,
     List<Frame> events) {
+  /** The {@link #subject} of the calls of {@code onSessionEnd}. */
+  public static final String SESSION_END = "the end of a session";
+
+  /** Returns this call at another place in the log. */
+  public RecordedCall at(long newIndex, long newTimeMs) {
+    return new RecordedCall(
+        newIndex, newTimeMs, sessionId, version, formatVersion, write, reply, events);
+  }
 
   /**
    * Returns this call with the results that a state machine gives.
@@ -117,7 +125,7 @@ public record RecordedCall(
   public String subject() {
     return write != null
         ? format("write '%s'", write.tag())
-        : sessionId == 0 ? "the timers" : "the end of a session";
+        : sessionId == 0 ? "the timers" : SESSION_END;
   }
 
   public JsonObject toJson() {

@@ -1,85 +1,178 @@
 package io.vertxraft.app.impl.managed;
 
-import static io.vertxraft.impl.text.Text.format;
-
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the indexes that do not list the rows of an earlier release as a developer expects. */
-public record IndexCheck(ManagedState<?> state) {
+/**
+ * Finds the indexes that do not list the rows of an earlier release as a developer expects. It only
+ * decides; the release check words the findings.
+ */
+public final class IndexCheck {
+  /** The rules, each of which has a method below. */
+  public enum Rule {
+    CONSTRUCTOR_REPLACES_VALUES,
+    NEW_COMPONENTS_OMIT_ROWS,
+    LOSES_ROWS,
+    MAY_LOSE_ROWS,
+    HAS_DUPLICATES
+  }
+
   /**
-   * Returns a problem with its remedy for each such index, by the name of the index.
+   * A rule that applies to an index.
    *
-   * @param earlierPaths those of the earlier release's {@link Schema#kinds}
+   * @param names the new components, or the earlier indexes whose rows are lost; otherwise empty
    */
-  public Map<String, String> problems(Set<String> earlierPaths) {
+  public record Finding(String index, Rule rule, List<String> names) {}
+
+  private final ManagedState<?> state;
+  private final List<RecordedIndex> earlier;
+
+  /** The components that the earlier release lacks. */
+  private final Set<TypePath> added;
+
+  /** Those of them that are null in its rows, because they are not primitive. */
+  private final Set<TypePath> addedNulls;
+
+  /**
+   * Creates a check of a state that has loaded the rows of an earlier release.
+   *
+   * @param earlierPaths those of that release's {@link Schema#kinds}
+   * @param earlier its indexes; null if they are not recorded
+   */
+  public IndexCheck(ManagedState<?> state, Set<String> earlierPaths, List<RecordedIndex> earlier) {
+    this.state = state;
+    this.earlier = earlier;
     Map<String, String> kinds = state.schema().kinds();
-    Set<String> added = components(kinds.keySet().stream());
-    added.removeAll(components(earlierPaths.stream()));
-    Set<String> nulls =
-        components(kinds.keySet().stream().filter(path -> !Scalar.isPrimitive(kinds.get(path))));
-    nulls.retainAll(added);
-    Map<String, String> problems = new LinkedHashMap<>();
-    for (IndexTree index : state.indexes()) {
-      String name = index.definition().name();
-      String problem = problemOf(index, added, nulls);
-      if (problem != null) {
-        problems.put(name, format("the index %s %s, and accept this problem", name, problem));
-      }
-    }
-    return problems;
+    Set<TypePath> known = components(earlierPaths, path -> !path.isEmpty());
+    this.added = components(kinds.keySet(), path -> true);
+    added.removeAll(known);
+    this.addedNulls = components(kinds.keySet(), path -> !Scalar.isPrimitive(kinds.get(path)));
+    addedNulls.removeAll(known);
   }
 
   /** Omits the steps into collections and subtypes, which {@code Index.by} does not name. */
-  private static Set<String> components(Stream<String> paths) {
-    return paths
-        .map(path -> path.replaceAll("\\[\\*]|\\([^)]*\\)", ""))
-        .collect(Collectors.toCollection(HashSet::new));
+  private static Set<TypePath> components(Set<String> paths, Predicate<String> isWanted) {
+    return paths.stream()
+        .filter(isWanted)
+        .map(path -> TypePath.parse(path.replaceAll("\\[\\*]|\\([^)]*\\)", "")))
+        .collect(Collectors.toSet());
   }
 
-  /** Returns whether a path equals one of the others, or continues it. */
-  private static boolean isWithin(String path, Set<String> others) {
-    return others.stream().anyMatch(other -> (path + ".").startsWith(other + "."));
-  }
-
-  @SuppressWarnings("ReferenceEquality") // an unchanged index is the same object
-  private String problemOf(IndexTree tree, Set<String> added, Set<String> nulls) {
-    IndexDefinition index = tree.definition();
-    Table table = state.table(index.map());
-    ValueType type = state.container(state.schema().positionOf(index.map())).valueType();
-    boolean lacksRows = false;
-    for (Map.Entry<byte[], byte[]> row : table.rows().entrySet()) {
-      byte[] again = type.encode(type.decode(row.getValue()));
-      List<List<List<Object>>> values =
-          index.valuesOf(row.getKey(), table.indexes().parse(row.getValue()));
-      List<List<List<Object>>> rewritten =
-          index.valuesOf(row.getKey(), table.indexes().parse(again));
-      if (tree.with(row.getKey(), values, rewritten, false) != tree) {
-        return "has the stored values of existing rows, which a constructor replaces, for example"
-            + " by a default: put those rows again in a backfill before you read the index";
+  /** Returns the findings on all indexes. */
+  public List<Finding> findings() {
+    List<Finding> findings = new ArrayList<>();
+    for (IndexTree tree : state.indexes()) {
+      IndexDefinition index = tree.definition();
+      List<String> omitting = newComponentsThatOmitRows(index);
+      if (constructorReplacesValues(tree)) {
+        findings.add(new Finding(index.name(), Rule.CONSTRUCTOR_REPLACES_VALUES, List.of()));
+      } else if (!omitting.isEmpty()) {
+        findings.add(new Finding(index.name(), Rule.NEW_COMPONENTS_OMIT_ROWS, omitting));
+      } else if (earlier == null && mayLoseRows(index)) {
+        findings.add(new Finding(index.name(), Rule.MAY_LOSE_ROWS, List.of()));
+      } else if (earlier != null && !predecessorsWithMoreRows(tree).isEmpty()) {
+        findings.add(new Finding(index.name(), Rule.LOSES_ROWS, predecessorsWithMoreRows(tree)));
       }
-      lacksRows |= values.contains(List.of());
+      // Example: a unique index by a new long, which is 0 in every row.
+      if (tree.duplicates() > 0) {
+        findings.add(new Finding(index.name(), Rule.HAS_DUPLICATES, List.of()));
+      }
     }
+    return findings;
+  }
 
-    List<String> read = index.columns().stream().flatMap(IndexColumn::components).toList();
-    String map = "." + index.map() + ".";
-    List<String> unset = read.stream().filter(name -> isWithin(map + name, nulls)).toList();
-    // Nobody expects existing rows in an index that has only new components.
-    boolean isAllNew = read.stream().allMatch(name -> added.contains(map + name));
-    if (lacksRows && !unset.isEmpty() && !isAllNew) {
-      return format(
-          "neither lists nor constrains the existing rows, in which its new components %s are"
-              + " null: keep an index of the earlier components until a backfill has set them",
-          unset);
+  /**
+   * Example: the constructor turns a null {@code role} into {@code USER}. Handlers see that role,
+   * but an index by {@code role} lacks the row.
+   */
+  @SuppressWarnings("ReferenceEquality") // an unchanged index is the same object
+  private boolean constructorReplacesValues(IndexTree tree) {
+    IndexDefinition index = tree.definition();
+    ValueType type = state.container(state.schema().positionOf(index.map())).valueType();
+    for (Map.Entry<byte[], byte[]> row : state.table(index.map()).rows().entrySet()) {
+      byte[] key = row.getKey();
+      List<List<List<Object>>> stored = valuesOf(index, key, row.getValue());
+      List<List<List<Object>>> seen = valuesOf(index, key, rewritten(type, row.getValue()));
+      if (tree.with(key, stored, seen, false) != tree) {
+        return true;
+      }
     }
-    return tree.duplicates() == 0
-        ? null
-        : "is unique, but existing rows have equal values, for which find fails: use a boxed type"
-            + " for a new component, because 0 and false are indexed, or correct the rows";
+    return false;
+  }
+
+  private static byte[] rewritten(ValueType type, byte[] row) {
+    try {
+      return type.encode(type.decode(row));
+    } catch (RuntimeException reportedAsUnreadable) {
+      return row;
+    }
+  }
+
+  /**
+   * Example: an index by {@code owner} and a new {@code dueAt} lists no existing row of an owner.
+   * An index by {@code dueAt} alone is correct, because no existing row is expected in it.
+   */
+  private List<String> newComponentsThatOmitRows(IndexDefinition index) {
+    List<String> read = index.columns().stream().flatMap(IndexColumn::components).toList();
+    boolean areAllNew = read.stream().allMatch(name -> added.contains(pathOf(index, name)));
+    if (areAllNew || valuesOfRows(index).noneMatch(IndexCheck::isOmitted)) {
+      return List.of();
+    }
+    return read.stream()
+        .filter(name -> addedNulls.stream().anyMatch(pathOf(index, name)::isWithin))
+        .toList();
+  }
+
+  /**
+   * Example: an index by {@code customer} gains the optional {@code shippedAt}, and no longer lists
+   * the unshipped orders.
+   */
+  private List<String> predecessorsWithMoreRows(IndexTree tree) {
+    RecordedIndex index = RecordedIndex.of(tree);
+    return earlier.stream()
+        .filter(before -> succeeds(index, before) && !index.rows().containsAll(before.rows()))
+        .map(RecordedIndex::name)
+        .toList();
+  }
+
+  /** An index succeeds the one of its name. A new one succeeds a removed one that begins alike. */
+  private boolean succeeds(RecordedIndex index, RecordedIndex before) {
+    boolean isNew = earlier.stream().noneMatch(each -> each.name().equals(index.name()));
+    boolean isRemoved =
+        state.indexes().stream().noneMatch(each -> each.definition().name().equals(before.name()));
+    return index.map().equals(before.map())
+        && (index.name().equals(before.name())
+            || (isNew && isRemoved && index.by().get(0).equals(before.by().get(0))));
+  }
+
+  /**
+   * Example: an index by {@code customer} and {@code shippedAt} omits an order that has a customer,
+   * and the record does not say whether the earlier release has listed it.
+   */
+  private boolean mayLoseRows(IndexDefinition index) {
+    return valuesOfRows(index).anyMatch(values -> isOmitted(values) && !values.get(0).isEmpty());
+  }
+
+  private static TypePath pathOf(IndexDefinition index, String component) {
+    return TypePath.parse("." + index.map() + "." + component);
+  }
+
+  /** A row has no entry if one of the columns has no value. */
+  private static boolean isOmitted(List<List<List<Object>>> values) {
+    return values.contains(List.of());
+  }
+
+  private Stream<List<List<List<Object>>>> valuesOfRows(IndexDefinition index) {
+    return state.table(index.map()).rows().entrySet().stream()
+        .map(row -> valuesOf(index, row.getKey(), row.getValue()));
+  }
+
+  private List<List<List<Object>>> valuesOf(IndexDefinition index, byte[] key, byte[] row) {
+    return index.valuesOf(key, state.table(index.map()).indexes().parse(row));
   }
 }

@@ -74,6 +74,9 @@ public final class ManagedState<S> implements RowChanges {
   /** Null outside tests. */
   private MutationCheck mutations;
 
+  /** Null unless a release is being recorded. */
+  private StateProbe probe;
+
   /** How each container has been used since this object was created. A conversion asks. */
   private final Use[] uses;
 
@@ -97,6 +100,7 @@ public final class ManagedState<S> implements RowChanges {
     copy.unknown = unknown;
     copy.types = types;
     copy.mutations = mutations == null ? null : new MutationCheck();
+    copy.probe = probe;
     return copy;
   }
 
@@ -209,6 +213,16 @@ public final class ManagedState<S> implements RowChanges {
     mutations = new MutationCheck();
   }
 
+  /** Lets a probe observe the calls on these rows and on later forks. */
+  public void probe(StateProbe observer) {
+    probe = observer;
+  }
+
+  /** Returns the probe, or null. */
+  public StateProbe probe() {
+    return probe;
+  }
+
   /** Allows changes until {@link #commit} or {@link #rollBack}. */
   public void begin() {
     begin(null);
@@ -268,11 +282,17 @@ public final class ManagedState<S> implements RowChanges {
     }
   }
 
-  /** Decodes every row, and throws an {@link IllegalStateException} for the first that fails. */
-  public void requireDecodable() {
+  /** Decodes the rows, and returns the first failure of each container by its name. */
+  public Map<String, String> undecodable() {
+    Map<String, String> failures = new LinkedHashMap<>();
     for (int i = 0; i < tables.length; i++) {
-      new ManagedMap<>(new Rows(this, i)).forEach((key, value) -> {});
+      try {
+        new ManagedMap<>(new Rows(this, i)).forEach((key, value) -> {});
+      } catch (IllegalStateException e) {
+        failures.put(container(i).name(), e.getMessage());
+      }
     }
+    return failures;
   }
 
   /** Returns a sum over all rows, to which an empty container adds nothing. */

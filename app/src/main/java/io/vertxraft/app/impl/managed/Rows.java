@@ -12,6 +12,9 @@ record Rows(ManagedState<?> state, int position) {
   Table table() {
     state.budget().lookUp();
     state.note(position, ManagedState.Use.READ);
+    if (state.probe() != null) {
+      state.probe().read(container());
+    }
     return state.table(position);
   }
 
@@ -60,6 +63,9 @@ record Rows(ManagedState<?> state, int position) {
     if (state.runningDeletion() != null) {
       next = state.runningDeletion().withoutDiscarded(container(), next);
     }
+    if (state.probe() != null) {
+      next = state.probe().put(container(), key, next);
+    }
     if (!Arrays.equals(current, next)) {
       change(key, current, next);
     }
@@ -81,6 +87,9 @@ record Rows(ManagedState<?> state, int position) {
   byte[] remove(byte[] key) {
     state.requireWritable(position);
     byte[] current = tree().get(key);
+    if (state.probe() != null) {
+      state.probe().remove(container(), key, key);
+    }
     if (current != null) {
       change(key, current, null);
     }
@@ -92,6 +101,9 @@ record Rows(ManagedState<?> state, int position) {
     state.requireWritable(position);
     if (low == null && high == null) {
       state.note(position, ManagedState.Use.REPLACE);
+    }
+    if (state.probe() != null) {
+      state.probe().remove(container(), low, high);
     }
     if (state.recorder() != null) {
       state.recorder().clear(container().name(), low, high);

@@ -49,6 +49,8 @@ public final class Schema<S> {
   /** The paths of each record in the values, and the empty one of the state. */
   private final Map<Class<?>, List<String>> records = new HashMap<>();
 
+  private final Map<String, RecordType> recordsByPath = new HashMap<>();
+
   /** The path of each discarded component, with that of its replacement or null. */
   private final Map<TypePath, TypePath> discards = new TreeMap<>();
 
@@ -174,6 +176,7 @@ public final class Schema<S> {
       enclosing.add(value);
       if (value.writtenAs() instanceof RecordType record) {
         records.computeIfAbsent(record.type(), key -> new ArrayList<>()).add(path);
+        recordsByPath.put(path, record);
       }
       new TreeMap<>(value.parts()).forEach((step, part) -> describe(part, path + step, enclosing));
       enclosing.remove(value);
@@ -286,6 +289,11 @@ public final class Schema<S> {
   /** Returns whether the values have a record at a path, which may be null. */
   boolean isRecord(String path) {
     return path != null && RecordType.KIND.equals(kinds.get(path));
+  }
+
+  /** Returns the record that the values have at a path, or null. */
+  RecordType recordAt(String path) {
+    return recordsByPath.get(path);
   }
 
   List<Container> containers() {

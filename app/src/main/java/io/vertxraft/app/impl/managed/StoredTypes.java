@@ -142,6 +142,14 @@ public final class StoredTypes {
     return schema.discards().keySet().stream().filter(this::hasValues).map(TypePath::text).toList();
   }
 
+  /** Returns the components and containers that a leader has declared as discarded. */
+  public List<String> withoutValues() {
+    return stored.keySet().stream()
+        .filter(path -> path.owner() != null && !hasValues(path))
+        .map(TypePath::text)
+        .toList();
+  }
+
   /** Returns the names of the parts of a container's key, as in {@link KeyType#partNames}. */
   List<String> keyParts(String container) {
     TypePath key = TypePath.parse("." + container + "[key]");

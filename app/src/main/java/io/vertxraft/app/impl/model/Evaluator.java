@@ -139,7 +139,9 @@ final class Evaluator<S> {
     EffectsWriter undone = EffectsWriter.unlimited(tag);
     undone.removeTimer(timer.id());
     if (outcome.cause() instanceof CommandRefusedException refusal) {
-      applied.endedChains().refused(tag, refusal);
+      if (!applied.isProbed()) {
+        applied.endedChains().refused(tag, refusal);
+      }
     } else {
       report(outcome, at, "it runs again in a minute");
       Timer later = new Timer(timer.id(), at.timeMs() + POSTPONED_MS, 0, tag, timer.payload());
@@ -219,7 +221,9 @@ final class Evaluator<S> {
         cause == null
             ? format("in %s, %s; %s", subject(), Effects.tooLarge(at.entryBytesMax()), consequence)
             : format("the handler of %s threw %.500s; %s", subject(), cause, consequence);
-    applied.failures().report(subject(), message, cause);
+    if (!applied.isProbed()) {
+      applied.failures().report(subject(), message, cause);
+    }
     return new CommandRefusedException(WriteHandler.FAILED, message);
   }
 }

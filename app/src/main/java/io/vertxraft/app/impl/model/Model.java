@@ -725,6 +725,11 @@ public final class Model<S> implements RaftModel<S> {
     return retainEventBytes;
   }
 
+  /** Returns whether the model handles the end of a session. */
+  public boolean hasSessionEnd() {
+    return sessionEnd != null;
+  }
+
   BiConsumer<S, WriteContext> sessionEnd() {
     return sessionEnd == null ? (state, context) -> {} : sessionEnd;
   }

@@ -25,6 +25,8 @@ import io.vertxraft.impl.state.ObservedState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
@@ -430,6 +432,17 @@ public final class ModelStateMachine<S>
   /** Returns the rows of a row state; otherwise null. */
   public ManagedState<?> rows() {
     return replica.managed();
+  }
+
+  /** Returns when the first timer of each write is due, by the name of the write. */
+  public Map<String, Long> pendingTimers() {
+    Map<String, Long> dueMs = new TreeMap<>();
+    replica.timers().all().stream()
+        .filter(timer -> timer.endedSession() == 0)
+        .forEach(timer -> dueMs.merge(timer.tag(), timer.dueMs(), Math::min));
+    Map<String, Long> named = new TreeMap<>();
+    dueMs.forEach((tag, due) -> named.put("write '" + tag + "'", due));
+    return named;
   }
 
   /** Returns how often a JSON state refers again to a mutable object. */

@@ -127,7 +127,7 @@ final class QueryCall<S> {
       return Reply.encoded(refused.toReply());
     } catch (Exception e) {
       String message = format("the handler of %s threw %s", registered, e);
-      if (!budget.isExhausted()) {
+      if (!budget.isExhausted() && !replica.isProbed()) {
         LOG.log(Logger.Level.WARNING, message, e);
       }
       return Reply.encoded(Replies.queryFailed(message));

@@ -218,6 +218,14 @@ final class Replica<S> {
     return managed;
   }
 
+  /**
+   * Returns whether the calls are experiments of the release check, whose failures are expected.
+   */
+  boolean isProbed() {
+    ManagedState<S> rows = managed;
+    return rows != null && rows.probe() != null;
+  }
+
   HandlerFailures failures() {
     return failures;
   }

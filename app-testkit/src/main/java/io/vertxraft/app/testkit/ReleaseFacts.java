@@ -1,0 +1,159 @@
+package io.vertxraft.app.testkit;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.managed.RecordedIndex;
+import io.vertxraft.app.impl.managed.StatePart;
+import io.vertxraft.app.impl.managed.StatePart.Evidence;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.Registered;
+import io.vertxraft.app.testkit.RecordedUse.Kind;
+import io.vertxraft.app.testkit.impl.RecordedCall;
+import io.vertxraft.impl.json.JsonLists;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * What a transactional release depends on. It is established when the release is recorded, because
+ * the check of the next one no longer has its classes and handlers.
+ *
+ * @param uses by the path of each container and component
+ * @param uncalled the handlers that no recorded call has run, whose uses are therefore unknown
+ * @param scheduled the writes that the handler of another call schedules
+ * @param discards the paths that the release discards
+ */
+record ReleaseFacts(
+    Map<String, RecordedUse> uses,
+    List<String> uncalled,
+    List<String> scheduled,
+    List<String> discards,
+    List<RecordedIndex> indexes) {
+
+  /** Establishes the facts by repeating the calls, once without each part of the state. */
+  static ReleaseFacts of(
+      Model<?> model,
+      List<RecordedCall> log,
+      List<Replay.Read> reads,
+      List<RecordedIndex> indexes) {
+    Replay complete = new Replay(model, null, null);
+    complete.run(log, reads);
+    String unrepeatable = new Replay(model, null, complete).run(log, reads);
+    Map<String, RecordedUse> uses = new TreeMap<>();
+    for (StatePart part : StatePart.of(model.schema())) {
+      Supplier<String> dependent = () -> new Replay(model, part, complete).run(log, reads);
+      RecordedUse use = useOf(part, complete, unrepeatable, dependent);
+      part.paths().forEach(path -> uses.put(path, use));
+    }
+    List<String> uncalled = new ArrayList<>();
+    model.all().stream()
+        .filter(each -> each.kind() != Registered.Kind.EVENT)
+        .forEach(each -> uncalled.add(each.toString()));
+    if (model.hasSessionEnd()) {
+      uncalled.add(RecordedCall.SESSION_END);
+    }
+    uncalled.removeAll(complete.called);
+    uncalled.sort(null);
+    return new ReleaseFacts(
+        uses, uncalled, List.copyOf(complete.scheduled), model.schema().discardedPaths(), indexes);
+  }
+
+  /**
+   * Decides how the calls use one part.
+   *
+   * @param dependent names a call that has other results without the part, or returns null
+   */
+  private static RecordedUse useOf(
+      StatePart part, Replay complete, String unrepeatable, Supplier<String> dependent) {
+    List<String> writers =
+        complete.called.stream()
+            .filter(call -> complete.evidenceOf(part, call::equals).isSet())
+            .toList();
+    // A lookup that has found nothing would have the same result without the container.
+    for (Replay.Result result : complete.results) {
+      if (part.isOnlyReadIn(result.access())) {
+        return new RecordedUse(Kind.READ, result.call(), writers);
+      }
+    }
+    Evidence evidence =
+        part.isContainer() ? Evidence.OPTIONAL : complete.evidenceOf(part, call -> true);
+    return switch (evidence) {
+      case REQUIRED -> new RecordedUse(Kind.REQUIRED, null, writers);
+      case NO_RECORD -> new RecordedUse(Kind.NEVER_STORED, null, writers);
+      case NEVER_SET -> new RecordedUse(Kind.NEVER_SET, null, writers);
+      case OPTIONAL -> {
+        if (unrepeatable != null) {
+          yield new RecordedUse(Kind.UNREPEATABLE, unrepeatable, writers);
+        }
+        String call = dependent.get();
+        yield new RecordedUse(call == null ? Kind.UNUSED : Kind.READ, call, writers);
+      }
+    };
+  }
+
+  JsonObject toJson() {
+    JsonObject byPath = new JsonObject();
+    uses.forEach((path, use) -> byPath.put(path, toJson(use)));
+    return new JsonObject()
+        .put("uses", byPath)
+        .put("uncalled", array(uncalled))
+        .put("scheduled", array(scheduled))
+        .put("discards", array(discards))
+        .put("indexes", JsonLists.array(indexes, ReleaseFacts::toJson));
+  }
+
+  private static JsonObject toJson(RecordedUse use) {
+    return new JsonObject()
+        .put("kind", use.kind().name())
+        .put("call", use.call())
+        .put("writers", array(use.writers()));
+  }
+
+  private static JsonObject toJson(RecordedIndex index) {
+    return new JsonObject()
+        .put("name", index.name())
+        .put("of", index.map())
+        .put("by", array(index.by()))
+        .put("unique", index.isUnique())
+        .put("ignoreCase", index.ignoresCase())
+        .put("rows", array(index.rows()));
+  }
+
+  static ReleaseFacts fromJson(JsonObject json) {
+    Map<String, RecordedUse> uses = new TreeMap<>();
+    JsonObject byPath = json.getJsonObject("uses");
+    for (String path : byPath.fieldNames()) {
+      JsonObject use = byPath.getJsonObject(path);
+      Kind kind = Kind.valueOf(use.getString("kind"));
+      uses.put(path, new RecordedUse(kind, use.getString("call"), texts(use, "writers")));
+    }
+    return new ReleaseFacts(
+        uses,
+        texts(json, "uncalled"),
+        texts(json, "scheduled"),
+        texts(json, "discards"),
+        JsonLists.objects(json.getJsonArray("indexes"), ReleaseFacts::indexFrom));
+  }
+
+  private static RecordedIndex indexFrom(JsonObject json) {
+    return new RecordedIndex(
+        json.getString("name"),
+        json.getString("of"),
+        texts(json, "by"),
+        json.getBoolean("unique"),
+        json.getBoolean("ignoreCase"),
+        new TreeSet<>(texts(json, "rows")));
+  }
+
+  private static JsonArray array(Collection<String> texts) {
+    return new JsonArray(new ArrayList<>(texts));
+  }
+
+  private static List<String> texts(JsonObject json, String name) {
+    return json.getJsonArray(name).stream().map(String.class::cast).toList();
+  }
+}

@@ -1,0 +1,277 @@
+package io.vertxraft.app.testkit;
+
+import static io.vertxraft.app.testkit.ModelRelease.STATE;
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.app.impl.managed.IndexCheck;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.RecordedIndex;
+import io.vertxraft.app.impl.managed.Schema;
+import io.vertxraft.app.impl.managed.StatePart;
+import io.vertxraft.app.impl.managed.StatePart.Evidence;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.testkit.impl.RecordedCall;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Checks that two transactional releases can share their rows and timers. A change that needs a
+ * fact which the record lacks is a problem too.
+ */
+final class TransactionalCheck {
+  static final String EARLIER_LIBRARY =
+      "an earlier library has written the record: record that release again with this library";
+
+  private final Model<?> next;
+  private final List<RecordedCall> log;
+
+  /** Null if an earlier library has written the record. */
+  private final ReleaseFacts facts;
+
+  /** The kinds of the two states by path. */
+  private final Map<String, String> before;
+
+  private final Map<String, String> after;
+  private final List<String> changes;
+  private final Map<String, String> upgrade;
+  private final Map<String, String> rollback;
+
+  /** Creates a check that adds to the changes, and to the problems by name. */
+  TransactionalCheck(
+      ModelRelease release,
+      Model<?> next,
+      List<String> changes,
+      Map<String, String> upgrade,
+      Map<String, String> rollback) {
+    this.next = next;
+    this.log = release.log;
+    this.facts = release.facts;
+    this.before = release.types.get(STATE);
+    this.after = next.schema().kinds();
+    this.changes = changes;
+    this.upgrade = upgrade;
+    this.rollback = rollback;
+  }
+
+  /**
+   * Runs the checks.
+   *
+   * @param loaded the next release with the recorded snapshot; null if it cannot load that
+   */
+  void run(ModelStateMachine<?> loaded) {
+    before.keySet().stream().filter(path -> !path.isEmpty()).forEach(this::checkRecordedPath);
+    if (loaded != null) {
+      checkStillWritten(loaded.rows());
+      checkTimers(loaded);
+      checkRows(loaded.rows());
+      checkAddedComponents(loaded.rows());
+      checkDiscards(loaded.rows());
+      checkIndexes(loaded.rows());
+    }
+  }
+
+  private void both(String name, String problem) {
+    upgrade.put(name, problem);
+    rollback.put(name, problem);
+  }
+
+  private void checkRecordedPath(String path) {
+    String kind = after.get(path);
+    if (kind == null && isOutermostComponent(path, before, after)) {
+      checkRemoval(path);
+    } else if (kind != null && !Schema.holds(kind, before.get(path))) {
+      both(
+          STATE + path,
+          format(
+              "%s cannot hold every stored value as a %s: restore %s, and first deploy a release"
+                  + " that adds a component or map with a new name and writes both",
+              path, kind, before.get(path)));
+    } else if (kind != null && !kind.equals(before.get(path))) {
+      changes.add(AddedComponent.noticeOfNewValues(format("a larger number in %s", path)));
+    }
+  }
+
+  private static boolean isOutermostComponent(
+      String path, Map<String, String> own, Map<String, String> other) {
+    return AddedComponent.ownerOf(path) != null && UpgradeCheck.isOutermost(path, own, other);
+  }
+
+  /**
+   * Members of the recorded release still run, and meet rows in which the path is unset or stale.
+   */
+  private void checkRemoval(String path) {
+    RecordedUse use = facts == null ? null : facts.uses().get(path);
+    String problem;
+    if (use == null) {
+      String reason = facts == null ? EARLIER_LIBRARY : "it is part of a key: restore it";
+      problem = unknownUse(path, reason);
+    } else {
+      problem = problemOfRemoval(path, use);
+    }
+    if (problem != null) {
+      both("use of " + STATE + path, problem);
+    } else if (use.kind() == RecordedUse.Kind.NEVER_SET) {
+      changes.add(format("notice: no recorded call sets %s, so only such rows are checked", path));
+    }
+  }
+
+  private String problemOfRemoval(String path, RecordedUse use) {
+    String between = "first deploy a release that still writes it, but does not read it";
+    return switch (use.kind()) {
+      case REQUIRED ->
+          format(
+              "the recorded release cannot read a row in which %s is unset: %s, and whose"
+                  + " constructor accepts null, 0 or false in it",
+              path, between);
+      case READ ->
+          format(
+              "the recorded release reads %s in %s, and this release no longer writes it: %s",
+              path, use.call(), between);
+      case NEVER_STORED ->
+          unknownUse(path, "no recorded call stores such a record: record a call that does");
+      case UNREPEATABLE ->
+          unknownUse(
+              path,
+              format(
+                  "%s has other results when it is repeated: record the release with a fixed clock"
+                      + " and seed",
+                  use.call()));
+      case UNUSED, NEVER_SET ->
+          facts.uncalled().isEmpty()
+              ? null
+              : unknownUse(
+                  path,
+                  format(
+                      "the record lacks %s: record a call of each",
+                      String.join(", ", facts.uncalled())));
+    };
+  }
+
+  private static String unknownUse(String path, String reason) {
+    return format(
+        "this release no longer writes %s, and the check could not establish whether the recorded"
+            + " release depends on it, because %s, or accept this problem if that release neither"
+            + " reads nor requires it",
+        path, reason);
+  }
+
+  /** A part that the recorded writes no longer store counts as removed. */
+  private void checkStillWritten(ManagedState<?> rows) {
+    Replay replay = new Replay(next, null, null);
+    replay.run(log, List.of());
+    for (StatePart part : StatePart.of(next.schema())) {
+      if (replay.evidenceOf(part, call -> true) == Evidence.NEVER_SET) {
+        part.paths().stream()
+            .filter(path -> before.containsKey(path) && wasWritten(part, path, replay, rows))
+            .forEach(this::checkRemoval);
+      }
+    }
+  }
+
+  /** Returns whether a call that still stores rows has set the part in the recorded release. */
+  private boolean wasWritten(StatePart part, String path, Replay replay, ManagedState<?> rows) {
+    RecordedUse use = facts == null ? null : facts.uses().get(path);
+    return use == null
+        ? part.evidenceIn(rows).isSet()
+        : replay.evidenceOf(part, use.writers()::contains) == Evidence.NEVER_SET;
+  }
+
+  private void checkTimers(ModelStateMachine<?> loaded) {
+    Set<String> writes = new TreeSet<>(loaded.pendingTimers().keySet());
+    if (facts != null) {
+      writes.addAll(facts.scheduled());
+    }
+    next.all().forEach(each -> writes.remove(each.toString()));
+    for (String write : writes) {
+      upgrade.put(
+          "timers of " + write,
+          format(
+              "%s is removed, but the recorded release has timers of it: first deploy a release"
+                  + " that handles it and does not schedule it, until those timers have fired",
+              write));
+    }
+  }
+
+  private void checkRows(ManagedState<?> rows) {
+    rows.undecodable()
+        .forEach(
+            (container, failure) ->
+                upgrade.put(
+                    upgrade.containsKey(STATE) ? "rows of " + container : STATE,
+                    failure
+                        + ". To require a new component, first deploy a release that accepts it"
+                        + " unset, and run a backfill"));
+  }
+
+  /** A recorded row shows whether a constructor accepts an unset component, if there is one. */
+  private void checkAddedComponents(ManagedState<?> rows) {
+    for (StatePart part : StatePart.of(next.schema())) {
+      List<String> added = part.paths().stream().filter(this::isAdded).toList();
+      if (!added.isEmpty()
+          && !part.isContainer()
+          && part.evidenceIn(rows) == Evidence.NO_RECORD
+          && !part.acceptsEmptyRecord()) {
+        upgrade.put(
+            "constructor of " + STATE + added.get(0),
+            format(
+                "the check could not establish whether the constructor accepts an unset %s, because"
+                    + " no recorded row has such a record: record one, or accept this problem if"
+                    + " it does",
+                added.get(0)));
+      }
+    }
+  }
+
+  private boolean isAdded(String path) {
+    return !before.containsKey(path) && isOutermostComponent(path, after, before);
+  }
+
+  /** The recorded rows lack the discarded values, which those of a group may still have. */
+  private void checkDiscards(ManagedState<?> rows) {
+    List<String> added = after.keySet().stream().filter(this::isAdded).toList();
+    // A snapshot has the discards too, from the first call on.
+    if (facts == null && !rows.types().areDeclared() && !added.isEmpty()) {
+      both(
+          "discards",
+          format(
+              "the check could not establish whether the recorded release discards one of %s,"
+                  + " because %s, or accept this problem if it does not",
+              added, EARLIER_LIBRARY));
+    }
+    String between =
+        "run raftctl delete-discarded and then deploy a release that only drops the discard";
+    for (String path : facts == null ? rows.types().withoutValues() : facts.discards()) {
+      String owner = AddedComponent.ownerOf(path);
+      if (after.containsKey(path)) {
+        both(
+            "discard of " + STATE + path,
+            format(
+                "the recorded release discards %s, so rows may have its former values, and a"
+                    + " deletion would erase the new ones: choose another name, or first %s",
+                path, between));
+      } else if (!next.schema().discards(path)
+          && added.stream().anyMatch(each -> AddedComponent.ownerOf(each).equals(owner))) {
+        upgrade.put(
+            "discard of " + STATE + path,
+            format(
+                "the release drops the discard of %s and adds a name beside it, so a member refuses"
+                    + " rows that still have its values: keep the discard, or first %s",
+                path, between));
+      }
+    }
+  }
+
+  private void checkIndexes(ManagedState<?> rows) {
+    List<RecordedIndex> recorded = facts == null ? null : facts.indexes();
+    if (recorded != null) {
+      changes.addAll(IndexTexts.changes(recorded, RecordedIndex.of(rows)));
+    }
+    for (IndexCheck.Finding each : new IndexCheck(rows, before.keySet(), recorded).findings()) {
+      upgrade.merge(
+          "index " + each.index(), IndexTexts.problem(each), (one, other) -> one + "; " + other);
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package io.vertxraft.app.scenarios.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.Index;
+import io.vertxraft.app.Query;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateIndex;
+import io.vertxraft.app.StateMap;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.testkit.ModelRelease;
+import io.vertxraft.app.testkit.TestModel;
+import io.vertxraft.app.testkit.UpgradeReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the release check reports on transactional releases, and what it advises. */
+class ReleaseCheckTest {
+  record Add(long id) implements Write<String> {}
+
+  record Expire() implements Write<Void> {}
+
+  record Find(String email) implements Query<Long> {}
+
+  record User(String mail, String email, String nick) {
+    User {
+      Objects.requireNonNull(mail, "mail");
+    }
+  }
+
+  record Full(
+      StateMap<Long, User> users,
+      StateMap<String, Long> ids,
+      @Index(of = "users", by = "email") StateIndex<Long, User> byEmail) {}
+
+  record Brief(String email, String nick) {}
+
+  record Reduced(
+      StateMap<Long, Brief> users,
+      @Index(
+              of = "users",
+              by = {"email", "nick"})
+          StateIndex<Long, Brief> byEmailAndNick) {}
+
+  record WithoutIds(StateMap<Long, User> users) {}
+
+  private static final RaftModel<Reduced> REDUCED =
+      RaftModel.transactional(Reduced.class)
+          .discard(Brief.class, "mail")
+          .discard(Reduced.class, "ids")
+          .write("add", Add.class, (s, w, ctx) -> null);
+
+  private static final RaftModel<WithoutIds> WITHOUT_IDS =
+      RaftModel.transactional(WithoutIds.class).discard(WithoutIds.class, "ids");
+
+  @TempDir Path directory;
+
+  /** Loads a release without the facts that earlier libraries do not record. */
+  static ModelRelease ofEarlierLibrary(Path file) {
+    try {
+      JsonObject json = new JsonObject(Files.readString(file));
+      assertThat(json.remove("facts")).isNotNull();
+      return ModelRelease.load(Files.writeString(file, json.encode()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private ModelRelease ofEarlierLibrary(ModelRelease release) {
+    release.save(directory.resolve("release.json"));
+    return ofEarlierLibrary(directory.resolve("release.json"));
+  }
+
+  private static RaftModel<Full> adding(WriteHandler<Full, Add, String> handler) {
+    return RaftModel.transactional(Full.class).write("add", Add.class, handler);
+  }
+
+  private static ModelRelease afterOneAdd(RaftModel<?> model) {
+    TestModel<?> test = TestModel.of(model);
+    test.apply(new Add(1));
+    return test.release();
+  }
+
+  private static ModelRelease full() {
+    TestModel<Full> test =
+        TestModel.of(
+            adding(
+                    (s, w, ctx) -> {
+                      s.users().put(w.id(), new User("a", "a", null));
+                      s.ids().put("a", w.id());
+                      ctx.schedule(Duration.ofSeconds(1), new Expire());
+                      return null;
+                    })
+                .writeVoid("expire", Expire.class, (s, w, ctx) -> {})
+                .query("find", Find.class, (s, q) -> s.ids().get(q.email())));
+    test.apply(new Add(1));
+    test.advance(Duration.ofMinutes(1)).read(new Find("nobody"));
+    return test.release();
+  }
+
+  private static List<String> names(List<String> problems) {
+    return problems.stream().map(each -> each.replaceAll(".* \\[(.*)]$", "$1")).toList();
+  }
+
+  @Test
+  void listsEveryProblemWithTheReleaseToPutInBetween() {
+    UpgradeReport report = full().check(REDUCED);
+
+    assertThat(names(report.upgradeProblems()))
+        .containsExactly(
+            "use of state.ids",
+            "use of state.users[*].mail",
+            "timers of write 'expire'",
+            "index byEmailAndNick");
+    assertThat(report.upgradeProblems()).allMatch(each -> each.contains("first deploy a release"));
+    assertThat(report.rollbackProblems())
+        .satisfiesExactly(
+            map -> assertThat(map).contains("reads .ids in query 'find'"),
+            component -> assertThat(component).contains("whose constructor accepts null"));
+  }
+
+  @Test
+  void theFormatOfTheFactsIsStable() throws IOException {
+    Path golden = Path.of("src/test/resources/format-1/transactional-release.json");
+    Path saved = directory.resolve("release.json");
+    full().save(saved);
+
+    assertThat(ModelRelease.load(golden).check(REDUCED)).isEqualTo(full().check(REDUCED));
+    assertThat(new JsonObject(Files.readString(saved)).getJsonObject("facts"))
+        .isEqualTo(new JsonObject(Files.readString(golden)).getJsonObject("facts"));
+  }
+
+  @Test
+  void saysWhatTheRecordOfAnEarlierLibraryCannotShow() {
+    UpgradeReport report = ofEarlierLibrary(full()).check(REDUCED);
+
+    assertThat(report.upgradeProblems())
+        .hasSize(3)
+        .allMatch(each -> each.matches(".*could not establish.*an earlier library.*"));
+    report
+        .accept("use of state.ids")
+        .accept("use of state.users[*].mail")
+        .accept("index byEmailAndNick")
+        .assertSafe();
+    ofEarlierLibrary(full()).check(adding((s, w, ctx) -> null)).assertSafe();
+  }
+
+  @Test
+  void aMapThatIsOnlyMaintainedCanGo() {
+    afterOneAdd(
+            adding(
+                (s, w, ctx) -> {
+                  s.ids().put("a", s.ids().getOrDefault("a", 0L) + 1);
+                  return null;
+                }))
+        .check(WITHOUT_IDS)
+        .assertSafe();
+  }
+
+  @Test
+  void aWriteDependsOnAMapThatChangesItsReplyOrItsRows() {
+    RaftModel<Full> replying = adding((s, w, ctx) -> "" + s.ids().merge("a", 1L, Long::sum));
+    RaftModel<Full> numbering =
+        adding(
+            (s, w, ctx) -> {
+              s.users().put(s.ids().merge("last", 1L, Long::sum), new User("a", "a", "a"));
+              return null;
+            });
+
+    for (RaftModel<Full> model : List.of(replying, numbering)) {
+      assertThat(afterOneAdd(model).check(WITHOUT_IDS).rollbackProblems())
+          .singleElement()
+          .asString()
+          .contains("reads .ids in write 'add'");
+    }
+  }
+
+  @Test
+  void objectsToAReleaseThatKeepsAMapButNoLongerWritesIt() {
+    RaftModel<Full> next =
+        adding(
+                (s, w, ctx) -> {
+                  s.users().put(w.id(), new User("a", "a", null));
+                  return null;
+                })
+            .writeVoid("expire", Expire.class, (s, w, ctx) -> {});
+
+    assertThat(names(full().check(next).rollbackProblems())).containsExactly("use of state.ids");
+  }
+
+  @Test
+  void saysWhatAnIncompleteRecordCannotShow() {
+    RaftModel<Full> idle = adding((s, w, ctx) -> null);
+
+    assertThat(afterOneAdd(idle.query("find", Find.class, (s, q) -> 1L)).check(WITHOUT_IDS))
+        .asString()
+        .contains("could not establish", "the record lacks query 'find'");
+    assertThat(afterOneAdd(idle.onSessionEnd((s, ctx) -> {})).check(WITHOUT_IDS))
+        .asString()
+        .contains("the record lacks the end of a session");
+    assertThat(afterOneAdd(idle).check(REDUCED))
+        .asString()
+        .contains("no recorded call stores such a record");
+    assertThat(afterOneAdd(adding((s, w, ctx) -> "" + UUID.randomUUID())).check(WITHOUT_IDS))
+        .asString()
+        .contains("write 'add' has other results when it is repeated");
+  }
+
+  @Test
+  void objectsToANameThatTheRecordedReleaseDiscards() {
+    ModelRelease release = afterOneAdd(REDUCED);
+
+    for (ModelRelease each : List.of(release, ofEarlierLibrary(release))) {
+      UpgradeReport report = each.check(adding((s, w, ctx) -> null));
+      assertThat(names(report.rollbackProblems()))
+          .containsExactly("discard of state.ids", "discard of state.users[*].mail");
+      assertThat(names(report.upgradeProblems())).contains("constructor of state.users[*].mail");
+    }
+  }
+
+  @Test
+  void objectsToADroppedDiscardBesideANewName() {
+    record Other(StateMap<Long, User> users, StateMap<Long, Long> visits) {}
+
+    assertThat(TestModel.of(WITHOUT_IDS).release().check(RaftModel.transactional(Other.class)))
+        .asString()
+        .contains("drops the discard of .ids");
+  }
+}
