@@ -8,6 +8,7 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.testkit.ModelRelease;
@@ -226,6 +227,18 @@ class ReleaseCheckTest {
           .containsExactly("discard of state.ids", "discard of state.users[*].mail");
       assertThat(names(report.upgradeProblems())).contains("constructor of state.users[*].mail");
     }
+  }
+
+  @Test
+  void readsAndJudgesASingleValueLikeAMap() {
+    record Counted(StateMap<Long, User> users, StateValue<Long> ids) {}
+    RaftModel<Counted> model =
+        RaftModel.transactional(Counted.class)
+            .write("add", Add.class, (s, w, ctx) -> "" + s.ids().merge(1L, Long::sum));
+
+    afterOneAdd(model).check(model).assertSafe();
+    assertThat(names(afterOneAdd(model).check(WITHOUT_IDS).rollbackProblems()))
+        .containsExactly("use of state.ids");
   }
 
   @Test

@@ -287,7 +287,8 @@ public final class ManagedState<S> implements RowChanges {
     Map<String, String> failures = new LinkedHashMap<>();
     for (int i = 0; i < tables.length; i++) {
       try {
-        new ManagedMap<>(new Rows(this, i)).forEach((key, value) -> {});
+        ManagedMap<Object, Object> rows = new ManagedMap<>(new Rows(this, i));
+        (container(i).keyType() == null ? rows.values() : rows.entries()).forEach(row -> {});
       } catch (IllegalStateException e) {
         failures.put(container(i).name(), e.getMessage());
       }
