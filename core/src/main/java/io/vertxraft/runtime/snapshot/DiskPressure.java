@@ -39,7 +39,8 @@ record DiskPressure(
     boolean isUrgent =
         budget.spareBytes() < -freeingBytes
             || (needsSnapshot() && budget.headroomBytes() < -freeingBytes);
-    return isUrgent && (room.low() || isWorthwhile(expendableBytes));
+    // After a restart, the entries before the snapshot count as 0.
+    return isUrgent && (room.low() || expendableBytes == 0 || isWorthwhile(expendableBytes));
   }
 
   /**
@@ -47,7 +48,8 @@ record DiskPressure(
    * wait.
    */
   boolean pausesLog(long unwrittenBytes) {
-    return needsSnapshot() && room.usableBytes() + freeingBytes - unwrittenBytes < room.lowBytes();
+    return needsSnapshot()
+        && room.usableBytes() + freeingBytes + expendableBytes - unwrittenBytes < room.lowBytes();
   }
 
   boolean isWorthwhile(long gainBytes) {

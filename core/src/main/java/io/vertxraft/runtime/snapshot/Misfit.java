@@ -11,7 +11,7 @@ import io.vertxraft.spi.StorageException;
  *
  * @param lastIndex the index of the state
  * @param writtenBytes how much of the snapshot has fitted
- * @param usableBytes the free space before the attempt
+ * @param usableBytes the free space that the attempt had, less what the log took meanwhile
  * @param wasAlone false if another group's save may have taken the space
  */
 record Misfit(long lastIndex, long writtenBytes, long usableBytes, boolean wasAlone) {
@@ -21,19 +21,27 @@ record Misfit(long lastIndex, long writtenBytes, long usableBytes, boolean wasAl
   private static final long GROWTH_BYTES_MIN = 64 * 1024;
 
   /** Returns null if the save had another cause, or the storage has no budget. */
-  static Misfit of(Throwable cause, SnapshotSave save) {
+  static Misfit of(Throwable cause, SnapshotSave save, Room after) {
     Room before = save.roomAtStart();
     boolean isFull =
         cause instanceof StorageException e && e.kind() == StorageException.Kind.DISK_FULL;
     return isFull && before.budget() != null
-        ? new Misfit(save.lastIndex(), save.bytesDone(), before.usableBytes(), save.isAlone())
+        ? new Misfit(
+            save.lastIndex(),
+            save.bytesDone(),
+            Math.min(before.usableBytes(), after.usableBytes() + save.bytesDone()),
+            save.isAlone())
         : null;
   }
 
   boolean wouldRepeat(long appliedIndex, Room room) {
-    return wasAlone
-        && appliedIndex == lastIndex
-        && room.usableBytes() - usableBytes < GROWTH_BYTES_MIN + writtenBytes / GROWTH_PART;
+    return appliedIndex == lastIndex && !hasMoreSpace(room);
+  }
+
+  /** Returns whether another attempt would find more space. */
+  boolean hasMoreSpace(Room room) {
+    return !wasAlone
+        || room.usableBytes() - usableBytes >= GROWTH_BYTES_MIN + writtenBytes / GROWTH_PART;
   }
 
   /** Returns the text of the alarm, given the size of the previous snapshot. */

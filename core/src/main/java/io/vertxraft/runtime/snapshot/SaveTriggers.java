@@ -137,10 +137,13 @@ final class SaveTriggers {
     return timeIsUp ? format("intervalMs = %d has elapsed", options.getIntervalMs()) : null;
   }
 
-  /** Returns false during a backoff, and if the options leave all snapshots to the application. */
-  boolean areArmed() {
-    return retry == null
-        && (options.getEntries() > 0 || options.getLogBytes() > 0 || options.getIntervalMs() > 0);
+  /** Returns false if the options leave all snapshots to the application. */
+  boolean areEnabled() {
+    return options.getEntries() > 0 || options.getLogBytes() > 0 || options.getIntervalMs() > 0;
+  }
+
+  boolean isBackingOff() {
+    return retry != null;
   }
 
   /** Returns the size of the entries that were applied since the newest snapshot. */

@@ -267,7 +267,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       return;
     }
     needsSpace =
-        started && !isLoading() && reclaimer.check(triggers.logBytes()) && triggers.areArmed();
+        started && !isLoading() && reclaimer.check(triggers.logBytes()) && triggers.areEnabled();
     Room room = parts.storage().room();
     if (save != null || (misfit != null && misfit.wouldRepeat(applier.appliedIndex(), room))) {
       return;
@@ -287,18 +287,22 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   /**
    * Returns whether the log must wait for a snapshot, whose space further entries would take. That
-   * ends with the save, whether or not it succeeds.
+   * ends with a save that succeeds, or that another attempt would not improve on.
    */
   public boolean needsRemainingSpace() {
     Room room = parts.storage().room();
-    boolean maySave = started && unsupported == null && misfit == null && triggers.areArmed();
+    boolean maySucceed = misfit == null ? !triggers.isBackingOff() : misfit.hasMoreSpace(room);
+    boolean maySave = started && unsupported == null && triggers.areEnabled() && maySucceed;
     if (room.budget() == null || room.budget().headroomBytes() > 0 || !maySave) {
       return false;
     }
-    RaftCore core = parts.core();
-    long committed = Math.min(core.commitIndex(), core.log().lastIndex());
-    long unappliedBytes = applier.sizes().between(applier.appliedIndex() + 1, committed);
-    return committed > catalog.newestIndex()
+    long lastIndex = parts.core().log().lastIndex();
+    // Until the state is loaded, the size of the log is unknown, and may be that of the whole disk.
+    long unappliedBytes =
+        isLoading()
+            ? Long.MAX_VALUE / 2
+            : applier.sizes().between(applier.appliedIndex() + 1, lastIndex);
+    return lastIndex > catalog.newestIndex()
         && reclaimer
             .pressure(room, triggers.logBytes() + unappliedBytes)
             .pausesLog(Math.max(0, catalog.newestBytes() - (save == null ? 0 : save.bytesDone())));
@@ -442,7 +446,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     String what = "no snapshot was saved: " + cause.getMessage();
     report.failed(null, what);
     String gapAlarm = gap.failed(ended, cause);
-    misfit = Misfit.of(cause, ended);
+    misfit = Misfit.of(cause, ended, parts.storage().room());
     if (gapAlarm != null) {
       alarm.accept(gapAlarm);
     } else if (misfit != null) {

@@ -150,7 +150,7 @@ public final class DiskSpaceGuard {
         stateBytes == 0
             ? ""
             : format(
-                ": a state of %d bytes needs %d",
+                ": the state has at least the %d bytes of its last snapshots, and so needs at least %d",
                 stateBytes, SNAPSHOTS_PER_VOLUME * stateBytes + 2 * lowBytes));
   }
 

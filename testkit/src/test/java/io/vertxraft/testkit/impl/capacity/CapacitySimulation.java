@@ -20,7 +20,7 @@ public final class CapacitySimulation {
   public enum Trouble {
     /** A follower is cut off repeatedly. */
     SLOW_FOLLOWER,
-    /** Members lose power within snapshots and compactions. */
+    /** Snapshots may be slow, and members lose power within them and within compactions. */
     CRASHES,
     /** The same, on disks that were full at the start. */
     FILLED
@@ -62,6 +62,10 @@ public final class CapacitySimulation {
       group.write();
       // The size of a snapshot is unknown until there is one.
       cluster.nodes().forEach(node -> group.answer(node.runtime().snapshot()));
+    }
+    if (trouble == Trouble.CRASHES) {
+      long nanosPerByte = random.below(4_000);
+      cluster.nodes().forEach(node -> node.machine().disk().nanosPerSnapshotByte(nanosPerByte));
     }
     for (int round = 0; round < 6; round++) {
       if (trouble == Trouble.SLOW_FOLLOWER) {

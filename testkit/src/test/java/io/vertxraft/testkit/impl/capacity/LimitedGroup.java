@@ -146,7 +146,9 @@ final class LimitedGroup {
       Future<Void> saved = super.saveSnapshot(writer);
       for (int left = stateBytes; left > 0; left -= CHUNK_BYTES) {
         String name = "padding-" + left;
-        Buffer chunk = Buffer.buffer(new byte[Math.min(left, CHUNK_BYTES)]);
+        // A follower would not download a file that it has already.
+        Buffer chunk =
+            Buffer.buffer(new byte[Math.min(left, CHUNK_BYTES)]).setLong(0, writer.lastIndex());
         saved = saved.compose(done -> writer.write(name, chunk));
       }
       return saved;
