@@ -214,26 +214,32 @@ public final class AppGroups {
    * Like {@link RaftApp#deleteDiscarded(boolean)}, in all groups, one after another. Every node of
    * the cluster must report this release's discards.
    *
-   * @throws IllegalStateException if this object is a remote client
+   * @throws IllegalStateException unless {@code start} has created this object, because the groups
+   *     of another host may run other models
    */
   public Future<Long> deleteDiscarded(boolean force) {
-    return delete(force, deletion -> deletion.run(host, this::group));
+    if (member == null) {
+      throw new IllegalStateException(
+          "these AppGroups have started no host, so its groups may run other models: name a group");
+    }
+    return CallbackThreads.forCaller(CallerFutures.bind(member.deleteInAllGroups(force)));
   }
 
-  /** Like {@link #deleteDiscarded(boolean)}, in one group. */
+  /**
+   * Like {@link #deleteDiscarded(boolean)}, in one group. A host reports the discards of the model
+   * that was last passed to {@link #of(Vertx, RaftModel, RaftHost)} with it.
+   *
+   * @throws IllegalStateException if this object is a remote client
+   */
   public Future<Long> deleteDiscarded(String groupId, boolean force) {
     AppClient group = group(groupId);
-    return delete(force, deletion -> deletion.run(group));
-  }
-
-  private Future<Long> delete(boolean force, Function<Deletion, Future<Long>> run) {
     if (host == null) {
       throw new IllegalStateException(
           "a remote client cannot check the releases of the nodes: delete on a host, or with raftctl");
     }
     Deletion deletion = new Deletion(vertx, model);
     return CallbackThreads.forCaller(
-        CallerFutures.bind(deletion.check(host, force).compose(checked -> run.apply(deletion))));
+        CallerFutures.bind(deletion.check(host, force).compose(checked -> deletion.run(group))));
   }
 
   /**

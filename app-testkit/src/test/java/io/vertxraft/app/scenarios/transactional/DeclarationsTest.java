@@ -191,6 +191,30 @@ class DeclarationsTest {
   }
 
   @Test
+  void overlappingRequestsBothEndAlthoughValuesAreKept() {
+    RaftModel<Mistaken> renamed = MISTAKEN.discard(Commented.class, "note", "comment");
+    record Twice(long balance, String note, String comment) {}
+    record Both(StateMap<Long, Twice> accounts) implements Accounts<Twice> {}
+    cluster
+        .nodeIds()
+        .forEach(
+            id ->
+                cluster
+                    .restart(id, release(Both.class, n -> new Twice(n, "note", null)))
+                    .whenReady()
+                    .await());
+    cluster.client().apply(new Fill(2_000)).await();
+    cluster.nodeIds().forEach(id -> cluster.restart(id, renamed).whenReady().await());
+
+    List<Future<Long>> requests =
+        cluster.nodeIds().stream().map(id -> cluster.member(id).deleteDiscarded()).toList();
+
+    assertThat(requests)
+        .allSatisfy(
+            request -> assertThat(Await.result(request.toCompletionStage())).isEqualTo(2_000));
+  }
+
+  @Test
   void aRefusalThatEndsAChainOfTimersIsShownUntilTheWriteSucceeds() {
     record Step(int left) implements Write<Void> {}
     RaftModel<First> chained =

@@ -133,20 +133,34 @@ class DiscardTest {
   }
 
   @Test
-  void aDiscardedMapStaysUntilTheDeletionAndWhileItsReplacementIsEmpty() {
+  void aDiscardedMapStaysUntilTheDeletionAndWhileItsReplacementHasFewerRows() {
     record Two(StateMap<Long, List<Line>> orders, StateMap<Long, List<Line>> carts) {}
     record Renamed(StateMap<Long, List<Line>> carts) {}
     Release<Renamed> renamed =
         first()
             .then(Two.class)
-            .write(s -> {})
+            .write(s -> s.orders().put(2L, List.of()))
+            .write(s -> s.carts().put(2L, List.of()))
             .then(RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders", "carts"));
 
-    assertThat(renamed.test.deleteDiscarded()).isOne();
+    assertThat(renamed.test.deleteDiscarded()).isEqualTo(2);
     renamed.write(s -> s.carts().put(1L, List.of()));
-    assertThat(renamed.then(Two.class).state().orders().values()).hasSize(1);
+    assertThat(renamed.then(Two.class).state().orders().values()).hasSize(2);
 
     assertThat(renamed.deleteDiscarded().then(Two.class).state().orders().values()).isEmpty();
+  }
+
+  @Test
+  void aValueThatACallHasCopiedToANewMapIsDeletedToo() {
+    record Archived(StateMap<Long, List<Last>> orders, StateMap<Long, List<Last>> archive) {}
+    record Later(StateMap<Long, List<Both>> orders, StateMap<Long, List<Both>> archive) {}
+    Release<Archived> archived =
+        backfilled(2)
+            .then(RaftModel.transactional(Archived.class).discard(Last.class, "bonusPoints"))
+            .write(s -> s.archive().put(1L, s.orders().get(1L)));
+
+    assertThat(archived.deleteDiscarded().then(Later.class).state().archive().get(1L))
+        .containsExactly(new Both("tea", 0, 5));
   }
 
   @Test

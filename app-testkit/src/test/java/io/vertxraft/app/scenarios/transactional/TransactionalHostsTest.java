@@ -102,7 +102,7 @@ class TransactionalHostsTest {
   }
 
   @Test
-  void aDeletionCoversAllGroupsOnceEveryHostReportsItsRelease() {
+  void aDeletionReachesTheGroupsOfOtherHostsOnceEveryHostReportsItsRelease() {
     RaftModel<State> model = Vouchers.MODEL.discard(State.class, "coupons");
     List<RaftHost> hosts = startHosts(model);
     List<String> groups = List.of("a", "b");
@@ -111,15 +111,16 @@ class TransactionalHostsTest {
     AppGroups first = AppGroups.of(vertx, model, hosts.get(0));
     AppGroups.of(vertx, model, hosts.get(1));
 
-    assertThatThrownBy(() -> first.deleteDiscarded(false).await())
+    assertThatThrownBy(() -> first.deleteDiscarded("a", false).await())
         .hasMessageContaining("the release on n3 is unknown");
     AppGroups.of(vertx, Vouchers.MODEL, hosts.get(2));
     assertThatThrownBy(() -> first.deleteDiscarded("a", true).await())
         .hasMessageContaining("other discards runs on n3");
     AppGroups.of(vertx, model, hosts.get(2));
 
-    assertThat(first.deleteDiscarded(false).await()).isZero();
+    assertThatThrownBy(() -> first.deleteDiscarded(false)).hasMessageContaining("name a group");
     for (String id : groups) {
+      assertThat(first.deleteDiscarded(id, false).await()).isZero();
       assertThat(hosts.get(1).replica(id).readLog(1, 100, 1 << 20).await())
           .flatMap(LogRecord::commands)
           .anyMatch(command -> Payloads.describe(command).toString().contains("$delete"));

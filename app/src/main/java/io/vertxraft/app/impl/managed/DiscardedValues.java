@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One deletion of the values that a release discards, on a leader's fork and a few rows at a time.
@@ -38,8 +41,12 @@ public final class DiscardedValues {
   /** The last key that is done in the first of the containers, or null. */
   private byte[] position;
 
-  private long request;
+  private final Set<Long> requests = new HashSet<>();
   private long kept;
+
+  /** A call can move a value that stays to a row that has been counted. */
+  private boolean keepsAny;
+
   private volatile long rowsDone;
   private volatile boolean isRunning;
 
@@ -47,10 +54,13 @@ public final class DiscardedValues {
     this.state = state;
     this.schema = state.schema();
     this.paths = new ArrayList<>(state.types().undeleted());
-    // Whole containers go first, because they take no time.
-    paths.stream()
+    // A call can copy a record to any container of its class.
+    Stream<TypePath> copies =
+        paths.isEmpty() ? Stream.empty() : schema.discards().keySet().stream();
+    Stream.concat(paths.stream(), copies)
         .map(TypePath::container)
         .distinct()
+        // Whole containers go first, because they take no time.
         .sorted(Comparator.comparing(name -> !isRemoved(name)))
         .forEach(containers::add);
     this.rowsTotal = containers.stream().mapToLong(this::rowsOf).sum();
@@ -80,15 +90,15 @@ public final class DiscardedValues {
     return Math.min(100, 100 * rowsDone / Math.max(1, rowsTotal));
   }
 
-  /** Returns whether this deletion answers a request: the one that has last seen it running. */
-  boolean answers(long otherRequest) {
-    return isRunning || request == otherRequest;
+  /** Returns whether this deletion answers a request: one that has seen it running. */
+  boolean answers(long request) {
+    return isRunning || requests.contains(request);
   }
 
   /** Returns {@code done}, and the number of values that are {@code kept}. */
-  JsonObject report(long newRequest) {
-    request = newRequest;
-    return JsonObject.of("done", !isRunning, "kept", kept);
+  JsonObject report(long request) {
+    requests.add(request);
+    return JsonObject.of("done", !isRunning, "kept", Math.max(kept, keepsAny ? 1 : 0));
   }
 
   /** Deletes the next values from the state, and reports that in effects of limited size. */
@@ -104,7 +114,8 @@ public final class DiscardedValues {
 
   private void deleteContainer(String name, RowChanges effects) {
     rowsDone += rowsOf(name);
-    if (rowsOf(name) == 0 || schema.isReplaced(schema.type(), name, each -> rowsOf(each) > 0)) {
+    if (rowsOf(name) == 0
+        || schema.isReplaced(schema.type(), name, each -> rowsOf(each) >= rowsOf(name))) {
       effects.clear(name, null, null);
       state.clear(name, null, null);
     } else {
@@ -133,7 +144,7 @@ public final class DiscardedValues {
       if (bytes - row.getValue().length + rest.length > entryBytesMax) {
         // No call can store this row either.
         kept++;
-        paths.removeIf(path -> path.container().equals(name));
+        paths.removeIf(path -> !isRemoved(path.container()));
       } else {
         effects.put(name, position, rest);
         state.put(name, position, rest);
@@ -156,8 +167,9 @@ public final class DiscardedValues {
             return false;
           }
           keptOne.run();
+          keepsAny = true;
           schema.discards().keySet().stream()
-              .filter(each -> each.container().equals(container.name()) && each.isNamed(name))
+              .filter(each -> !each.isContainer() && each.isNamed(name))
               .forEach(each -> paths.removeIf(path -> path.isWithin(each)));
           return true;
         };

@@ -240,8 +240,9 @@ public final class AppMember {
     return checkDeletion(force).compose(checked -> clientOf(replica)).compose(deletion()::run);
   }
 
-  Future<Long> deleteInAllGroups(boolean force) {
-    return checkDeletion(force).compose(checked -> deletion().run(host(), this::clientOf));
+  /** Deletes the discarded values in all groups of this host's cluster. */
+  public Future<Long> deleteInAllGroups(boolean force) {
+    return checkDeletion(force).compose(checked -> deletion().run(host(), force, this::clientOf));
   }
 
   /** Finishes the calls in flight and ends the sessions. Without a quorum they expire instead. */

@@ -152,10 +152,15 @@ public record Deletion(Vertx vertx, Model<?> model) {
         : cause;
   }
 
-  /** Deletes in all groups, one after another. A group that fails does not stop the others. */
-  public Future<Long> run(RaftHost host, Function<String, AppClient> groups) {
+  /**
+   * Deletes in all groups, one after another and each after a check. A group that fails does not
+   * stop the others.
+   */
+  Future<Long> run(RaftHost host, boolean force, Function<String, AppClient> groups) {
+    Function<String, Future<Long>> inGroup =
+        id -> check(host, force).compose(checked -> run(groups.apply(id)));
     return idsOf(host, null, new ArrayList<>())
-        .compose(ids -> new Sweep(ids.iterator(), groups).start());
+        .compose(ids -> new Sweep(ids.iterator(), inGroup).start());
   }
 
   private static Future<List<String>> idsOf(RaftHost host, String after, List<String> ids) {
@@ -171,15 +176,15 @@ public record Deletion(Vertx vertx, Model<?> model) {
 
   private final class Sweep {
     private final Iterator<String> ids;
-    private final Function<String, AppClient> groups;
+    private final Function<String, Future<Long>> inGroup;
     private final Promise<Long> done = Promise.promise();
     private long kept;
     private int failures;
     private String firstFailure;
 
-    Sweep(Iterator<String> ids, Function<String, AppClient> groups) {
+    Sweep(Iterator<String> ids, Function<String, Future<Long>> inGroup) {
       this.ids = ids;
-      this.groups = groups;
+      this.inGroup = inGroup;
     }
 
     Future<Long> start() {
@@ -190,7 +195,8 @@ public record Deletion(Vertx vertx, Model<?> model) {
     private void next() {
       if (ids.hasNext()) {
         String id = ids.next();
-        run(groups.apply(id))
+        inGroup
+            .apply(id)
             .onComplete(count -> kept += count, cause -> failed(id, cause))
             .onComplete(ended -> vertx.runOnContext(later -> next()));
       } else if (failures == 0) {

@@ -82,9 +82,8 @@ record DeletionAction(AppMember member, String discarded) implements ClusterActi
     return kept == 0
         ? "the discarded values are deleted"
         : format(
-            "%d discarded values are kept, because their replacement is unset: complete the"
-                + " backfill with the release that has both, or discard them without a"
-                + " replacement; all others are deleted",
+            "%d discarded values are kept, because their replacement is unset; all others are deleted."
+                + " They were missed by the backfill, or are outdated. Do not run that backfill again: it would copy the deleted values. Correct those rows, and then discard without a replacement",
             kept);
   }
 }

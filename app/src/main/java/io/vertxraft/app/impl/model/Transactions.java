@@ -8,6 +8,7 @@ import io.vertxraft.app.impl.managed.DiscardedValues;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -52,12 +53,20 @@ final class Transactions {
     if (deletion != null) {
       return format(
           "discarded values are being deleted: %d %% of the rows are done", deletion.percentDone());
-    } else if (replica.endedChains().text() != null || remaining.isEmpty()) {
-      return replica.endedChains().text();
     }
-    return format(
-        "the rows keep the discarded values of %.500s: run raftctl delete-discarded once you want no rollback",
-        String.join(", ", remaining));
+    List<String> notices = new ArrayList<>();
+    // Only the leader learns that the write has succeeded since.
+    String endedChain = current == null ? null : replica.endedChains().text();
+    if (endedChain != null) {
+      notices.add(endedChain);
+    }
+    if (!remaining.isEmpty()) {
+      notices.add(
+          format(
+              "the rows keep the discarded values of %.500s: run raftctl delete-discarded once you want no rollback",
+              String.join(", ", remaining)));
+    }
+    return notices.isEmpty() ? null : String.join("; ", notices);
   }
 
   /**
