@@ -153,6 +153,7 @@ class ApplicationGuideTest {
               "SeatsClusterTest",
               "SeatsSimulationTest",
               "RollbackTest",
+              "ExactProcedureTest",
               "PrefixTest",
               "RenameTest")) {
         run(loader.loadClass("guide." + name));
