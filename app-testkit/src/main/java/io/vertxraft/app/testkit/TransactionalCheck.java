@@ -113,8 +113,9 @@ final class TransactionalCheck {
     }
     if (problem != null) {
       both("use of " + STATE + path, problem);
-    } else if (use.kind() == RecordedUse.Kind.NEVER_SET) {
-      changes.add(format("notice: no recorded call sets %s, so only such rows are checked", path));
+    } else {
+      changes.add(
+          format("notice: only the recorded values of %s were tried; none changes a result", path));
     }
   }
 
@@ -139,7 +140,8 @@ final class TransactionalCheck {
                   "%s has other results when it is repeated: record the release with a fixed clock"
                       + " and seed",
                   use.call()));
-      case UNUSED, NEVER_SET ->
+      case NEVER_SET -> unknownUse(path, "no recorded call sets it: record a call that does");
+      case UNUSED ->
           facts.uncalled().isEmpty()
               ? null
               : unknownUse(

@@ -131,6 +131,18 @@ class ReleaseCheckTest {
   }
 
   @Test
+  void aComponentThatNoRecordedCallSetsIsNotKnownToBeUnread() {
+    record Unnamed(String mail, String email) {}
+    record Anonymous(StateMap<Long, Unnamed> users, StateMap<String, Long> ids) {}
+    RaftModel<Anonymous> next =
+        RaftModel.transactional(Anonymous.class).discard(Unnamed.class, "nick");
+
+    assertThat(full().check(next).rollbackProblems())
+        .anyMatch(
+            problem -> problem.contains("nick") && problem.contains("no recorded call sets it"));
+  }
+
+  @Test
   void theFormatOfTheFactsIsStable() throws IOException {
     Path golden = Path.of("src/test/resources/format-1/transactional-release.json");
     Path saved = directory.resolve("release.json");
