@@ -2,7 +2,10 @@ package io.vertxraft.testkit.impl.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Promise;
+import io.vertxraft.Command;
 import io.vertxraft.Consistency;
+import io.vertxraft.LogCompactedException;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.SnapshotOutcome;
@@ -14,6 +17,7 @@ import io.vertxraft.testkit.run.SimNode;
 import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimStateMachine;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DiskBudgetTest {
@@ -72,6 +76,33 @@ class DiskBudgetTest {
     cluster.run(3_000);
 
     assertThat(cluster.nodes()).allMatch(node -> node.snapshots().list().size() == 2);
+  }
+
+  @Test
+  void aGroupWithAWitnessOverwritesSeveralTimesTheSizeOfItsDisks() {
+    cluster.witnesses(Set.of("n3"));
+    start(group.recommendedBytes());
+
+    write((int) (3 * group.recommendedBytes() / group.entryBytes));
+
+    group.requireProgress();
+    cluster.finish();
+  }
+
+  @Test
+  void aChangeFeedReportsTheEntriesThatTheBudgetHasCompacted() {
+    start(group.recommendedBytes());
+    write(400);
+    Promise<Command> first = Promise.promise();
+
+    group
+        .leader()
+        .runtime()
+        .committed(1)
+        .exceptionHandler(first::tryFail)
+        .handler(first::tryComplete);
+
+    assertThat(group.answer(first.future()).cause()).isInstanceOf(LogCompactedException.class);
   }
 
   @Test
