@@ -181,7 +181,7 @@ public final class ManagedState<S> implements RowChanges {
     return deletion.report(request);
   }
 
-  /** Returns the deletion that is under way, or null; on any thread. */
+  /** Returns the running deletion, or null; on any thread. */
   public DiscardedValues runningDeletion() {
     DiscardedValues latest = deletion;
     return latest != null && latest.isRunning() ? latest : null;

@@ -93,7 +93,7 @@ final class Evaluator<S> {
     fork.revisions().formatVersion(at.formatVersion());
   }
 
-  /** Returns the deletion that is under way, or null; may be called on any thread. */
+  /** Returns the running deletion, or null; may be called on any thread. */
   DiscardedValues deletion() {
     return fork.managed().runningDeletion();
   }
