@@ -10,7 +10,6 @@ import io.vertxraft.SnapshotResult;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
-import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StoredSnapshot;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -135,8 +134,7 @@ final class Backups {
 
   /** Replaces a corrupt snapshot once; a disk that corrupts the next one too fails the backup. */
   private void notOpened(Request request, long index, Throwable cause) {
-    boolean corrupt =
-        cause instanceof StorageException e && e.kind() == StorageException.Kind.CORRUPT;
+    boolean corrupt = SnapshotCatalog.isCorrupt(cause);
     if (corrupt && stopped == null) {
       unreadable.accept(index, cause);
     }

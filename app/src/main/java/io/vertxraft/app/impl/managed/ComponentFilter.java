@@ -51,7 +51,7 @@ record ComponentFilter(Condition keeps, boolean sorts) {
   }
 
   /** Applies the filter to an element of a list or set, or to a pair of a map. */
-  Json applyToEntry(ValueType collection, Json entry) {
+  private Json applyToEntry(ValueType collection, Json entry) {
     if (collection instanceof MapType map) {
       List<Json> pair = entry.elements();
       return array(Stream.of(apply(map.key(), pair.get(0)), apply(map.content(), pair.get(1))));

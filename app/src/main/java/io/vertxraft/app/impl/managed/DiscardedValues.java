@@ -155,7 +155,7 @@ public final class DiscardedValues {
 
   /** Returns a row that a call stores, without the values that this deletion would take from it. */
   byte[] withoutDiscarded(Container container, byte[] row) {
-    return isRunning ? filter(container, row, () -> {}) : row;
+    return filter(container, row, () -> {});
   }
 
   private byte[] filter(Container container, byte[] row, Runnable keptOne) {

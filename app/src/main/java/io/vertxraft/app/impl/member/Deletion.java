@@ -89,10 +89,11 @@ public record Deletion(Vertx vertx, Model<?> model) {
 
   /** A digest is null if its member cannot say. */
   private void judge(List<String> ids, List<String> digests, boolean force) {
+    String own = model.schema().digestOfDiscards();
     List<String> different = new ArrayList<>();
     List<String> silent = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
-      if (!model.schema().digestOfDiscards().equals(digests.get(i))) {
+      if (!own.equals(digests.get(i))) {
         (digests.get(i) == null ? silent : different).add(ids.get(i));
       }
     }
