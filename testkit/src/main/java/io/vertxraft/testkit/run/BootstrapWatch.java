@@ -43,6 +43,10 @@ final class BootstrapWatch {
 
     private boolean isRecorded;
     private long checkedTerm;
+    private long votedTerm;
+
+    /** Why it must not have cast its vote in {@link #votedTerm}, or null. */
+    private String objectionToVote;
   }
 
   BootstrapWatch(SimCluster cluster, MembershipHistory history, int founders) {
@@ -67,6 +71,12 @@ final class BootstrapWatch {
     contact.startedAt = node.machine().clock().nanoTime();
     contact.heardAt = -1;
     contact.checkedTerm = 0;
+    HardState stored = node.disk().hardState();
+    long votedTerm = stored.votedFor() == null ? 0 : stored.term();
+    if (votedTerm != contact.votedTerm) {
+      contact.votedTerm = votedTerm;
+      contact.objectionToVote = null;
+    }
     if (cluster.ledger().lastIndex() == 0 || node.log().lastIndex() > 0) {
       return;
     }
@@ -104,6 +114,11 @@ final class BootstrapWatch {
       contact.isRecorded =
           loop().nowNanos() - contact.heardAt > RECORDED_AFTER_NANOS && disk.pendingWrites() == 0;
     }
+    // A vote cannot be withdrawn, so only what the node knew before it counts against it.
+    if (node.votedFor() != null && contact.votedTerm != node.term()) {
+      contact.votedTerm = node.term();
+      contact.objectionToVote = objection(node);
+    }
     if (node.isLeader() && contact.checkedTerm != node.term()) {
       contact.checkedTerm = node.term();
       checkLeader(node);
@@ -122,7 +137,12 @@ final class BootstrapWatch {
       return;
     }
     List<String> objections =
-        voters.stream().map(this::objection).filter(Objects::nonNull).toList();
+        voters.stream()
+            .map(
+                node ->
+                    node == leader ? objection(node) : contacts.get(node.nodeId()).objectionToVote)
+            .filter(Objects::nonNull)
+            .toList();
     if (!objections.isEmpty()) {
       throw cluster.violation(
           "I16",
