@@ -54,7 +54,7 @@ final class CallShapes {
     try {
       TypeSerializer tags = serializers.findTypeSerializer(type);
       return tags == null ? untagged(type) : choice(type, tags);
-    } catch (JsonMappingException | IllegalArgumentException reportedWhenDecoded) {
+    } catch (JsonMappingException | RuntimeException leftToTheMapper) {
       return Shape.Opaque.ANY;
     }
   }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.annotation.JsonTypeIdResolver;
+import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.json.JsonFormat;
@@ -53,6 +56,32 @@ class FormTest {
     @JsonProperty
     public int getTwice() {
       return 2 * age;
+    }
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.CUSTOM, property = "kind")
+  @JsonTypeIdResolver(ByValue.class)
+  sealed interface Figure {}
+
+  record Circle(int radius) implements Figure {}
+
+  record Drawing(Figure first, Figure second, int layer) {}
+
+  /** Cannot name a type without a value. */
+  static final class ByValue extends TypeIdResolverBase {
+    @Override
+    public String idFromValue(Object value) {
+      return value.getClass().getSimpleName();
+    }
+
+    @Override
+    public String idFromValueAndType(Object value, Class<?> type) {
+      return idFromValue(value);
+    }
+
+    @Override
+    public JsonTypeInfo.Id getMechanism() {
+      return JsonTypeInfo.Id.CUSTOM;
     }
   }
 
@@ -144,6 +173,15 @@ class FormTest {
 
     assertThatThrownBy(() -> callForm(Payment.class).check(split, "pay", true))
         .hasMessageContaining("parts[0] omits last");
+  }
+
+  @Test
+  void aTypeWhoseResolverNeedsAValueIsLeftToTheMapper() {
+    Form form = callForm(Drawing.class);
+
+    assertThat(form.template()).isEqualTo(json("{'first':null,'second':null,'layer':0}"));
+    form.check(
+        json("{'first':{'kind':'Circle','radius':1},'second':null,'layer':1}"), "draw", true);
   }
 
   @Test
