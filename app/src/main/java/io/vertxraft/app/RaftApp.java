@@ -262,9 +262,9 @@ public final class RaftApp<S> implements Deployable, AppClient {
    *
    * @param force whether to delete although a member cannot report its release, because it is down
    *     or has an earlier library
-   * @return the number of values that are kept because their replacement is unset, or their row
-   *     exceeds {@code commandBytesMax}. Fails with {@link io.vertxraft.RaftException.Rejected}
-   *     while a member's release has other discards
+   * @return the number of values that are kept because their replacement is unset, their container
+   *     is renamed, or their row exceeds {@code commandBytesMax}. Fails with {@link
+   *     io.vertxraft.RaftException.Rejected} while a member's release has other discards
    * @throws IllegalStateException before the application is deployed
    */
   public Future<Long> deleteDiscarded(boolean force) {

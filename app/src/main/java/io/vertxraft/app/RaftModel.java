@@ -270,7 +270,7 @@ public interface RaftModel<S> {
   /**
    * Like {@link #discard(Class, String)}, for the last step of a rename. A member refuses to start
    * with a state that has the component but has never had its replacement, such as an old backup. A
-   * deletion keeps each value whose replacement is unset.
+   * deletion keeps each value whose replacement is unset, and all rows of a renamed container.
    *
    * @param replacement the component of the same class to which a backfill has copied the values
    */

@@ -137,6 +137,30 @@ class DiscardTest {
   }
 
   @Test
+  void aReleaseRestartsAfterADeletionHasKeptAValueThatWasRenamedTwice() {
+    record Third(String sku, int credit, int balance) {}
+    record ThirdLines(StateMap<Long, List<Third>> orders) {}
+    record Final(String sku, int balance) {}
+    record FinalLines(StateMap<Long, List<Final>> orders) {}
+    RaftModel<FinalLines> twice =
+        RaftModel.transactional(FinalLines.class)
+            .discard(Final.class, "bonusPoints", "credit")
+            .discard(Final.class, "credit", "balance");
+    Release<FinalLines> last =
+        backfilled(2)
+            .write(s -> s.orders().put(1L, List.of(new Both("tea", 9, 0))))
+            .then(
+                RaftModel.transactional(ThirdLines.class)
+                    .discard(Third.class, "bonusPoints", "credit"))
+            .write(s -> s.orders().put(0L, List.of(new Third("tea", 5, 5))))
+            .then(twice);
+
+    assertThat(last.test.deleteDiscarded()).isOne();
+
+    assertThat(last.then(twice).state().orders().get(0L)).containsExactly(new Final("tea", 5));
+  }
+
+  @Test
   void aRowCanBeCorrectedDuringTheDeletion() {
     Schema<LastLines> schema = Model.of(LAST).schema();
     String missed = "[{\"bonusPoints\":9,\"sku\":\"tea\"}]";
@@ -156,7 +180,7 @@ class DiscardTest {
   }
 
   @Test
-  void aDiscardedMapStaysUntilTheDeletionAndWhileItsReplacementHasFewerRows() {
+  void aRenamedMapStaysUntilItIsDiscardedWithoutAReplacement() {
     record Two(StateMap<Long, List<Line>> orders, StateMap<Long, List<Line>> carts) {}
     record Renamed(StateMap<Long, List<Line>> carts) {}
     Release<Renamed> renamed =
@@ -166,11 +190,15 @@ class DiscardTest {
             .write(s -> s.carts().put(2L, List.of()))
             .then(RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders", "carts"));
 
+    // The backfill has missed row 1, and a new row makes the maps equal in size.
+    renamed.write(s -> s.carts().put(3L, List.of()));
+
     assertThat(renamed.test.deleteDiscarded()).isEqualTo(2);
-    renamed.write(s -> s.carts().put(1L, List.of()));
     assertThat(renamed.then(Two.class).state().orders().values()).hasSize(2);
 
-    assertThat(renamed.deleteDiscarded().then(Two.class).state().orders().values()).isEmpty();
+    Release<Renamed> stated =
+        renamed.then(RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders"));
+    assertThat(stated.deleteDiscarded().then(Two.class).state().orders().values()).isEmpty();
   }
 
   @Test

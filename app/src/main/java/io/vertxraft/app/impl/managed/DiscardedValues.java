@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * One deletion of the values that a release discards, on a leader's fork and a few rows at a time.
  * A value stays if its replacement is unset. For example, with {@code discard(Account.class,
  * "points", "credit")}, <code>{"credit":5,"points":5}</code> loses its points and <code>
- * {"points":5}</code> keeps them.
+ * {"points":5}</code> keeps them. A container that has a replacement stays whole, because nothing
+ * shows whether each of its rows has been copied.
  *
  * <p>Invariant: no row before the position has a value at a path that will be declared as deleted.
  * Calls may run in between, because their rows pass through {@link #withoutDiscarded} too.
@@ -33,7 +34,10 @@ public final class DiscardedValues {
   private final Schema<?> schema;
   private final Deque<String> containers = new ArrayDeque<>();
 
-  /** The paths that are not declared as deleted yet, except for those at which a value stays. */
+  /**
+   * The paths that are not declared as deleted yet. None is declared once a value stays: its
+   * replacement may be discarded too, and a state with the one but not the other does not start.
+   */
   private final List<TypePath> paths;
 
   private final long rowsTotal;
@@ -114,13 +118,12 @@ public final class DiscardedValues {
 
   private void deleteContainer(String name, RowChanges effects) {
     rowsDone += rowsOf(name);
-    if (rowsOf(name) == 0
-        || schema.isReplaced(schema.type(), name, each -> rowsOf(each) >= rowsOf(name))) {
+    if (rowsOf(name) == 0 || schema.isReplaced(schema.type(), name, replacement -> false)) {
       effects.clear(name, null, null);
       state.clear(name, null, null);
     } else {
       kept += rowsOf(name);
-      paths.removeIf(path -> path.container().equals(name));
+      paths.clear();
     }
   }
 
@@ -149,7 +152,7 @@ public final class DiscardedValues {
       if (bytes - row.getValue().length + rest.length > entryBytesMax) {
         // No call can store this row either.
         kept++;
-        paths.removeIf(path -> !isRemoved(path.container()));
+        paths.clear();
       } else {
         effects.put(name, position, rest);
         state.put(name, position, rest);
@@ -173,9 +176,7 @@ public final class DiscardedValues {
           }
           keptOne.run();
           keepsAny = true;
-          schema.discards().keySet().stream()
-              .filter(each -> !each.isContainer() && each.isNamed(name))
-              .forEach(each -> paths.removeIf(path -> path.isWithin(each)));
+          paths.clear();
           return true;
         };
     return new ComponentFilter(keeps, false).apply(container.valueType(), Json.of(row)).toBytes();

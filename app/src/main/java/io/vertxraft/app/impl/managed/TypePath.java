@@ -34,11 +34,6 @@ record TypePath(String text, String container, String owner) implements Comparab
     return "".equals(owner);
   }
 
-  /** Returns whether the last step is to a component of this name. */
-  boolean isNamed(String component) {
-    return text.equals(owner + "." + component);
-  }
-
   /** Returns whether both are components of the same record. */
   boolean isBeside(TypePath other) {
     return owner != null && owner.equals(other.owner);

@@ -82,11 +82,11 @@ record DeletionAction(AppMember member, String discarded) implements ClusterActi
     return kept == 0
         ? "the discarded values are deleted"
         : format(
-            "%d discarded values are kept, and all others are deleted. A value stays if its"
-                + " replacement is unset, because the backfill has missed it or it is outdated:"
-                + " correct the missed rows, and then discard without a replacement. Do not run that"
-                + " backfill again: it would copy the deleted values. A value also stays if its row"
-                + " exceeds commandBytesMax: raise that option",
+            "%d discarded values are kept, and all others are deleted. A renamed map stays whole. A"
+                + " value stays if its replacement is unset, because the backfill has missed it or it"
+                + " is outdated. Correct the missed rows, and then discard without a replacement. Do"
+                + " not run that backfill again: it would copy the deleted values. A value also stays"
+                + " if its row exceeds commandBytesMax: raise that option",
             kept);
   }
 }
