@@ -6,13 +6,18 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.Codec;
 import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,34 +108,52 @@ class CallbackThreadsTest {
   }
 
   @Test
-  void theBlockingTasksOfAJobAndAnElectionRunInTheWorkerPool() {
-    Promise<List<String>> ofJob = Promise.promise();
-    Promise<List<String>> ofElection = Promise.promise();
+  void theBlockingTasksOfAJobAndAnElectionMayWait() {
+    Promise<Long> ofJob = Promise.promise();
+    Promise<Long> ofElection = Promise.promise();
     ScheduledJob job = coordination.job("j").cron("0 0 1 1 *", "UTC");
 
-    result(job.run(run -> threadsOfBlockingTasksAndCallback().andThen(ofJob)));
+    result(job.run(run -> blockInTwoTasks().andThen(ofJob)));
     result(job.runNow());
+    assertThat(result(ofJob.future())).isEqualTo(2);
+
     result(
         coordination
             .election("e")
-            .onElected(term -> threadsOfBlockingTasksAndCallback().onComplete(ofElection))
+            .onElected(term -> blockInTwoTasks().onComplete(ofElection))
             .campaign());
-
-    List<String> expected =
-        List.of("vert.x-worker-thread", "vert.x-worker-thread", "vertx-raft-callback");
-    assertThat(result(ofJob.future())).isEqualTo(expected);
-    assertThat(result(ofElection.future())).isEqualTo(expected);
+    assertThat(result(ofElection.future())).isEqualTo(4);
   }
 
-  private Future<List<String>> threadsOfBlockingTasksAndCallback() {
-    Future<String> ordered = vertx.executeBlocking(CallbackThreadsTest::kindOfThread, true);
-    Future<String> unordered = vertx.executeBlocking(CallbackThreadsTest::kindOfThread, false);
-    return Future.all(ordered, unordered)
-        .map(both -> List.of(ordered.result(), unordered.result(), kindOfThread()));
+  private Future<Long> blockInTwoTasks() {
+    return vertx
+        .executeBlocking(this::block, true)
+        .compose(first -> vertx.executeBlocking(this::block, false));
   }
 
-  private static String kindOfThread() {
-    return Thread.currentThread().getName().replaceFirst("-\\d+$", "");
+  @Test
+  void theBlockingTasksOfAJobOccupyTheWorkerPool() {
+    Semaphore mayEnd = new Semaphore(0);
+    ScheduledJob job = coordination.job("j").cron("0 0 1 1 *", "UTC");
+    Callable<Boolean> task = () -> mayEnd.tryAcquire(1, TimeUnit.MINUTES);
+    ThreadPoolExecutor pool = (ThreadPoolExecutor) ((VertxInternal) vertx).workerPool().executor();
+    int size = pool.getMaximumPoolSize();
+
+    result(
+        job.run(
+            run ->
+                Future.all(
+                    Stream.generate(() -> vertx.executeBlocking(task, false))
+                        .limit(size + 5)
+                        .toList())));
+    result(job.runNow());
+
+    try {
+      Await.until(
+          "a full pool", () -> mayEnd.getQueueLength() == size && pool.getQueue().size() >= 5);
+    } finally {
+      mayEnd.release(size + 5);
+    }
   }
 
   @Test

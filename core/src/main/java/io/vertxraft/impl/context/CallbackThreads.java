@@ -92,8 +92,8 @@ public final class CallbackThreads {
   /**
    * Returns the caller's context without its request. A caller without one gets a new context on
    * these threads, which like any other runs one handler at a time, timers included. A handler may
-   * call {@code await}, as on a virtual thread. Its {@code executeBlocking} uses the worker pool of
-   * Vert.x.
+   * call {@code await}, as on a virtual thread. So may a task of its {@code executeBlocking}, which
+   * counts against the worker pool of Vert.x.
    */
   public static Context contextOfHandlers(Vertx vertx) {
     if (Vertx.currentContext() != null) {

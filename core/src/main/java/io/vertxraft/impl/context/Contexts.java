@@ -1,6 +1,7 @@
 package io.vertxraft.impl.context;
 
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
@@ -8,6 +9,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.WorkerPool;
 import io.vertxraft.spi.RaftScheduler;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -49,12 +51,12 @@ public final class Contexts {
   }
 
   /**
-   * Creates a worker context whose handlers run on threads that do not belong to Vert.x, and whose
-   * blocking tasks run in the worker pool of Vert.x.
+   * Creates a worker context on threads that do not belong to Vert.x. Its blocking tasks count
+   * against the worker pool of Vert.x.
    */
-  static Context newWorker(Vertx vertx, Executor handlerThreads) {
+  static Context newWorker(Vertx vertx, Executor threads) {
     VertxInternal owner = (VertxInternal) vertx;
-    SplitWorkerPool pool = new SplitWorkerPool(handlerThreads, owner.workerPool().executor());
+    SplitWorkerPool pool = new SplitWorkerPool(threads, owner.workerPool().executor());
     ContextInternal context =
         owner
             .contextBuilder()
@@ -64,6 +66,14 @@ public final class Contexts {
     // The pool's first task must be a handler.
     context.executor().execute(() -> {});
     return context;
+  }
+
+  /**
+   * Runs a task that never waits, in the internal pool of Vert.x. The worker pool may be full of
+   * callers that wait for its result.
+   */
+  public static <T> Future<T> compute(Vertx vertx, Callable<T> task) {
+    return ((ContextInternal) vertx.getOrCreateContext()).executeBlockingInternal(task);
   }
 
   /** Finds a file as Vert.x does, which also searches the class path. Blocks. */

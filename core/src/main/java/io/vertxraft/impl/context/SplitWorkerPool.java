@@ -2,24 +2,30 @@ package io.vertxraft.impl.context;
 
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The pool of one worker context, which runs its handlers and its blocking tasks on different
- * threads. Vert.x passes both to the same pool. It queues the handlers, however, and always submits
+ * The pool of one worker context, whose handlers and blocking tasks run on plain threads, because
+ * Vert.x refuses {@code await} on its own. A blocking task also occupies a worker of Vert.x, so
+ * that {@code workerPoolSize} limits such tasks.
+ *
+ * <p>Vert.x passes both kinds to the same pool. It queues the handlers, however, and always submits
  * the same object to drain that queue. The first task that this pool receives must be that object.
  *
  * <p>The threads have other owners, so this pool never shuts down.
  */
 final class SplitWorkerPool extends AbstractExecutorService {
-  private final Executor handlerThreads;
-  private final Executor blockingThreads;
+  private final Executor threads;
+  private final Executor workers;
   private volatile Runnable drainsHandlers;
 
-  SplitWorkerPool(Executor handlerThreads, Executor blockingThreads) {
-    this.handlerThreads = handlerThreads;
-    this.blockingThreads = blockingThreads;
+  SplitWorkerPool(Executor threads, Executor workers) {
+    this.threads = threads;
+    this.workers = workers;
   }
 
   @Override
@@ -27,7 +33,23 @@ final class SplitWorkerPool extends AbstractExecutorService {
     if (drainsHandlers == null) {
       drainsHandlers = task;
     }
-    (task.equals(drainsHandlers) ? handlerThreads : blockingThreads).execute(task);
+    if (task.equals(drainsHandlers)) {
+      threads.execute(task);
+    } else {
+      workers.execute(() -> runAndWait(task));
+    }
+  }
+
+  private void runAndWait(Runnable task) {
+    FutureTask<Void> running = new FutureTask<>(task, null);
+    threads.execute(running);
+    try {
+      running.get();
+    } catch (InterruptedException closing) {
+      running.cancel(true);
+    } catch (ExecutionException e) {
+      throw new CompletionException(e.getCause());
+    }
   }
 
   @Override

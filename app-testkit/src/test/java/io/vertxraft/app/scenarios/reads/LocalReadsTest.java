@@ -40,13 +40,16 @@ import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -161,6 +164,28 @@ class LocalReadsTest {
                     ThreadingModel.EVENT_LOOP,
                     () -> Future.succeededFuture(app.readBlocking(new Both(), LOCAL))))
         .hasMessageContaining("would block an event loop");
+  }
+
+  @Test
+  void largeRepliesArriveWhileTheirReadersFillTheWorkerPool() {
+    RaftModel<?> undeclared = counters.model(RaftModel.transactional(Counters.State.class));
+    RaftApp<?> app = start(1, undeclared, options -> {}).leader();
+    Shared large = new Shared(List.of("x".repeat(200_000)));
+    CountDownLatch busy = new CountDownLatch(VertxOptions.DEFAULT_WORKER_POOL_SIZE);
+    Callable<Integer> reader =
+        () -> {
+          busy.countDown();
+          busy.await();
+          return app.readBlocking(large).size();
+        };
+
+    List<Future<Integer>> reads =
+        Stream.generate(() -> vertx.executeBlocking(reader, false))
+            .limit(VertxOptions.DEFAULT_WORKER_POOL_SIZE)
+            .toList();
+
+    Await.until("all replies", () -> reads.stream().allMatch(Future::isComplete));
+    assertThat(reads).extracting(Future::result).containsOnly(2);
   }
 
   @Test

@@ -134,7 +134,7 @@ public final class ModelClient implements RemoteApp {
   private <T> Future<T> decoded(Buffer reply, Supplier<T> decoder) {
     return reply.length() < LARGE_REPLY_BYTES
         ? Future.succeededFuture(decoder.get())
-        : vertx.executeBlocking(decoder::get, false);
+        : Contexts.compute(vertx, decoder::get);
   }
 
   private <T> Future<T> afterSubscriptions(
