@@ -36,7 +36,7 @@ class ApplicationGuideTest {
       import io.vertxraft.app.*;
       import io.vertxraft.app.rx.*;
       import io.vertxraft.app.testkit.*;
-      import io.vertxraft.grpc.GrpcTransport;
+      import io.vertxraft.grpc.*;
       import io.vertxraft.leveldb.*;
       import java.time.*;
       import java.util.*;
