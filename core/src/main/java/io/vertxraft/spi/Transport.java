@@ -155,8 +155,9 @@ public interface Transport {
     }
 
     /**
-     * Returns the address at which a member was reached, if it matches the address that the member
-     * advertises. It may be recorded for members that have not heard from that member. Thread-safe.
+     * Returns the address that a member advertises, if the member was reached there or only at the
+     * source of its own connection. It may be recorded for members that have not heard from that
+     * member. Thread-safe.
      *
      * @return null if unknown, which does not invalidate other addresses
      */

@@ -129,10 +129,18 @@ final class Announcements {
         .filter(entry -> !entry.process.isForeign() && !bars(entry.process));
   }
 
-  /** Returns whether the trusted process or a candidate has announced that it listens there. */
-  synchronized boolean isCurrent(PeerAddress address) {
-    return address.equals(trusted())
-        || candidateEntries().anyMatch(entry -> address.equals(entry.itself));
+  /**
+   * Returns the address that the process at the other end of a stream has announced, or null. A new
+   * name may not resolve at first, and the stream then stays at the source of that process's call.
+   *
+   * @param listed the peer's recorded addresses; one that works is not replaced by an untried one
+   */
+  synchronized PeerAddress announcedAt(PeerAddress reached, List<PeerAddress> listed) {
+    if (reached.equals(trusted())
+        || candidateEntries().anyMatch(entry -> reached.equals(entry.itself))) {
+      return reached;
+    }
+    return reached.equals(trustedCaller()) && !listed.contains(reached) ? trusted() : null;
   }
 
   /** Returns the trusted address if it has replaced another one since the last call, else null. */

@@ -221,7 +221,7 @@ final class Peers {
   }
 
   /**
-   * Returns the address at which a peer is connected, if it has announced that address.
+   * Returns the address that a connected peer has announced, or null.
    *
    * @param orCandidate whether a process without a group identity counts as the peer
    */
@@ -238,8 +238,9 @@ final class Peers {
     if (!orCandidate && parts.groups().hasIdentity() && !process.isConfirmed()) {
       return null;
     }
-    PeerAddress address = stream.status().peer();
-    return finder.announcements(peerId).isCurrent(address) ? address : null;
+    return finder
+        .announcements(peerId)
+        .announcedAt(stream.status().peer(), parts.groups().addresses(peerId));
   }
 
   /** Returns the entry size limit that all members of a group accept. */
