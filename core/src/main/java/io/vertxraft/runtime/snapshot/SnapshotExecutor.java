@@ -324,6 +324,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (catalog.newestIndex() < borrowedIndex) {
       return "a repair needs one";
     }
+    if (misfit != null && triggers.areEnabled() && misfit.hasMoreSpace(parts.storage().room())) {
+      // Only a save that succeeds ends the alarm.
+      return "the last one has failed for lack of disk space";
+    }
     return needsSpace ? "disk space is running out" : null;
   }
 

@@ -175,6 +175,21 @@ class DiskBudgetTest {
   }
 
   @Test
+  void theAlarmOfAFailedSaveEndsOnceThereIsAmpleSpaceAgain() {
+    start(1L << 30);
+    write(300);
+    resize(300L * group.entryBytes + LimitedGroup.LOW_BYTES / 4);
+    cluster.run(5_000);
+    assertThat(alarms()).extracting(RaftAlarm::getCode).contains(RaftAlarm.SNAPSHOT_FAILING);
+
+    resize(1L << 30);
+    cluster.run(120_000);
+
+    assertThat(alarms()).isEmpty();
+    assertThat(cluster.nodes()).allMatch(node -> node.snapshots().list().size() == 1);
+  }
+
+  @Test
   void aStateMachineWithoutSnapshotsKeepsItsLogAndResumesOnALargerDisk() {
     cluster.stateMachines(id -> withoutSnapshots(new SimStateMachine()));
     start(group.recommendedBytes());
