@@ -118,6 +118,8 @@ public final class SnapshotImport {
       throws IOException {
     DataDirectory.createDurably(home, DataDirectory::sync);
     Path building = home.resolve(DataDirectory.IMPORTING);
+    // An instance stays with the first directory that it measures, and a failure deletes the other.
+    long freeBytes = freeSpace.usableBytes(home);
     try {
       T result = builder.build(building);
       takePlace(building, home);
@@ -127,7 +129,7 @@ public final class SnapshotImport {
         DataDirectory.deleteTree(building);
       }
       if (e instanceof StorageException full && full.kind() == Kind.DISK_FULL) {
-        throw tooSmall(home, bytes, freeSpace, full);
+        throw tooSmall(home, bytes, freeBytes, full);
       }
       throw e;
     }
@@ -135,13 +137,13 @@ public final class SnapshotImport {
 
   /** Rewords the storage's error, which is meant for a running member that waits for space. */
   private static StorageException tooSmall(
-      Path home, long bytes, FreeSpace freeSpace, StorageException cause) throws IOException {
+      Path home, long bytes, long freeBytes, StorageException cause) {
     return new StorageException(
         Kind.DISK_FULL,
         format(
             "the disk of '%s' has %d bytes free, but the snapshot needs %d and a member"
                 + " reserves %d: free some space, or import to another disk. Nothing was imported",
-            home, freeSpace.usableBytes(home), bytes, LevelDbOptions.DEFAULT_FREE_SPACE_BYTES_MIN),
+            home, freeBytes, bytes, LevelDbOptions.DEFAULT_FREE_SPACE_BYTES_MIN),
         cause);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.SnapshotFile;
@@ -167,6 +168,8 @@ class SnapshotArchiveTest {
   @Test
   void an_import_reports_a_small_disk_in_its_own_terms() throws IOException {
     Path archive = archive(entries(manifest(GOOD), "files/state", STATE));
+    // The real one fails if the directory that it has measured first is gone.
+    FreeSpace real = FreeSpace.ofFileSystem();
 
     StorageException failure =
         catchThrowableOfType(
@@ -178,7 +181,7 @@ class SnapshotArchiveTest {
                     new GroupIdentity("c2", "g1", "n1"),
                     Set.of("n1"),
                     TestLog.ENGINE,
-                    home -> 100_000_000));
+                    home -> Math.min(real.usableBytes(home), 100_000_000)));
 
     assertThat(failure.kind()).isEqualTo(Kind.DISK_FULL);
     assertThat(failure)
