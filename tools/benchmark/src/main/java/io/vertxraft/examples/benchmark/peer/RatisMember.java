@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -57,6 +58,7 @@ public final class RatisMember implements RaftMember {
             .setGroup(RaftGroup.valueOf(GROUP, members))
             .setProperties(properties(setup))
             .setStateMachine(stateMachine)
+            .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     server.start();
   }
