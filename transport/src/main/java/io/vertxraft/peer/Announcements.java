@@ -133,14 +133,17 @@ final class Announcements {
    * Returns the address that the process at the other end of a stream has announced, or null. A new
    * name may not resolve at first, and the stream then stays at the source of that process's call.
    *
-   * @param listed the peer's recorded addresses; one that works is not replaced by an untried one
+   * @param listed the peer's addresses in this node's options and log; an untried name counts only
+   *     if it is among them
    */
   synchronized PeerAddress announcedAt(PeerAddress reached, List<PeerAddress> listed) {
     if (reached.equals(trusted())
         || candidateEntries().anyMatch(entry -> reached.equals(entry.itself))) {
       return reached;
     }
-    return reached.equals(trustedCaller()) && !listed.contains(reached) ? trusted() : null;
+    return reached.equals(trustedCaller())
+        ? listed.stream().filter(address -> address.equals(trusted())).findAny().orElse(null)
+        : null;
   }
 
   /** Returns the trusted address if it has replaced another one since the last call, else null. */

@@ -23,12 +23,12 @@ class AnnouncementsTest {
   @Test
   void the_name_is_recorded_although_the_peer_is_reached_at_the_source_of_its_call() {
     assertThat(announcements.announcedAt(NAME, List.of(FORMER))).isEqualTo(NAME);
-    assertThat(announcements.announcedAt(SOURCE, List.of(FORMER))).isEqualTo(NAME);
+    assertThat(announcements.announcedAt(SOURCE, List.of(FORMER, NAME))).isEqualTo(NAME);
   }
 
   @Test
-  void a_listed_address_that_works_is_not_replaced() {
+  void an_untried_name_that_only_the_peer_states_is_not_recorded() {
     assertThat(announcements.announcedAt(FORMER, List.of(FORMER))).isNull();
-    assertThat(announcements.announcedAt(SOURCE, List.of(SOURCE))).isNull();
+    assertThat(announcements.announcedAt(SOURCE, List.of(FORMER))).isNull();
   }
 }
