@@ -137,13 +137,13 @@ final class Announcements {
    *     if it is among them
    */
   synchronized PeerAddress announcedAt(PeerAddress reached, List<PeerAddress> listed) {
-    if (reached.equals(trusted())
+    PeerAddress announced = trusted();
+    if (reached.equals(announced)
         || candidateEntries().anyMatch(entry -> reached.equals(entry.itself))) {
       return reached;
     }
-    return reached.equals(trustedCaller())
-        ? listed.stream().filter(address -> address.equals(trusted())).findAny().orElse(null)
-        : null;
+    boolean isListed = announced != null && listed.contains(announced);
+    return isListed && reached.equals(trustedCaller()) ? announced : null;
   }
 
   /** Returns the trusted address if it has replaced another one since the last call, else null. */
