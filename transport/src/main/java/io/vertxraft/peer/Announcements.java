@@ -133,8 +133,9 @@ final class Announcements {
    * Returns the address that the process at the other end of a stream has announced, or null. A new
    * name may not resolve at first, and the stream then stays at the source of that process's call.
    *
-   * @param listed the peer's addresses in this node's options and log; an untried name counts only
-   *     if it is among them
+   * @param listed the peer's addresses in this node's options and log, and those that a copied
+   *     member has confirmed. An untried name counts only if it is listed and {@code reached} is
+   *     not.
    */
   synchronized PeerAddress announcedAt(PeerAddress reached, List<PeerAddress> listed) {
     PeerAddress announced = trusted();
@@ -142,8 +143,8 @@ final class Announcements {
         || candidateEntries().anyMatch(entry -> reached.equals(entry.itself))) {
       return reached;
     }
-    boolean isListed = announced != null && listed.contains(announced);
-    return isListed && reached.equals(trustedCaller()) ? announced : null;
+    boolean isBetter = announced != null && listed.contains(announced) && !listed.contains(reached);
+    return isBetter && reached.equals(trustedCaller()) ? announced : null;
   }
 
   /** Returns the trusted address if it has replaced another one since the last call, else null. */

@@ -31,4 +31,9 @@ class AnnouncementsTest {
     assertThat(announcements.announcedAt(FORMER, List.of(FORMER))).isNull();
     assertThat(announcements.announcedAt(SOURCE, List.of(FORMER))).isNull();
   }
+
+  @Test
+  void an_untried_name_does_not_replace_a_listed_address_that_works() {
+    assertThat(announcements.announcedAt(SOURCE, List.of(SOURCE, NAME))).isNull();
+  }
 }
