@@ -10,6 +10,7 @@ enum Release implements ServiceRelease {
   CLOCK_AND_RANDOM_IDS,
   ADDED_INDEX,
   RENAMED_COMPONENT,
+  READS_NEW_COMPONENT,
   REMOVED_WRITE;
 
   @Override
@@ -21,7 +22,8 @@ enum Release implements ServiceRelease {
       case CLOCK_AND_RANDOM_IDS -> Release2.model();
       case ADDED_INDEX -> Release3.model();
       case RENAMED_COMPONENT -> Release4.model();
-      case REMOVED_WRITE -> Release5.model();
+      case READS_NEW_COMPONENT -> Release5.model();
+      case REMOVED_WRITE -> Release6.model();
     };
   }
 

@@ -11,8 +11,12 @@ import io.vertxraft.app.scenarios.releases.Calls.Placed;
 import io.vertxraft.app.scenarios.releases.Calls.Tip;
 import io.vertxraft.app.scenarios.releases.Release3.RegionKey;
 import java.util.List;
+import java.util.function.Function;
 
-/** Begins to rename {@code paid} to {@code payments}: it writes both, and has a backfill. */
+/**
+ * Begins to rename {@code paid} to {@code payments}: it writes both, reads the old one, and has a
+ * backfill.
+ */
 final class Release4 {
   record Order(
       long request,
@@ -21,17 +25,12 @@ final class Release4 {
       List<Long> paid,
       List<Long> payments,
       String region) {
-    /** The previous release changes only {@code paid}, and the next one drops it. */
-    List<Long> current() {
-      return paid != null ? paid : payments;
-    }
-
     Order with(List<Long> both) {
       return new Order(request, customer, receipt, both, both, region);
     }
 
     boolean lags() {
-      return !current().equals(payments);
+      return !paid.equals(payments);
     }
   }
 
@@ -40,18 +39,21 @@ final class Release4 {
   private Release4() {}
 
   static RaftModel<State> model() {
-    return RaftModel.transactional(State.class)
-        .version(1)
-        .write("place", Place.class, Release4::place)
-        .writeVoid("pay", Pay.class, (s, w, ctx) -> pay(s, w.order(), w.request()))
-        .writeVoid("tip", Tip.class, (s, w, ctx) -> pay(s, w.order(), w.request()))
+    return reading(Order::paid)
         .writeVoid(
             "backfill",
             Backfill.class,
             (s, w, ctx) ->
-                w.convert(
-                    s.orders(), (id, old) -> s.orders().put(id, old.with(old.current())), ctx))
+                w.convert(s.orders(), (id, old) -> s.orders().put(id, old.with(old.paid())), ctx))
         .query("backlog", Backlog.class, (s, q) -> s.orders().values().filter(Order::lags).count());
+  }
+
+  static RaftModel<State> reading(Function<Order, List<Long>> current) {
+    return RaftModel.transactional(State.class)
+        .version(1)
+        .write("place", Place.class, Release4::place)
+        .writeVoid("pay", Pay.class, (s, w, ctx) -> pay(s, w.order(), w.request(), current))
+        .writeVoid("tip", Tip.class, (s, w, ctx) -> pay(s, w.order(), w.request(), current));
   }
 
   private static Placed place(State state, Place place, WriteContext ctx) {
@@ -66,7 +68,7 @@ final class Release4 {
     return new Placed(id, receipt);
   }
 
-  private static void pay(State state, long id, long request) {
-    state.orders().update(id, old -> old.with(Calls.with(old.current(), request)));
+  private static void pay(State state, long id, long request, Function<Order, List<Long>> current) {
+    state.orders().update(id, old -> old.with(Calls.with(current.apply(old), request)));
   }
 }

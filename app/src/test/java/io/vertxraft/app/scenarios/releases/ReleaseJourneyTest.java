@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Takes one service on three processes under load from a managed model to a transactional one, and
- * then through five releases, none of which has a version branch.
+ * then through six releases, none of which has a version branch.
  */
 @Tag("long")
 @Tag("extended")
