@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -160,15 +161,32 @@ final class Voters implements AutoCloseable {
             () -> voter.server().get(path).statusCode() == 200);
   }
 
+  /** Waits for a member that leads. The console's state is a sample, and can predate a transfer. */
   Voter leader() throws IOException, InterruptedException {
     awaitHealthy();
-    String id =
-        new JsonObject(Buffer.buffer(members.get(0).server().get("/raft/api/v1/state").body()))
-            .getString("leaderId");
-    return members.stream()
-        .filter(voter -> voter.id().equals(id))
-        .findFirst()
-        .orElseThrow(() -> new IOException("the voters have no leader"));
+    AtomicReference<Voter> leader = new AtomicReference<>();
+    members
+        .get(0)
+        .server()
+        .process()
+        .await(
+            "a leader among the voters",
+            settings.patience(),
+            () -> {
+              for (Voter voter : members) {
+                if (leads(voter)) {
+                  leader.set(voter);
+                }
+              }
+              return leader.get() != null;
+            });
+    return leader.get();
+  }
+
+  private static boolean leads(Voter voter) throws IOException, InterruptedException {
+    JsonObject health = new JsonObject(Buffer.buffer(voter.server().get("/health").body()));
+    JsonObject data = health.getJsonArray("checks").getJsonObject(0).getJsonObject("data");
+    return "LEADER".equals(data.getString("role"));
   }
 
   @Override
