@@ -125,7 +125,9 @@ public class AppConsoleOptions {
     return this;
   }
 
-  /** Returns the listen address. One that is not loopback should have credentials. */
+  /**
+   * Returns the listen address. Beyond loopback it needs credentials, and TLS or a trusted proxy.
+   */
   public String getHost() {
     return host;
   }
@@ -159,8 +161,9 @@ public class AppConsoleOptions {
   }
 
   /**
-   * Returns the path of the PEM certificate chain for HTTPS, or null for HTTP. Changed certificate,
-   * key and credentials files are loaded without a restart.
+   * Returns the path of the PEM certificate chain for HTTPS, or null. With credentials beyond
+   * loopback, the transport's {@code certs} supplies it. Changed certificate, key and credentials
+   * files are loaded without a restart.
    */
   public String getTlsCert() {
     return tlsCert;
@@ -172,7 +175,7 @@ public class AppConsoleOptions {
     return this;
   }
 
-  /** Returns the path of the PEM private key for HTTPS, or null for HTTP. */
+  /** Returns the path of the PEM private key for HTTPS, or null. */
   public String getTlsKey() {
     return tlsKey;
   }
@@ -257,7 +260,7 @@ public class AppConsoleOptions {
 
   /**
    * Returns whether the console and {@code raftctl} may change the group, for example add members,
-   * and download backups. Beyond loopback this needs credentials.
+   * and download backups.
    */
   public boolean isActions() {
     return actions;
@@ -269,10 +272,7 @@ public class AppConsoleOptions {
     return this;
   }
 
-  /**
-   * Returns whether admins may read and correct rows, and run queries and writes. Beyond loopback
-   * it needs {@link #getCredentials() credentials}.
-   */
+  /** Returns whether admins may read and correct rows, and run queries and writes. */
   public boolean isRows() {
     return rows;
   }

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,8 +68,8 @@ class CertsTest {
     assertThat(run("--members", "n1=db1.example:7101,n2=10.0.0.2:7101", "--cluster-id", "shop"))
         .as(err.toString())
         .isZero();
-    assertThat(out.toString())
-        .contains(format("--tls-cert %s --tls-key ", folder().resolve("n1.crt")));
+    assertThat(out.toString()).contains(format("--certs %s,", folder()));
+    assertThat(certificate("n1").getNotAfter()).isAfter(Instant.now().plus(Duration.ofDays(3_640)));
     Map<String, String> before = contents();
     assertThat(before.keySet())
         .containsExactly(

@@ -309,6 +309,28 @@ class ReachingTest extends LiveStory {
     assertThat(err()).contains("line break").doesNotContain("s3cret");
   }
 
+  /** Not a loopback address by its text, but the JDK connects to 127.0.0.1. */
+  private String beyondLoopback() {
+    return "2130706433:" + console.port() + "/raft/";
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--token, s3cret", "--header, Authorization: Basic eA==", "--header, Cookie: a=b"})
+  void a_credential_leaves_loopback_in_plain_text_only_on_request(String option, String value) {
+    console.on("api/v1/state", HEALTHY);
+
+    assertThat(raftctl("status", "--url", beyondLoopback(), "--timeout", "1", option, value))
+        .isEqualTo(ExitCodes.UNREACHABLE);
+    assertThat(console.requests).isEmpty();
+
+    assertThat(raftctl("status", "--url", "http://" + beyondLoopback(), option, value))
+        .as(err())
+        .isZero();
+    assertThat(raftctl("status", "--url", "127.0.0.1:" + console.port() + "/raft/", option, value))
+        .isZero();
+    assertThat(raftctl("status", "--url", beyondLoopback())).isZero();
+  }
+
   @Test
   void a_time_limit_that_is_none() {
     assertThat(raftctl("status", "--timeout", "0")).isEqualTo(ExitCodes.USAGE);
@@ -328,6 +350,14 @@ class ReachingTest extends LiveStory {
 
       String pem = directory.resolve("console.pem").toString();
       assertThat(raftctl("status", "--url", url, "--cacert", pem)).as(err()).isZero();
+
+      String certs = directory.toString();
+      assertThat(raftctl("status", "--url", url, "--certs", certs)).isEqualTo(ExitCodes.USAGE);
+      assertThat(err()).contains("ca.crt' is missing");
+      Files.copy(Path.of(pem), directory.resolve("ca.crt"));
+      assertThat(raftctl("status", "--url", url.replace("https://", ""), "--certs", certs))
+          .as(err())
+          .isZero();
 
       String plain = url.replace("https", "http");
       assertThat(raftctl("status", "--url", plain)).isEqualTo(ExitCodes.UNREACHABLE);

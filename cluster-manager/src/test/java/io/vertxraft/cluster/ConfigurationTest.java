@@ -191,9 +191,8 @@ class ConfigurationTest extends ClusterTestBase {
             .toList();
 
     assertThat(files.get(0).validate().getMembers()).hasSize(3);
-    assertThat(files.get(1).validate().getTransport().isTls()).isTrue();
-    assertThat(files.get(1).getClient().isTls()).isTrue();
-    start(options.setSerializableClasses(files.get(2).getSerializableClasses()));
+    assertThat(files.get(0).getTransport().isTls()).isTrue();
+    start(options.setSerializableClasses(files.get(1).getSerializableClasses()));
   }
 
   private static PfxOptions key(String name) {

@@ -23,6 +23,7 @@ import io.vertxraft.options.OptionLoader;
 import io.vertxraft.options.OptionLoader.Strictness;
 import io.vertxraft.options.OptionSchema;
 import io.vertxraft.options.OptionTable;
+import io.vertxraft.server.impl.config.OptionKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -256,7 +257,8 @@ public class CoordinationOptions {
 
   private static OptionLoader loader(Consumer<String> warnings) {
     OptionSchema schema =
-        VoterConsole.addTo(OptionSchema.of(CoordinationOptions.class, "raft"))
+        VoterConsole.addTo(
+                OptionKeys.addProtection(OptionSchema.of(CoordinationOptions.class, "raft")))
             .alias("nodeId", "voterId")
             .alias("data", "directory")
             .verbatim("clusterName")
@@ -328,9 +330,9 @@ public class CoordinationOptions {
       throw new IllegalArgumentException(
           "directory is set, but voterId is not: name the voter that this process hosts");
     }
-    if (transport.isTls() && !transport.isTlsOptional() && !client.isTls()) {
+    if (transport.isTls() && !transport.isTlsOptional() && !Voter.channelOptions(this).isTls()) {
       throw new IllegalArgumentException(
-          "transport uses TLS, but client does not: give client the trustOptions and a"
+          "transport uses TLS, but client does not: set certs, or give client the trustOptions and a"
               + " certificate that names no voter");
     }
     Voter.channelOptions(this).validate();

@@ -24,7 +24,7 @@ final class VariableNames {
               + "|auth[nz]?|authentic.*|authori[sz].*|deny.*|allow.*|prox(y|ies)|actions|acl");
 
   private static final String PROTECTIONS =
-      "credentials(file)?|(http)?tls(cert|key|ca|deny)|cacert|denylistpath|allowedhosts|adminactions";
+      "credentials(file)?|(http)?tls(cert|key|ca|deny)|cacert|certs|denylistpath|allowedhosts|adminactions";
 
   static final String UNUSED = " is empty, and therefore unused: set or remove it";
   static final String UNPROTECTED = " is empty, which turns a protection off: set or remove it";

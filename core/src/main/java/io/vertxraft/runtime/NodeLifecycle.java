@@ -15,6 +15,7 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
+import io.vertxraft.impl.net.PortGuard;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.apply.StuckEntry;
@@ -175,7 +176,9 @@ final class NodeLifecycle {
   private void open() {
     stateMachineContext.whenLeaving(() -> scheduler.execute(this::close));
     recovery = new MemberRecovery(options, scheduler, storage, stateMachine, stateMachineContext);
-    run(recovery.open(identity()));
+    run(
+        PortGuard.check(transport, CurrentMembers.self(options).getHost())
+            .compose(allowed -> recovery.open(identity())));
   }
 
   private void run(Future<MemberRecovery.Opened> opening) {

@@ -56,6 +56,12 @@ class ConfigurationMetadataTest {
         RaftProperties.MAP_TIMEOUTS,
         true,
         "Whether asynchronous timeouts of Spring MVC get status 500 instead of 503.");
+    for (String prefix : List.of("raft.", "raft.coordination.")) {
+      for (String name : List.of("certs", "unprotected")) {
+        JsonObject nested = properties.get(prefix + "transport." + name);
+        properties.put(prefix + name, nested.copy().put("name", prefix + name));
+      }
+    }
     String lines =
         properties.values().stream().map(JsonObject::encode).collect(Collectors.joining(",\n"));
     Files.writeString(GENERATED, "{\"properties\": [\n" + lines + "\n]}\n");

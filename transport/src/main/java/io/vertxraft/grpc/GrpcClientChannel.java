@@ -9,6 +9,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.impl.tls.CertsDirectory;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.CertificateWatch;
 import io.vertxraft.peer.DenyList;
@@ -70,10 +71,12 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
     this.vertx = vertx;
     this.options = new GrpcClientChannelOptions(options).validate();
     KeysInUse.replace(
+        this.options.getCerts(),
         this.options.getKeyCertOptions(),
         this.options.getTrustOptions(),
         this.options::setKeyCertOptions,
         this.options::setTrustOptions);
+    KeysInUse.select(this.options.getKeyCertOptions(), CertsDirectory.CLIENT);
     this.context = EventLoops.newLastingContext(vertx);
     this.closed = EventLoops.promise(context);
     HttpLayer http = new HttpLayer(vertx, this.options.connections());

@@ -331,7 +331,22 @@ public class GrpcClientChannelOptions {
     return this;
   }
 
-  /** Returns the client's TLS key and certificate, or null for plain text. */
+  /**
+   * Returns the directory that {@code raftctl certs} has written, or null. It turns TLS on, with
+   * {@code ca.crt}, {@code client.crt} and {@code client.key}. {@link #getKeyCertOptions()} and
+   * {@link #getTrustOptions()} each take precedence.
+   */
+  public String getCerts() {
+    return connections.certs;
+  }
+
+  /** Sets {@link #getCerts()}. */
+  public GrpcClientChannelOptions setCerts(String certs) {
+    connections.certs = certs;
+    return this;
+  }
+
+  /** Returns the client's TLS key and certificate; null for {@link #getCerts()} or plain text. */
   public KeyCertOptions getKeyCertOptions() {
     return connections.keyCertOptions;
   }
@@ -345,7 +360,7 @@ public class GrpcClientChannelOptions {
     return this;
   }
 
-  /** Returns the authorities that are trusted for member certificates, or null for plain text. */
+  /** Returns the authorities that are trusted for member certificates, or null. */
   public TrustOptions getTrustOptions() {
     return connections.trustOptions;
   }

@@ -33,6 +33,7 @@ record GrpcProtocol(Vertx vertx, GrpcTransportOptions options, TransportParts pa
   public WireProtocol withoutTls() {
     GrpcTransportOptions plain =
         new GrpcTransportOptions(options)
+            .setCerts(null)
             .setKeyCertOptions(null)
             .setTrustOptions(null)
             .setDenyListPath(null)

@@ -37,6 +37,7 @@ public final class GrpcTransport extends PeerTransport {
   public static GrpcTransport create(Vertx vertx, GrpcTransportOptions options) {
     GrpcTransportOptions valid = new GrpcTransportOptions(options).validate();
     KeysInUse.replace(
+        valid.getCerts(),
         valid.getKeyCertOptions(),
         valid.getTrustOptions(),
         valid::setKeyCertOptions,

@@ -33,6 +33,9 @@ public final class ConnectionSettings {
   @NumericOption(min = MESSAGE_BYTES_MIN, max = Integer.MAX_VALUE / 2)
   public int messageBytesMax;
 
+  /** The directory that supplies the key or trust options if they are unset, or null. */
+  public String certs;
+
   /** The local key and certificate, or null for plain text. */
   public KeyCertOptions keyCertOptions;
 
@@ -75,6 +78,7 @@ public final class ConnectionSettings {
     reconnectDelayMaxMs = json.getLong("reconnectDelayMaxMs", reconnectDelayMaxMs);
     peerIdleTimeoutMs = json.getLong("peerIdleTimeoutMs", peerIdleTimeoutMs);
     messageBytesMax = json.getInteger("messageBytesMax", messageBytesMax);
+    certs = json.getString("certs");
     denyListPath = json.getString("denyListPath");
     keyCertOptions = TlsJson.keyCert(json.getJsonObject("keyCertOptions"));
     trustOptions = TlsJson.trust(json.getJsonObject("trustOptions"));
@@ -82,6 +86,9 @@ public final class ConnectionSettings {
 
   /** Adds all settings except keys, certificates and their passwords to the JSON. */
   public JsonObject writeTo(JsonObject json) {
+    if (certs != null) {
+      json.put("certs", certs);
+    }
     if (denyListPath != null) {
       json.put("denyListPath", denyListPath);
     }
@@ -111,13 +118,16 @@ public final class ConnectionSettings {
 
   /** Returns whether connections use TLS. */
   public boolean isTls() {
-    return keyCertOptions != null && trustOptions != null;
+    return certs != null || (keyCertOptions != null && trustOptions != null);
   }
 
   /** Throws an {@link IllegalArgumentException} that names the first option that does not fit. */
   public void validate() {
     TABLE.validate(this);
-    if ((keyCertOptions == null) != (trustOptions == null)) {
+    if (certs != null && certs.isBlank()) {
+      throw new IllegalArgumentException("certs is blank: name a directory, or leave it out");
+    }
+    if (certs == null && (keyCertOptions == null) != (trustOptions == null)) {
       throw new IllegalArgumentException(
           (keyCertOptions == null ? "keyCertOptions" : "trustOptions")
               + " is missing: TLS needs keyCertOptions and trustOptions on both sides");
@@ -126,7 +136,7 @@ public final class ConnectionSettings {
       throw new IllegalArgumentException(
           denyListPath.isBlank()
               ? "denyListPath is blank: name a file, or leave it out"
-              : "denyListPath is set without TLS: also set keyCertOptions and trustOptions");
+              : "denyListPath is set without TLS: also set certs, or keyCertOptions and trustOptions");
     }
   }
 }

@@ -11,10 +11,13 @@ import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.SharedResource;
+import io.vertxraft.impl.net.PortGuard;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.OwnHost;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.peer.impl.KeysInUse;
 import io.vertxraft.peer.impl.Overload;
+import io.vertxraft.peer.impl.PeerPortRule;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.EntryLimit;
@@ -39,15 +42,15 @@ import java.util.function.Supplier;
  * maintains the streams to their members and routes their messages.
  *
  * <p>The transport listens at the node's own address in the members list, unless {@link
- * PeerTransportOptions#setBindHost} or {@link PeerTransportOptions#setBindPort} override it. It
- * starts when the first group or a host joins and stops with {@link #close()}. A transport that a
- * verticle creates is closed when that verticle is undeployed or fails to start, as soon as no
- * group or host uses it. The same holds when Vert.x is closed, so that a leader can still transfer
- * its leadership.
+ * PeerTransportOptions#setBindHost} or {@link PeerTransportOptions#setBindPort} override it. Beyond
+ * loopback it needs TLS, or {@link PeerTransportOptions#setUnprotected}. It starts when the first
+ * group or a host joins and stops with {@link #close()}. A transport that a verticle creates is
+ * closed when that verticle is undeployed or fails to start, as soon as no group or host uses it.
+ * The same holds when Vert.x is closed, so that a leader can still transfer its leadership.
  *
  * <p>Thread-safe. Futures complete on the caller's Vert.x context.
  */
-public abstract class PeerTransport implements Transport {
+public abstract class PeerTransport implements Transport, PortGuard {
   private static final Logger LOGGER = Logs.of(PeerTransport.class);
 
   private final VertxInternal vertx;
@@ -237,6 +240,10 @@ public abstract class PeerTransport implements Transport {
     if (closing) {
       return Future.failedFuture(closedAlready());
     }
+    String refusal = refusalToListen(self.host());
+    if (refusal != null) {
+      return Future.failedFuture(new IllegalStateException(refusal));
+    }
     Future<Port> attempt;
     try {
       add.run();
@@ -276,10 +283,22 @@ public abstract class PeerTransport implements Transport {
     return new IllegalStateException("the transport is closed");
   }
 
+  /** For the members of this library; not API. Later groups share the port that is open. */
+  @Override
+  public final String refusalToListen(String ownHost) {
+    PeerTransportOptions<?> options = parts.options();
+    if (options.isTls() || options.isUnprotected() || inbound != null) {
+      return null;
+    }
+    String gap = PeerPortRule.gap(options.getBindHost(), ownHost, "the transport's option certs");
+    return gap == null ? null : PeerPortRule.refusal(gap, "its option unprotected to true");
+  }
+
   /** Starts to listen on the first call; later ones share the result. */
   private Future<Port> listen(GroupIdentity identity, PeerAddress self) {
     if (listening == null) {
       PeerTransportOptions<?> options = parts.options();
+      KeysInUse.select(options.getKeyCertOptions(), self.nodeId());
       int port = options.getBindPort() == 0 ? self.port() : options.getBindPort();
       InboundStreams streams = new InboundStreams(home(), identity, parts, peers, overload);
       WireProtocol.Listening fresh = protocol.listening(home(), streams);

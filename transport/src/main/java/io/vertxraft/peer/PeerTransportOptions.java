@@ -105,6 +105,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
 
   private boolean ownEventLoops = DEFAULT_OWN_EVENT_LOOPS;
   private boolean tlsOptional;
+  private boolean unprotected;
 
   /** Creates options with the defaults. */
   protected PeerTransportOptions() {}
@@ -124,6 +125,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
     inboundBytesMax = json.getLong("inboundBytesMax", inboundBytesMax);
     ownEventLoops = json.getBoolean("ownEventLoops", ownEventLoops);
     tlsOptional = json.getBoolean("tlsOptional", tlsOptional);
+    unprotected = json.getBoolean("unprotected", unprotected);
   }
 
   /** Copies keys and certificates, which JSON cannot always express. */
@@ -159,7 +161,8 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
         .put("queueMessagesMax", queueMessagesMax)
         .put("inboundBytesMax", inboundBytesMax)
         .put("ownEventLoops", ownEventLoops)
-        .put("tlsOptional", tlsOptional);
+        .put("tlsOptional", tlsOptional)
+        .put("unprotected", unprotected);
   }
 
   /**
@@ -182,7 +185,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
     connections.validate();
     if (tlsOptional && !isTls()) {
       throw new IllegalArgumentException(
-          "tlsOptional is set without TLS: also set keyCertOptions and trustOptions");
+          "tlsOptional is set without TLS: also set certs, or keyCertOptions and trustOptions");
     }
     TABLE.validate(this, connections);
     return self();
@@ -396,7 +399,22 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
     return self();
   }
 
-  /** Returns this node's TLS key and certificate, or null for plain text. */
+  /**
+   * Returns the directory that {@code raftctl certs} has written, or null. It turns TLS on, with
+   * {@code ca.crt}, {@code NODE_ID.crt} and {@code NODE_ID.key}. {@link #getKeyCertOptions()} and
+   * {@link #getTrustOptions()} each take precedence.
+   */
+  public String getCerts() {
+    return connections.certs;
+  }
+
+  /** Sets {@link #getCerts()}. */
+  public T setCerts(String certs) {
+    connections.certs = certs;
+    return self();
+  }
+
+  /** Returns this node's TLS key and certificate; null for {@link #getCerts()} or plain text. */
   public KeyCertOptions getKeyCertOptions() {
     return connections.keyCertOptions;
   }
@@ -412,7 +430,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
     return self();
   }
 
-  /** Returns the trusted certificates, or null for plain text. */
+  /** Returns the trusted certificates; null for {@link #getCerts()} or plain text. */
   public TrustOptions getTrustOptions() {
     return connections.trustOptions;
   }
@@ -452,6 +470,21 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
   /** Sets {@link #isTlsOptional()}. */
   public T setTlsOptional(boolean tlsOptional) {
     this.tlsOptional = tlsOptional;
+    return self();
+  }
+
+  /**
+   * Returns whether the network is trusted. Off by default: a port without TLS then listens only on
+   * loopback, and a start with any other address fails. It also applies to the operations port of a
+   * {@code RaftApp} or a voter, and to the event bus of the cluster manager.
+   */
+  public boolean isUnprotected() {
+    return unprotected;
+  }
+
+  /** Sets {@link #isUnprotected()}. */
+  public T setUnprotected(boolean unprotected) {
+    this.unprotected = unprotected;
     return self();
   }
 

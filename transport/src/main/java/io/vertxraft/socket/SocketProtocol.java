@@ -40,6 +40,7 @@ record SocketProtocol(TransportParts parts, boolean upgrades) implements WirePro
   public WireProtocol withoutTls() {
     SocketTransportOptions plain =
         new SocketTransportOptions((SocketTransportOptions) parts.options())
+            .setCerts(null)
             .setKeyCertOptions(null)
             .setTrustOptions(null)
             .setDenyListPath(null)

@@ -40,6 +40,7 @@ public final class SocketTransport extends PeerTransport {
   public static SocketTransport create(Vertx vertx, SocketTransportOptions options) {
     SocketTransportOptions valid = new SocketTransportOptions(options).validate();
     KeysInUse.replace(
+        valid.getCerts(),
         valid.getKeyCertOptions(),
         valid.getTrustOptions(),
         valid::setKeyCertOptions,

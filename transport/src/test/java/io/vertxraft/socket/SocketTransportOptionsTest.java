@@ -34,6 +34,8 @@ class SocketTransportOptionsTest {
             .setInboundBytesMax(100_010)
             .setOwnEventLoops(true)
             .setTlsOptional(true)
+            .setUnprotected(true)
+            .setCerts("certs")
             .setDenyListPath("denied.txt")
             .setKeyCertOptions(Certificates.key("n1"))
             .setTrustOptions(Certificates.trust("n1"))

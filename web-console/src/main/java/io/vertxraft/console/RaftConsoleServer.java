@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A standalone HTTP server for consoles. It listens on loopback, or on another address behind an
- * authentication handler.
+ * A standalone HTTP server for consoles. It listens on loopback, or on another address with TLS and
+ * an authentication handler.
  *
  * <pre>{@code
  * RaftConsoleServer server = RaftConsoleServer.create(vertx).show("/", console);
@@ -34,6 +34,7 @@ public final class RaftConsoleServer {
   private final HttpServerOptions options;
   private final Map<String, Shown> shown = new LinkedHashMap<>();
   private Handler<RoutingContext> guard;
+  private boolean unprotected;
   private HttpServer server;
   private volatile Router routes;
 
@@ -55,7 +56,7 @@ public final class RaftConsoleServer {
    * Creates a server that is not listening yet.
    *
    * @param options host, port, TLS and limits; copied. Vert.x's default host is the wildcard
-   *     address, which requires {@link #authenticate}
+   *     address, which requires TLS and {@link #authenticate}, or {@link #unprotected}
    */
   public static RaftConsoleServer create(Vertx vertx, HttpServerOptions options) {
     return new RaftConsoleServer(vertx, options);
@@ -71,6 +72,15 @@ public final class RaftConsoleServer {
           "the server is already listening: call authenticate before listen");
     }
     guard = Objects.requireNonNull(handler, "handler");
+    return this;
+  }
+
+  /**
+   * States that the network is trusted, so that the server may listen beyond loopback without TLS
+   * or authentication, for example behind a proxy that ends TLS. Call this before {@link #listen}.
+   */
+  public synchronized RaftConsoleServer unprotected() {
+    unprotected = true;
     return this;
   }
 
@@ -127,20 +137,22 @@ public final class RaftConsoleServer {
    * Starts listening.
    *
    * @return a future that fails if the address cannot be bound, or if it is not a loopback address
-   *     and no authentication handler is set
+   *     and lacks TLS or an authentication handler without being {@link #unprotected}
    */
   public synchronized Future<Void> listen() {
     if (server != null) {
       return Future.failedFuture(new IllegalStateException("the server is already listening"));
     }
-    if (guard == null && !Hosts.isLoopback(options.getHost())) {
+    if ((guard == null || !options.isSsl())
+        && !unprotected
+        && !Hosts.isLoopback(options.getHost())) {
       return Future.failedFuture(
           new IllegalStateException(
               format(
-                      "the console would listen on '%s' without authentication: call"
-                          + " authenticate(handler), or use a",
-                      options.getHost())
-                  + " loopback address"));
+                  "the console would listen on '%s' without %s: call authenticate(handler) and enable"
+                      + " TLS in the HttpServerOptions, or use a loopback address. Or, if the network"
+                      + " is trusted, call unprotected()",
+                  options.getHost(), guard == null ? "authentication" : "TLS")));
     }
     routes = route();
     server = vertx.createHttpServer(options).requestHandler(request -> routes.handle(request));

@@ -56,17 +56,14 @@ class RaftConsoleServerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "::", "console.example", "192.0.2.1"})
-  void otherAddressesNeedAuthentication(String host) {
+  void otherAddressesNeedAuthenticationAndTls(String host) {
     RaftConsoleServer server =
         RaftConsoleServer.create(vertx, new HttpServerOptions().setHost(host).setPort(0))
             .show("/", console);
     assertThat(server.listen().cause())
-        .hasMessage(
-            format(
-                    "the console would listen on '%s' without authentication: call"
-                        + " authenticate(handler), or use a",
-                    host)
-                + " loopback address");
+        .hasMessageContainingAll(format("'%s' without authentication", host), "unprotected()");
+    assertThat(server.authenticate(request -> request.next()).listen().cause())
+        .hasMessageContaining(format("'%s' without TLS", host));
   }
 
   @Test
@@ -84,6 +81,7 @@ class RaftConsoleServerTest {
   void theAuthenticationHandlerSeesEveryRequestFirst() {
     RaftConsoleServer server =
         RaftConsoleServer.create(vertx, new HttpServerOptions().setHost("0.0.0.0").setPort(0))
+            .unprotected()
             .authenticate(
                 request -> {
                   if ("letmein".equals(request.request().getParam("pass"))) {

@@ -13,6 +13,7 @@ import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.HostStatus;
+import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftException.Rejected;
@@ -28,6 +29,7 @@ import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.host.HostNotes;
 import io.vertxraft.impl.host.ShardRegistry;
 import io.vertxraft.impl.host.ShardSet;
+import io.vertxraft.impl.net.PortGuard;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.RegisteredNodes;
@@ -193,11 +195,21 @@ public final class HostRuntime
           }
           if (started == null) {
             opened =
-                storage.catalog(options.getClusterId(), nodeId(), scheduler).compose(this::listen);
+                PortGuard.check(transport, self().getHost())
+                    .compose(
+                        allowed -> storage.catalog(options.getClusterId(), nodeId(), scheduler))
+                    .compose(this::listen);
             started = opened.compose(this::startReplicas).onFailure(cause -> shutDown());
           }
           return started;
         });
+  }
+
+  private Member self() {
+    return options.getNodes().stream()
+        .filter(node -> node.getNodeId().equals(nodeId()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private Future<Running> listen(GroupCatalog catalog) {

@@ -227,6 +227,11 @@ class EveryFlagTest {
     String label = option.paramLabel();
     if (TEXTS.containsKey(name)) {
       return TEXTS.get(name);
+    } else if (name.equals("certs")) {
+      for (String file : List.of("ca.crt", "n1.crt", "n1.key")) {
+        file(file, "");
+      }
+      return directory.toString().replace('\\', '/');
     } else if (number.find()) {
       long byDefault = Long.parseLong(number.group(1));
       return Long.toString(byDefault + (number.group(1).equals(number.group(2)) ? -1 : 1));

@@ -99,8 +99,13 @@ class EveryMemberTest {
           STORE HTTPS USERS console.clientCa=@app.pem; starts;  ;
           PEERS HTTPS USERS console.clientCa=@n1.pem;  refused; contain the same CA;
           STORE HTTPS USERS console.clientCa=@n1.pem;  refused; contain the same CA;
-          USERS;                                       refused; let anyone bypass; (APP|GROUPS) .*
-          USERS PEERS transport.tlsOptional=true;      refused; let anyone bypass; (APP|GROUPS) .*
+          USERS;                                       refused; let anyone bypass;
+          USERS transport.unprotected=true;            starts;  let anyone bypass;
+          console.host=192.0.2.250;                    refused; has no access control;
+          USERS PEERS console.host=192.0.2.250;        refused; has no TLS;
+          transport.bindHost=192.0.2.250;              refused; is not a loopback address;
+          transport.certs=absent;                      refused; is missing or unreadable;
+          USERS PEERS transport.tlsOptional=true;      starts;  accepts plain text;
           HTTPS console.clientCa=@app.pem;             refused; set both or neither;
           console.tlsCert=@n1.pem;                     refused; set both or neither;
           console.proxyUserHeader=X-User;              refused; set both or neither;

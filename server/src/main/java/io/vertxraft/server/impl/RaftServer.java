@@ -22,6 +22,7 @@ import io.vertxraft.impl.context.StopLimits;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.metrics.RaftMetricsOptions;
+import io.vertxraft.server.impl.config.MemberKind;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.http.Backend;
 import io.vertxraft.server.impl.http.HostBackend;
@@ -88,7 +89,7 @@ public final class RaftServer {
             .withMetrics(new MicrometerMetricsFactory(registry))
             .build();
     this.context = Contexts.newEventLoop(vertx);
-    this.member = new MemberAssembly(context, raft);
+    this.member = new MemberAssembly(context, MemberKind.SERVER, raft, transportOptions(options));
     this.http = new OperationsPort(context, member, options.http(), application);
     this.sequence = StopSequence.closing(vertx);
     sequence.setLimits(() -> new StopLimits(delayMs(), StopLimits.DEFAULT_TIMEOUT_MS, true));
@@ -126,7 +127,7 @@ public final class RaftServer {
         new LevelDbOptions(options.library().storage())
             .setDirectory(options.dataDirectory().toString())
             .setEngine(options.storageEngine());
-    member.open(storage, transportOptions(options));
+    member.open(storage);
     return http.loadFiles()
         .compose(loaded -> vertx.executeBlocking(this::prepareDirectory))
         .compose(prepared -> startMember())

@@ -7,6 +7,7 @@ import io.vertx.core.net.KeyStoreOptionsBase;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
+import io.vertxraft.impl.tls.CertsDirectory;
 import io.vertxraft.impl.tls.Pem;
 import io.vertxraft.impl.tls.TlsManagers;
 import java.security.GeneralSecurityException;
@@ -24,34 +25,68 @@ import javax.net.ssl.TrustManagerFactory;
  * that may be half replaced. Thread-safe.
  */
 public final class KeysInUse implements KeyCertOptions, TrustOptions {
-  private final KeyCertOptions key;
   private final TrustOptions trust;
+
+  /** Supplies the key once its holder is known; null if the options name the key. */
+  private final CertsDirectory directory;
+
+  private volatile KeyCertOptions key;
   private volatile Managers inUse;
   private volatile String refusal;
 
   /** The content of the files at one time. */
   public record Managers(KeyManagerFactory keys, TrustManagerFactory trust) {}
 
-  private KeysInUse(KeyCertOptions key, TrustOptions trust) {
+  private KeysInUse(KeyCertOptions key, TrustOptions trust, CertsDirectory directory) {
+    this.directory = directory;
     this.key = key;
     this.trust = trust;
   }
 
   /** Returns {@code key} if it is a replacement, else a new one for the options. */
   public static KeysInUse of(KeyCertOptions key, TrustOptions trust) {
-    return key instanceof KeysInUse keys ? keys : new KeysInUse(key, trust);
+    return key instanceof KeysInUse keys ? keys : new KeysInUse(key, trust, null);
   }
 
-  /** Passes a replacement to both setters, unless the options are those of plain text. */
+  /**
+   * Passes a replacement to both setters, unless the options are those of plain text.
+   *
+   * @param certs the directory that supplies a key or trust that is null; see {@link #select}
+   */
   public static void replace(
+      String certs,
       KeyCertOptions key,
       TrustOptions trust,
       Consumer<KeyCertOptions> setKey,
       Consumer<TrustOptions> setTrust) {
-    if (key != null) {
-      KeysInUse keys = of(key, trust);
-      setKey.accept(keys);
-      setTrust.accept(keys);
+    if (key == null && certs == null) {
+      return;
+    }
+    CertsDirectory directory = new CertsDirectory(certs);
+    TrustOptions trusted = trust(certs, trust);
+    KeysInUse keys = key == null ? new KeysInUse(null, trusted, directory) : of(key, trusted);
+    setKey.accept(keys);
+    setTrust.accept(keys);
+  }
+
+  /** Returns the trust options if they are set, and else those of the directory. */
+  public static TrustOptions trust(String certs, TrustOptions trust) {
+    return trust == null
+        ? new PemTrustOptions()
+            .addCertPath(new CertsDirectory(certs).certificate(CertsDirectory.AUTHORITY))
+        : trust;
+  }
+
+  /**
+   * Selects a holder's files, if the key comes from a directory. A transport learns its node id
+   * only when the first group joins, and must call this before it uses the key.
+   */
+  public static void select(KeyCertOptions replaced, String holder) {
+    if (replaced instanceof KeysInUse keys && keys.directory != null) {
+      keys.key =
+          new PemKeyCertOptions()
+              .setCertPath(keys.directory.certificate(holder))
+              .setKeyPath(keys.directory.key(holder));
     }
   }
 

@@ -152,7 +152,8 @@ public final class AppMember {
     if (given.getConsole() != null && given.getConsole().isRows()) {
       model = model.withOperatorCalls(!given.getConsole().isRowsReadOnly());
     }
-    member = new MemberAssembly(context, given.getRaft());
+    member =
+        new MemberAssembly(context, MemberKind.APPLICATION, given.getRaft(), given.getTransport());
   }
 
   /** Opens the configured storage and transport. */
@@ -163,8 +164,7 @@ public final class AppMember {
         .map(
             data ->
                 member.open(
-                    new LevelDbOptions(options.getStorage()).setDirectory(data.toString()),
-                    options.getTransport()));
+                    new LevelDbOptions(options.getStorage()).setDirectory(data.toString())));
   }
 
   private Future<Void> startNode() {
@@ -187,10 +187,7 @@ public final class AppMember {
       return start.get();
     }
     return new EmbeddedPort(
-            member,
-            PortOptions.of(options.getConsole().toJson()),
-            MemberKind.APPLICATION,
-            this::extendConsole)
+            member, PortOptions.of(options.getConsole().toJson()), this::extendConsole)
         .serve(context, start, backend)
         .andThen(url -> consoleUrl = url.result())
         .mapEmpty();

@@ -24,7 +24,7 @@ public final class AppOptionSources {
   /** Returns a loader without values. */
   public static OptionLoader loader() {
     OptionSchema schema =
-        OptionSchema.of(RaftAppOptions.class, "raft")
+        OptionKeys.addProtection(OptionSchema.of(RaftAppOptions.class, "raft"))
             .shorthand("console", OptionKeys::expandConsole)
             .selector("clusterId", "cluster")
             .selector("groupId", "group");

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.Member;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppConsoleOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.server.impl.config.Exposure;
+import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.MemberKind;
 import io.vertxraft.server.impl.config.PortOptions;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,11 +23,12 @@ class ConsoleExposureTest {
   }
 
   private static List<String> warnings(AppConsoleOptions console) {
-    return Exposure.check(
-        null,
-        null,
-        null,
-        PortOptions.read(console.toJson()).http(MemberKind.APPLICATION, Path::of));
+    return warnings(console, new GrpcTransportOptions());
+  }
+
+  private static List<String> warnings(AppConsoleOptions console, GrpcTransportOptions peers) {
+    HttpOptions http = PortOptions.read(console.toJson()).http(MemberKind.APPLICATION, Path::of);
+    return Exposure.check(null, MemberKind.APPLICATION, peers, null, http);
   }
 
   @ParameterizedTest
@@ -40,25 +39,18 @@ class ConsoleExposureTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "::", "192.0.2.1", "127.example"})
-  void anotherAddressWarnsWithoutCredentialsAndTls(String host) {
-    assertThat(warnings(on(host)).toString())
-        .contains("read the console", "Set console.credentials and console.tlsCert.");
-    assertThatThrownBy(() -> warnings(on(host).setActions(true)))
-        .hasMessageContainingAll("remove members", "console.actions=false");
+  void anotherAddressNeedsCredentialsAndTlsOrATrustedNetwork(String host) {
+    assertThatThrownBy(() -> warnings(on(host)))
+        .hasMessageContainingAll(
+            "read the console", "console.credentials", "RAFT_CERTS", "RAFT_UNPROTECTED");
     assertThatThrownBy(() -> warnings(on(host).setRows(true)))
-        .hasMessageContainingAll("console.rows", "Set console.credentials");
-    assertThat(warnings(on(host).setActions(true).setCredentials("file")).toString())
-        .contains("has no TLS", "Set console.tlsCert and console.tlsKey.");
-  }
-
-  @Test
-  void aPeerPortInPlainTextWarnsWithTheKeysOfItsOptions() {
-    RaftOptions raft = new RaftOptions().setNodeId("n1").addMember(Member.parse("n1=192.0.2.1:1"));
-
-    assertThat(Exposure.check(null, raft, new GrpcTransportOptions(), null))
+        .hasMessageContaining("change all data");
+    assertThatThrownBy(() -> warnings(on(host).setCredentials("file")))
+        .hasMessageContainingAll("has no TLS", "console.trustedProxies");
+    assertThat(warnings(on(host).setActions(true), new GrpcTransportOptions().setUnprotected(true)))
         .singleElement()
         .asString()
-        .endsWith("transport.keyCertOptions.keyPath and transport.trustOptions.certPath.");
+        .contains("has no access control");
   }
 
   @ParameterizedTest

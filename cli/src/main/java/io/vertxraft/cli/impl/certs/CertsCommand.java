@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.certs.CertificateAuthority.Identity;
 import io.vertxraft.cli.impl.certs.CertificateAuthority.Role;
+import io.vertxraft.impl.tls.CertsDirectory;
 import io.vertxraft.impl.tls.Pem;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.spi.GroupIdentity;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class CertsCommand implements Callable<Integer> {
-  private static final String AUTHORITY = "ca";
+  private static final String AUTHORITY = CertsDirectory.AUTHORITY;
 
   @Parameters(
       index = "0",
@@ -61,20 +62,21 @@ public final class CertsCommand implements Callable<Integer> {
   @Option(
       names = "--clients",
       paramLabel = "NAME,...",
-      defaultValue = "client",
+      defaultValue = CertsDirectory.CLIENT,
       description = "Names of the client certificates (default: ${DEFAULT-VALUE}).")
   private String clients;
 
   @Option(
       names = "--cluster-id",
       paramLabel = "ID",
-      description = "Restrict the member certificates to this cluster.")
+      description =
+          "Restrict the member certificates to this cluster. A restore then needs new ones.")
   private String clusterId;
 
   @Option(
       names = "--days",
       paramLabel = "N",
-      defaultValue = "365",
+      defaultValue = "" + CertificateAuthority.DAYS,
       description = "Validity of the certificates in days (default: ${DEFAULT-VALUE}).")
   private int days;
 
@@ -239,11 +241,11 @@ public final class CertsCommand implements Callable<Integer> {
   }
 
   private Path certificate(String name) {
-    return folder.resolve(name + ".crt");
+    return Path.of(new CertsDirectory(folder.toString()).certificate(name));
   }
 
   private Path key(String name) {
-    return folder.resolve(name + ".key");
+    return Path.of(new CertsDirectory(folder.toString()).key(name));
   }
 
   /**
@@ -332,15 +334,14 @@ public final class CertsCommand implements Callable<Integer> {
         Locale.ROOT,
         """
 
-        Each member needs %s, its own certificate and its own key. Start %s with
-          --tls-cert %s --tls-key %s --tls-ca %s
-        and the others likewise. Keep %s off the members: it can issue member certificates.
+        Each member needs %s and its own two files, such as %s and %s.
+        Start it with --certs %s, or set the option certs (RAFT_CERTS, VERTX_RAFT_CERTS) to that directory.
+        Keep %s off the members: it can issue member certificates.
         """,
         certificate(AUTHORITY),
-        first,
         certificate(first),
         key(first),
-        certificate(AUTHORITY),
+        folder,
         key(AUTHORITY));
   }
 }

@@ -3,9 +3,11 @@ package io.vertxraft.cli.impl.http;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.output.FailureText;
+import io.vertxraft.impl.tls.CertsDirectory;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.options.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class ConnectionOptions {
       defaultValue = "${RAFTCTL_URL:-http://127.0.0.1:8080/raft/}",
       description = {
         "URL or HOST:PORT of a member's console (default: ${DEFAULT-VALUE}).",
+        "HOST:PORT means HTTPS with a certificate, and with a token or header beyond loopback.",
         "With several, comma-separated or repeated, raftctl fails over between them.",
         "The environment variable RAFTCTL_URL overrides the default."
       })
@@ -65,6 +68,13 @@ public final class ConnectionOptions {
       description =
           "A file that contains the bearer token (default: the environment variable RAFTCTL_TOKEN).")
   private Path tokenFile;
+
+  @Option(
+      names = "--certs",
+      paramLabel = "DIR",
+      description =
+          "A directory of 'raftctl certs': trusts its ca.crt, and presents its client.crt if it exists.")
+  private Path certs;
 
   @Option(
       names = "--cert",
@@ -123,8 +133,7 @@ public final class ConnectionOptions {
   private List<Endpoint> endpoints(String group) {
     Map<String, String> sent = sent();
     // TLS is set up only if needed, because it takes longer than everything else.
-    ClientTls tls =
-        trusted == null && certificate == null ? null : new ClientTls(trusted, certificate, key);
+    ClientTls tls = configuredTls();
     String scheme = tls == null ? "http" : "https";
     List<Endpoint> endpoints = new ArrayList<>();
     for (String url : urls) {
@@ -132,6 +141,10 @@ public final class ConnectionOptions {
         continue;
       }
       ConsoleAddress address = ConsoleAddress.parse(url, scheme);
+      // Any header may be a credential, so only an explicit http:// sends one in plain text.
+      if (!sent.isEmpty() && !address.isLoopback()) {
+        address = ConsoleAddress.parse(url, "https");
+      }
       if (address.isSecure() && tls == null) {
         tls = new ClientTls(null, null, null);
       } else if (!address.isSecure()
@@ -150,6 +163,28 @@ public final class ConnectionOptions {
       throw wrong("--url is empty: use an address like http://127.0.0.1:8080/raft/");
     }
     return endpoints;
+  }
+
+  /** Returns null if no file is set. */
+  private ClientTls configuredTls() {
+    if (certs == null) {
+      return trusted == null && certificate == null
+          ? null
+          : new ClientTls(trusted, certificate, key);
+    }
+    CertsDirectory files = new CertsDirectory(certs.toString());
+    Path authority =
+        trusted == null ? Path.of(files.certificate(CertsDirectory.AUTHORITY)) : trusted;
+    if (trusted == null && !Files.exists(authority)) {
+      throw wrong(
+          format(
+              "--certs is '%s', but '%s' is missing: 'raftctl certs' creates it",
+              certs, authority));
+    }
+    Path client = Path.of(files.certificate(CertsDirectory.CLIENT));
+    return certificate == null && Files.exists(client)
+        ? new ClientTls(authority, client, Path.of(files.key(CertsDirectory.CLIENT)))
+        : new ClientTls(authority, certificate, key);
   }
 
   private int seconds() {

@@ -245,7 +245,7 @@ final class Endpoint {
           address.host());
     } else if (cause instanceof SSLException) {
       return format(
-          "TLS with %s failed (%s): check the trusted certificates (--cacert FILE) and the client"
+          "TLS with %s failed (%s): check the trusted certificates (--certs DIR or --cacert FILE) and the client"
               + " certificate (--cert, --key), or use http:// if the console has no TLS",
           address.host(), why);
     }

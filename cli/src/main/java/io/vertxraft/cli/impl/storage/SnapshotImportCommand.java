@@ -211,10 +211,20 @@ public class SnapshotImportCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     try {
-      return initialize(
-          new Request(archive, directory, clusterId, groupId, nodeId, voters, engine.value(), json),
-          out,
-          spec.commandLine().getErr());
+      int code =
+          initialize(
+              new Request(
+                  archive, directory, clusterId, groupId, nodeId, voters, engine.value(), json),
+              out,
+              spec.commandLine().getErr());
+      if (code == ExitCodes.OK && !json) {
+        out.println(
+            format(
+                "With TLS, certificates of other node ids, or restricted to another cluster id, do"
+                    + " not fit: issue new ones with 'raftctl certs NEW_DIR --members %s'.",
+                String.join(",", voters)));
+      }
+      return code;
     } catch (StorageException e) {
       return DirectoryCommand.reportCorruption(e, json, out);
     } finally {

@@ -49,7 +49,7 @@ public final class EventBusHost {
   }
 
   /** Returns the configured host of this process's voter, or null. */
-  static String voterHost(CoordinationOptions options) {
+  private static String voterHost(CoordinationOptions options) {
     if (options.getVoterId() == null) {
       return null;
     }

@@ -19,7 +19,7 @@ import io.vertxraft.cluster.impl.bus.AddressCache;
 import io.vertxraft.cluster.impl.bus.BusDrain;
 import io.vertxraft.cluster.impl.bus.OwnRegistrations;
 import io.vertxraft.cluster.impl.config.EventBusHost;
-import io.vertxraft.cluster.impl.config.PlainTextWarning;
+import io.vertxraft.cluster.impl.config.EventBusPort;
 import io.vertxraft.cluster.impl.data.GroupCalls;
 import io.vertxraft.cluster.impl.data.RaftAsyncMap;
 import io.vertxraft.cluster.impl.data.RaftCounter;
@@ -98,10 +98,6 @@ public final class ClusterNode {
     // Starts a thread of the application's Vert.x. The host's daemon threads would let the JVM
     // exit.
     context.runOnContext(ignored -> {});
-    String warning = host.isDevelopment() ? null : PlainTextWarning.of(host.options());
-    if (warning != null) {
-      LOG.log(System.Logger.Level.WARNING, warning);
-    }
     BusDrain drain =
         new BusDrain(vertx, host, own, addresses, () -> membership.newest().ids().size() > 1);
     drain.start();
@@ -120,7 +116,8 @@ public final class ClusterNode {
     client.addListener(membership);
     client.addListener(addresses);
     return withinJoinTimeout(
-        host.start()
+        checkEventBus()
+            .compose(allowed -> host.start())
             .compose(ready -> membership.loaded())
             .compose(loaded -> InheritedNodes.awaitExpiry(host, membership))
             .compose(expired -> HaInfo.removeLeftovers(host, membership.all()))
@@ -129,8 +126,27 @@ public final class ClusterNode {
   }
 
   private Void findEventBusHost() {
-    eventBusHost = host.isDevelopment() ? EventBusHost.loopback() : EventBusHost.of(host.options());
+    eventBusHost = defaultEventBusHost();
     return null;
+  }
+
+  private String defaultEventBusHost() {
+    return host.isDevelopment() ? EventBusHost.loopback() : EventBusHost.of(host.options());
+  }
+
+  /** Runs before the voter opens its storage. */
+  private Future<Void> checkEventBus() {
+    if (host.options().getTransport().isUnprotected()) {
+      return Future.succeededFuture();
+    }
+    return host.adopt(
+        host.vertx()
+            .executeBlocking(
+                () -> {
+                  EventBusPort.check(vertx, this::defaultEventBusHost);
+                  return null;
+                },
+                false));
   }
 
   private Future<Void> withinJoinTimeout(Future<Void> step) {

@@ -2,8 +2,8 @@ package io.vertxraft.cluster.impl.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.net.PemTrustOptions;
-import io.vertx.core.net.PfxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.http.ClientAuth;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
 import java.io.IOException;
@@ -53,30 +53,20 @@ class AddressesTest {
   }
 
   @Test
-  void plainTextOnLoopbackCausesNoWarning() {
-    assertThat(
-            PlainTextWarning.of(
-                members("n1=127.0.0.1:7101", "n2=localhost:7102", "n3=[::1]:7103")
-                    .setVoterId("n1")))
+  void anEventBusOnLoopbackNeedsNoTls() {
+    assertThat(EventBusPort.gap(new EventBusOptions(), () -> "127.0.0.1")).isNull();
+    assertThat(EventBusPort.gap(new EventBusOptions().setHost("localhost"), () -> "192.0.2.1"))
         .isNull();
   }
 
   @Test
-  void plainTextElsewhereCausesAWarningUntilTlsIsOn() {
-    CoordinationOptions options =
-        members("n1=127.0.0.1:7101", "n2=192.0.2.2:7101", "n3=127.example.com:7101");
-    assertThat(PlainTextWarning.of(options))
-        .startsWith("TLS is off for the voters at 192.0.2.2, 127.example.com, so")
-        .endsWith("options client");
-    assertThat(PlainTextWarning.of(options.setVoterId("n1")))
-        .endsWith("options transport and client");
+  void anEventBusElsewhereNeedsMutualTls() {
+    EventBusOptions bus = new EventBusOptions();
 
-    options.getClient().setKeyCertOptions(new PfxOptions()).setTrustOptions(new PemTrustOptions());
-    assertThat(PlainTextWarning.of(options)).endsWith("options transport");
-    options
-        .getTransport()
-        .setKeyCertOptions(new PfxOptions())
-        .setTrustOptions(new PemTrustOptions());
-    assertThat(PlainTextWarning.of(options)).isNull();
+    assertThat(EventBusPort.gap(bus, () -> null)).contains("its default host");
+    assertThat(EventBusPort.gap(bus, () -> "192.0.2.1")).contains("192.0.2.1 is not a loopback");
+    assertThat(EventBusPort.gap(bus.setHost("0.0.0.0").setSsl(true), () -> "127.0.0.1"))
+        .contains("0.0.0.0 is not a loopback", "clientAuth REQUIRED");
+    assertThat(EventBusPort.gap(bus.setClientAuth(ClientAuth.REQUIRED), () -> null)).isNull();
   }
 }

@@ -17,6 +17,7 @@ import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.server.impl.config.MemberKind;
 import io.vertxraft.server.impl.member.MemberAssembly;
 import java.util.function.Supplier;
 
@@ -33,7 +34,9 @@ public final class Voter {
     RaftOptions raft = raftOptions(options);
     Vertx vertx = PrivateVertx.create(EVENT_LOOPS);
     Context context = Contexts.newEventLoop(vertx);
-    member = new MemberAssembly(context, raft);
+    member =
+        new MemberAssembly(
+            context, MemberKind.VOTER, raft, transportOptions(options.getTransport(), raft));
     sequence = StopSequence.closing(vertx);
     context.runOnContext(
         ignored ->
@@ -43,7 +46,7 @@ public final class Voter {
   }
 
   private Future<Void> start(Context context, CoordinationOptions options, RaftOptions raft) {
-    member.open(storageOptions(options), transportOptions(options.getTransport(), raft));
+    member.open(storageOptions(options));
     Supplier<Future<Void>> start = () -> member.startNode(stateMachine(raft));
     return options.getConsole() == null
         ? start.get()
@@ -87,12 +90,17 @@ public final class Voter {
   }
 
   /**
-   * Returns the channel options, with the members and the group's ids unless they have their own.
+   * Returns the channel options, with the members, the group's ids and {@code certs} unless they
+   * have their own. A client cannot fall back to plain text, so it takes no {@code certs} from a
+   * transport whose TLS is optional.
    */
   public static GrpcClientChannelOptions channelOptions(CoordinationOptions options) {
     GrpcClientChannelOptions copy = new GrpcClientChannelOptions(options.getClient());
     if (copy.getMembers().isEmpty()) {
       copy.setMembers(options.getMembers());
+    }
+    if (copy.getCerts() == null && !options.getTransport().isTlsOptional()) {
+      copy.setCerts(options.getTransport().getCerts());
     }
     if (RaftOptions.DEFAULT_CLUSTER_ID.equals(copy.getClusterId())) {
       copy.setClusterId(options.getRaft().getClusterId());

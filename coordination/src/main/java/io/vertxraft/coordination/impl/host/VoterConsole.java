@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.coordination.console.CoordinationConsole;
 import io.vertxraft.options.OptionSchema;
-import io.vertxraft.server.impl.config.MemberKind;
 import io.vertxraft.server.impl.config.OptionKeys;
 import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.http.EmbeddedPort;
@@ -57,7 +56,7 @@ public final class VoterConsole {
   static Future<Void> serve(
       Context context, MemberAssembly member, JsonObject console, Supplier<Future<Void>> start) {
     PortOptions options = PortOptions.read(console);
-    return new EmbeddedPort(member, options, MemberKind.VOTER, CoordinationConsole::addTo)
+    return new EmbeddedPort(member, options, CoordinationConsole::addTo)
         .serve(context, start, () -> new MemberBackend(member.node()))
         .mapEmpty();
   }

@@ -97,6 +97,7 @@ class KvMainTest {
     given.put("--snapshot-compressed", "1");
     given.put("--serve-clients", "1");
     given.put("--admin-actions", "0");
+    given.put("--unprotected", "1");
     given.put("--start-timeout-s", "83");
 
     assertThat(run(given)).as(text(err)).isEqualTo(ServerMain.STOPPED);
@@ -119,6 +120,7 @@ class KvMainTest {
             "--snapshot-interval-s",
             "--snapshot-compressed",
             "--admin-actions",
+            "--unprotected",
             "--serve-clients");
     String all = options.raft().toJson().encode() + options + limits + options.peers().toJson();
     given.forEach(
@@ -433,6 +435,7 @@ class KvMainTest {
     environment.put("RAFT_KV_ID", "n1");
     environment.put("RAFT_KV_DATA", "data-n1");
     environment.put("RAFT_KV_SNAPSHOTS_KEPT", "6");
+    environment.put("RAFT_KV_UNPROTECTED", "true");
 
     assertThat(run(List.of("--snapshots-kept", "7"))).as(text(err)).isEqualTo(ServerMain.STOPPED);
 
@@ -464,7 +467,9 @@ class KvMainTest {
     "::, ::, 0",
   })
   void a_member_may_listen_elsewhere_than_others_reach_it(String bind, String host, int port) {
-    assertThat(run(Map.of("--bind", bind))).as(text(err)).isEqualTo(ServerMain.STOPPED);
+    assertThat(run(Map.of("--bind", bind, "--unprotected", "1")))
+        .as(text(err))
+        .isEqualTo(ServerMain.STOPPED);
 
     assertThat(started.get().peers().getBindHost()).isEqualTo(host);
     assertThat(started.get().peers().getBindPort()).isEqualTo(port);
@@ -494,7 +499,15 @@ class KvMainTest {
   @Test
   void a_pattern_gives_members_their_addresses_by_their_ids() {
     Map<String, String> pods =
-        Map.of("--id", "kv-3", "--members", "kv-0,kv-1", "--address-pattern", "{id}.kv:7101");
+        Map.of(
+            "--id",
+            "kv-3",
+            "--members",
+            "kv-0,kv-1",
+            "--address-pattern",
+            "{id}.kv:7101",
+            "--unprotected",
+            "1");
 
     assertThat(run(pods)).isEqualTo(ServerMain.STOPPED);
 

@@ -40,7 +40,7 @@ final class HttpArguments {
         CERT,
         "<file>",
         false,
-        "The PEM certificate chain for HTTPS. Reloaded when it changes. Default: none, plain text.");
+        "The PEM certificate chain for HTTPS. Reloaded when it changes. Default: see --certs.");
     addPath(spec, KEY, "<file>", false, "The PEM private key of " + CERT + ". Default: none.");
     addPath(
         spec,

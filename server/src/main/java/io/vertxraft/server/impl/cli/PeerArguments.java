@@ -20,6 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Declares and reads the options of the peer port. */
 final class PeerArguments {
   static final String BIND = "--bind";
+  static final String CERTS = "--certs";
   static final String TLS_CERT = "--tls-cert";
   static final String TLS_KEY = "--tls-key";
   static final String TLS_CA = "--tls-ca";
@@ -48,20 +49,30 @@ final class PeerArguments {
             + " omitted. Default: as in --members.");
     addPath(
         spec,
+        CERTS,
+        "<directory>",
+        false,
+        "The directory that 'raftctl certs' has written. Turns on TLS between members, with ca.crt,"
+            + " ID.crt and ID.key, and HTTPS if --http has --credentials beyond loopback. Replaced"
+            + " files are reloaded without a restart. Default: none, plain text.");
+    addPath(
+        spec,
         TLS_CERT,
         "<file>",
         false,
-        "This member's PEM certificate for TLS between members; see also"
-            + " --tls-optional. 'raftctl certs' creates these files. A replaced file is"
-            + " reloaded without a restart. Default: none, plain text.");
+        "This member's PEM certificate for TLS between members. Default: from --certs.");
     addPath(
         spec,
         TLS_KEY,
         "<file>",
         false,
-        "The private key of --tls-cert in PEM form. Default: none.");
+        "The private key of --tls-cert in PEM form. Default: from --certs.");
     addPath(
-        spec, TLS_CA, "<file>", false, "The trusted CA certificate in PEM form. Default: none.");
+        spec,
+        TLS_CA,
+        "<file>",
+        false,
+        "The trusted CA certificate in PEM form. Default: from --certs.");
     addPath(
         spec,
         TLS_DENY,
@@ -117,6 +128,12 @@ final class PeerArguments {
   }
 
   private static void applyTls(GivenOptions given, GrpcTransportOptions options, boolean wanted) {
+    if (given.has(CERTS)) {
+      if (given.text(CERTS, "").isBlank()) {
+        throw new IllegalArgumentException(CERTS + " is ''; expected a directory");
+      }
+      options.setCerts(given.path(CERTS).toString());
+    }
     List<String> missing = new ArrayList<>();
     for (String flag : PEM_FILES) {
       Object store = flag.equals(TLS_CA) ? options.getTrustOptions() : options.getKeyCertOptions();
@@ -129,6 +146,13 @@ final class PeerArguments {
     }
     boolean isOptional = OptionText.bool(TLS_OPTIONAL, given.text(TLS_OPTIONAL, "0"));
     boolean denies = given.text(TLS_DENY, null) != null;
+    if (given.has(CERTS)) {
+      // The directory supplies the CA, or a certificate with its key, but not half of a pair.
+      missing.remove(TLS_CA);
+      if (missing.size() == 2) {
+        missing.clear();
+      }
+    }
     if (missing.equals(PEM_FILES) && !wanted && !isOptional && !denies) {
       return;
     }
@@ -136,7 +160,7 @@ final class PeerArguments {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "%s missing: TLS needs %s; 'raftctl certs' creates these files",
+              "%s missing: TLS needs %s, or only --certs; 'raftctl certs' creates these files",
               String.join(" and ", missing),
               String.join(", ", PEM_FILES)));
     }

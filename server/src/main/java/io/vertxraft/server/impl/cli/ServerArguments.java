@@ -147,8 +147,8 @@ public final class ServerArguments {
         HTTP,
         "<host:port>",
         true,
-        "The listen address for clients. Unless it is a loopback address, also"
-            + " set --credentials and --http-tls-cert. No default. Allowed ports: 1 to 65535.");
+        "The listen address for clients. Unless it is a loopback address, it"
+            + " needs --credentials and --certs, or --unprotected. No default. Allowed ports: 1 to 65535.");
     addPath(
         spec,
         DATA,
@@ -227,6 +227,7 @@ public final class ServerArguments {
     GrpcTransportOptions peers =
         PeerArguments.parse(given)
             .setSnapshotBytesPerSecondMax(snapshotRate(given))
+            .setUnprotected(Setting.UNPROTECTED.flag().valueIn(given) == 1)
             .setServeClients(flag(program, Setting.SERVE_CLIENTS).valueIn(given) == 1);
     PeerArguments.requireFree(http, peers, raft.getNodeId(), raft.getMembers());
     ServerOptions options =
@@ -235,7 +236,8 @@ public final class ServerArguments {
             directory(given),
             StorageEngine.parse(STORAGE_ENGINE, given.text(STORAGE_ENGINE, "auto")),
             peers,
-            HttpArguments.parse(http, given),
+            HttpArguments.parse(http, given)
+                .withCerts(peers.getCerts(), raft.getNodeId(), Path::of),
             Setting.STOP_DELAY_MS.flag().valueIn(given),
             Setting.START_TIMEOUT_S.flag().valueIn(given),
             LibraryNames.parse(given.outside()));

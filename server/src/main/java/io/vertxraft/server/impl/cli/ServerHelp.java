@@ -24,11 +24,11 @@ public final class ServerHelp {
         "Member, group and data directory",
         "--id|--members|--bootstrap|--address|--http|--data|--storage-engine|--cluster-id"
             + "|--group-id|--restart-check|--shards|--replicas|--start-timeout-s|--config|--help|--version"),
-    PEERS("Peer addresses and TLS", "--bind|--tls-.*"),
+    PEERS("Peer addresses and TLS", "--bind|--certs|--tls-.*"),
     SECURITY(
         "HTTPS, credentials and proxies",
         "--credentials|--http-tls-.*|--http-client-ca|--trusted-proxies|--proxy-user-header"
-            + "|--allowed-hosts|--admin-actions|--console-url"),
+            + "|--allowed-hosts|--admin-actions|--console-url|--unprotected"),
     /** Also has the options that match no topic, which are the program's own. */
     CLIENTS(
         "Clients and their limits",

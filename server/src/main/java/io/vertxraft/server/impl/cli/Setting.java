@@ -75,6 +75,13 @@ public enum Setting {
           0,
           0,
           1)),
+  UNPROTECTED(
+      server(
+          "1 states that the network is trusted. With 0, a start fails if, beyond loopback, the peer"
+              + " port lacks TLS, or --http lacks credentials with HTTPS or a trusted proxy.",
+          0,
+          0,
+          1)),
   ADMIN_ACTIONS(
       server(
           "0 turns off this member's console actions, backups and /admin/snapshot for all roles.",

@@ -6,9 +6,11 @@ import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.console.impl.access.TrustedProxies;
 import io.vertxraft.impl.net.Hosts;
+import io.vertxraft.impl.tls.CertsDirectory;
 import io.vertxraft.options.OptionText;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The configuration of the HTTP port.
@@ -111,6 +113,34 @@ public record HttpOptions(
       throw new IllegalArgumentException(
           format("%s needs %s: set both or neither", kind.option(flag), kind.option(needed)));
     }
+  }
+
+  /**
+   * Returns these options with the member's certificate for HTTPS, if the port takes credentials
+   * beyond loopback and has no TLS files of its own.
+   *
+   * @param certs the directory of the option, or null
+   * @param locate finds a file
+   */
+  public HttpOptions withCerts(String certs, String nodeId, Function<String, Path> locate) {
+    if (certs == null || tls != null || !hasCredentials() || Hosts.isLoopback(host)) {
+      return this;
+    }
+    CertsDirectory files = new CertsDirectory(certs);
+    Tls own =
+        new Tls(locate.apply(files.certificate(nodeId)), locate.apply(files.key(nodeId)), null);
+    return new HttpOptions(
+        kind,
+        host,
+        port,
+        connectionsMax,
+        idleTimeoutMs,
+        page,
+        own,
+        access,
+        adminActions,
+        rows,
+        consoleUrl);
   }
 
   boolean hasCredentials() {

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.util.Map.entry;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.options.OptionSchema;
 import io.vertxraft.options.OptionText;
 import java.util.Map;
 
@@ -21,6 +22,8 @@ public final class OptionKeys {
           entry("--storage-engine", "storage.engine"),
           entry("--serve-clients", "transport.serveClients"),
           entry("--snapshot-bytes-per-second-max", "transport.snapshotBytesPerSecondMax"),
+          entry("--certs", "transport.certs"),
+          entry("--unprotected", "transport.unprotected"),
           entry("--tls-optional", "transport.tlsOptional"),
           entry("--tls-deny", "transport.denyListPath"),
           entry("--tls-cert", "transport.keyCertOptions.certPath"),
@@ -39,6 +42,11 @@ public final class OptionKeys {
           entry("--allowed-hosts", "console.page.allowedHosts"));
 
   private OptionKeys() {}
+
+  /** Lets {@code certs} and {@code unprotected}, which concern all ports, be top-level options. */
+  public static OptionSchema addProtection(OptionSchema schema) {
+    return schema.alias("certs", "transport.certs").alias("unprotected", "transport.unprotected");
+  }
 
   /** Expands the short forms of {@code console}: {@code port} and {@code host:port}. */
   public static JsonObject expandConsole(String text) {

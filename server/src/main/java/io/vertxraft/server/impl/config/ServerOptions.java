@@ -84,10 +84,6 @@ public record ServerOptions(
 
   /** Returns the host on which the peer port listens. */
   public String peerBindHost() {
-    return peerBindHost(raft, peers);
-  }
-
-  static String peerBindHost(RaftOptions raft, GrpcTransportOptions peers) {
     return peers.getBindHost() == null ? self(raft).getHost() : peers.getBindHost();
   }
 }

@@ -8,10 +8,8 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.console.RaftConsoleBuilder;
-import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.server.impl.config.HttpOptions;
-import io.vertxraft.server.impl.config.MemberKind;
 import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.member.MemberAssembly;
 import java.lang.System.Logger.Level;
@@ -24,10 +22,7 @@ import java.util.function.Supplier;
  * @param extension adds to the console what only this kind of member has
  */
 public record EmbeddedPort(
-    MemberAssembly member,
-    PortOptions options,
-    MemberKind kind,
-    Consumer<RaftConsoleBuilder> extension)
+    MemberAssembly member, PortOptions options, Consumer<RaftConsoleBuilder> extension)
     implements HttpApplication {
   /** The name that logging configurations know. */
   private static final String LOGGER = "io.vertxraft.app.RaftApp";
@@ -37,7 +32,7 @@ public record EmbeddedPort(
       Context context, Supplier<Future<Void>> start, Supplier<Backend> backend) {
     Vertx vertx = context.owner();
     return vertx
-        .executeBlocking(() -> options.http(kind, name -> Contexts.file(vertx, name)), false)
+        .executeBlocking(() -> member.httpOptions(options), false)
         .compose(
             http -> {
               OperationsPort port = new OperationsPort(context, member, http, this);

@@ -16,6 +16,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
 import io.vertxraft.impl.quorum.Observation;
@@ -25,6 +26,8 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.HttpOptions;
+import io.vertxraft.server.impl.config.MemberKind;
+import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
@@ -63,13 +66,15 @@ public final class MemberAssembly {
   private record Part(String name, Supplier<Future<Void>> close) {}
 
   private final Vertx vertx;
+  private final MemberKind kind;
   private final RaftOptions options;
+  private final GrpcTransportOptions peers;
   private final Promise<Void> announced = Promise.promise();
   private final Promise<Void> stopped = Promise.promise();
   private final List<String> warnings = new ArrayList<>();
   private String directory;
   private final Map<String, List<String>> portWarnings = new TreeMap<>();
-  private GrpcTransportOptions peers;
+  private boolean hasPeerPort;
   private HttpOptions http;
   private RaftStorage storage;
   private Transport transport;
@@ -84,8 +89,12 @@ public final class MemberAssembly {
    * Creates an assembly that has opened nothing yet.
    *
    * @param context an event loop that runs no other member
+   * @param peers the options of the transport; with the owner's, they concern the operations port
    */
-  public MemberAssembly(Context context, RaftOptions options) {
+  public MemberAssembly(
+      Context context, MemberKind kind, RaftOptions options, GrpcTransportOptions peers) {
+    this.kind = kind;
+    this.peers = peers;
     this.vertx = context.owner();
     this.options = options;
     CloseHook.setOrderedStop(context, this::stop);
@@ -95,7 +104,7 @@ public final class MemberAssembly {
   }
 
   /** Creates LevelDB storage and the gRPC transport, which open when the member starts. */
-  public MemberAssembly open(LevelDbOptions storageOptions, GrpcTransportOptions peers) {
+  public MemberAssembly open(LevelDbOptions storageOptions) {
     storage = LevelDbStorage.create(storageOptions);
     directory = ConfiguredPath.parse("directory", storageOptions.getDirectory()).toString();
     add("the storage", storage::close);
@@ -103,7 +112,7 @@ public final class MemberAssembly {
     grpc.overload().changeHandler(() -> publishWarnings("peers", grpc.overload().warnings()));
     grpc.checkReloads(this::checkPorts);
     transport = grpc;
-    this.peers = peers;
+    hasPeerPort = true;
     add("the transport", transport::close);
     return this;
   }
@@ -123,6 +132,12 @@ public final class MemberAssembly {
   /** Returns the options of the member. */
   public RaftOptions options() {
     return options;
+  }
+
+  /** Returns the options of an operations port inside an application's process. Blocks. */
+  public HttpOptions httpOptions(PortOptions port) {
+    Function<String, Path> locate = name -> Contexts.file(vertx, name);
+    return port.http(kind, locate).withCerts(peers.getCerts(), options.getNodeId(), locate);
   }
 
   /** Returns the file of the console's audit log, or null without a data directory. */
@@ -170,7 +185,7 @@ public final class MemberAssembly {
 
   private Future<Void> start(Supplier<Future<Void>> start, Supplier<Future<Void>> close) {
     add("the node", close);
-    if (peers == null && http == null) {
+    if (!hasPeerPort && http == null) {
       return start.get();
     }
     return vertx
@@ -186,7 +201,8 @@ public final class MemberAssembly {
 
   /** Checks the ports with the files as they are now; see {@link Exposure#check}. Blocks. */
   public List<String> checkPorts() {
-    return Exposure.check(vertx, options, peers, http);
+    return Exposure.check(
+        vertx, kind, peers, hasPeerPort ? ServerOptions.self(options) : null, http);
   }
 
   /** Shows all members the security warnings, and others that hold at the moment. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,35 +41,62 @@ class ExposureTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "[::]", "192.0.2.7"})
-  void any_other_address_warns_until_it_has_credentials_and_tls(String host) throws IOException {
+  void any_other_address_needs_credentials_with_tls_or_a_proxy(String host) throws IOException {
     String http = "--http " + host + ":8101";
 
-    assertThat(warnings(http + HTTPS))
-        .singleElement()
-        .asString()
-        .contains(host + ":8101 has no access control", "remove members", "--admin-actions=false");
-    assertThat(warnings(http + " --admin-actions=false"))
-        .singleElement()
-        .asString()
-        .contains("change all data")
-        .doesNotContain("remove members");
-    assertThat(warnings(http + " --credentials FILE"))
-        .singleElement()
-        .asString()
-        .contains("no TLS");
+    assertThat(parse(http).errors())
+        .contains(
+            host + ":8101 has no access control", "--credentials", "--certs", "--unprotected");
+    assertThat(parse(http + HTTPS + " --admin-actions=false").errors()).contains("change all data");
+    assertThat(parse(http + PEER_TLS + " --tls-optional 1").errors()).contains("no access control");
+    assertThat(parse(http + " --trusted-proxies 192.0.2.9").errors()).contains("no access control");
+    assertThat(parse(http + " --credentials FILE").errors())
+        .contains("has no TLS", "--certs", "--trusted-proxies", "--unprotected");
     assertThat(warnings(http + " --credentials FILE" + HTTPS)).isEmpty();
+    assertThat(warnings(http + " --credentials FILE --trusted-proxies 192.0.2.9")).isEmpty();
   }
 
   @Test
-  void credentials_do_not_silence_the_warning_about_the_peer_port() throws IOException {
+  void the_peer_port_needs_tls_beyond_loopback() throws IOException {
     String flags = "--http 127.0.0.1:8101 --bind 0.0.0.0 --credentials FILE";
 
-    assertThat(warnings(flags)).singleElement().asString().startsWith("The peer port has no TLS");
+    assertThat(parse(flags).errors())
+        .contains("The peer port has no TLS, and 0.0.0.0 is not", "--certs", "--unprotected");
     assertThat(warnings(flags + PEER_TLS + " --tls-optional 1"))
         .singleElement()
         .asString()
         .startsWith("The peer port accepts plain text");
     assertThat(warnings(flags + PEER_TLS)).isEmpty();
+  }
+
+  @Test
+  void a_trusted_network_turns_each_refusal_into_a_warning() throws IOException {
+    String flags = "--http 0.0.0.0:8101 --bind 0.0.0.0";
+
+    assertThat(parse(flags).errors()).contains("The peer port", "The operations port");
+    assertThat(warnings(flags + " --unprotected")).hasSize(2);
+    assertThat(warnings("--http 127.0.0.1:8101 --credentials FILE --serve-clients --unprotected"))
+        .singleElement()
+        .asString()
+        .contains("bypass --credentials");
+  }
+
+  @Test
+  void certs_serves_https_only_where_credentials_cross_the_network() throws IOException {
+    for (String name : List.of("ca.crt", "n1.crt", "n1.key")) {
+      Files.createFile(directory.resolve(name));
+    }
+    String line = "--id n1 --members n1=192.0.2.7:7101 --data data --certs DIR --http ";
+    Function<String, ServerOptions> with =
+        flags -> CommandLines.parse(line + flags, "DIR", directory.toString()).options();
+
+    ServerOptions secured = with.apply("0.0.0.0:8101 --credentials DIR/ca.crt");
+    assertThat(Exposure.check(secured)).isEmpty();
+    assertThat(secured.http().tls())
+        .isEqualTo(
+            new HttpOptions.Tls(directory.resolve("n1.crt"), directory.resolve("n1.key"), null));
+    assertThat(with.apply("127.0.0.1:8101 --credentials DIR/ca.crt").http().tls()).isNull();
+    assertThat(with.apply("0.0.0.0:8101 --unprotected").http().tls()).isNull();
   }
 
   @ParameterizedTest
@@ -77,9 +105,9 @@ class ExposureTest {
       value = {
         "--credentials FILE --serve-clients|Serving clients (--serve-clients) without TLS would let"
             + " anyone bypass --credentials",
-        "--credentials FILE --serve-clients --tls-optional 1"
-            + PEER_TLS
-            + "|would let anyone bypass",
+        "--certs absent|--certs is 'absent', but",
+        "--certs=|--certs is ''",
+        "--certs absent --tls-cert FILE|--tls-key missing",
         "--credentials absent|--credentials is 'absent': there is no such file",
         "--credentials=|--credentials",
         "--http-tls-cert FILE|--http-tls-cert needs --http-tls-key",

@@ -10,9 +10,11 @@ import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.memory.InMemoryNetwork;
 import io.vertxraft.impl.memory.InMemoryStorage;
 import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.server.impl.config.MemberKind;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +28,9 @@ class MemberAssemblyTest {
   private final MemberAssembly member =
       new MemberAssembly(
               vertx.getOrCreateContext(),
-              new RaftOptions().setNodeId("n1").addMember(Member.parse("n1=127.0.0.1:1")))
+              MemberKind.APPLICATION,
+              new RaftOptions().setNodeId("n1").addMember(Member.parse("n1=127.0.0.1:1")),
+              new GrpcTransportOptions())
           .use(new InMemoryStorage(), new InMemoryNetwork().transport());
 
   @AfterEach

@@ -123,7 +123,7 @@ class ProductionGuideTest {
     options.validate();
 
     assertThat(options.getTransport().isTls()).isTrue();
-    assertThat(options.getConsole().getTlsCert()).isNotNull();
+    assertThat(options.getTransport().getCerts()).isNotNull();
     assertThat(options.getConsole().getCredentials()).isNotNull();
   }
 }

@@ -22,7 +22,7 @@ final class TenantHost extends VerticleBase {
     String nodeId = config().getString("nodeId");
     RaftHostOptions options = new RaftHostOptions().setNodeId(nodeId);
     for (String node : config().getString("nodes").split(",", -1)) {
-      options.addNode(Member.parse(node)); // n1=10.0.0.1:7001
+      options.addNode(Member.parse(node)); // n1=127.0.0.1:7001
     }
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(config().getString("data")));
