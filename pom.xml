@@ -84,6 +84,7 @@
 
     <!-- The recorded APIs of earlier releases, as seen from a top-level module. -->
     <compatibility.directory>${project.basedir}/../packaging/compatibility</compatibility.directory>
+    <compatibility.release>9e478fd5</compatibility.release>
 
     <!-- False in a module that compiles generated sources along with its own: those warn. -->
     <compile.failOnWarning>true</compile.failOnWarning>
@@ -632,6 +633,14 @@
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>0.27.0</version>
+          <!-- The plugin's own Groovy cannot read the classes of JDK 25. -->
+          <dependencies>
+            <dependency>
+              <groupId>org.apache.groovy</groupId>
+              <artifactId>groovy-jsr223</artifactId>
+              <version>4.0.28</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -896,7 +905,6 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <!-- The newest baseline contains the API of the earlier ones: docs/compatibility.md. -->
             <configuration>
               <newVersion>
                 <file>
@@ -905,14 +913,7 @@
               </newVersion>
               <parameter>
                 <accessModifier>protected</accessModifier>
-                <excludes>
-                  <!-- Generated, and implemented by generated classes only: a new field is a new method. -->
-                  <exclude>io.vertxraft.grpc.proto.*OrBuilder</exclude>
-                  <!-- Nested in a hidden interface, and so only nominally public. -->
-                  <exclude>io.vertxraft.leveldb.FileCalls</exclude>
-                  <!-- An annotation's element with a default, which the tool takes for abstract. -->
-                  <exclude>io.vertxraft.app.Index#includeNulls()</exclude>
-                </excludes>
+                <postAnalysisScript>${compatibility.directory}/documented-api.groovy</postAnalysisScript>
                 <overrideCompatibilityChangeParameters>
                   <!-- As compatible as a new default method: JLS 13.5.7. -->
                   <overrideCompatibilityChangeParameter>
@@ -941,7 +942,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${compatibility.directory}/48659092/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/${compatibility.release}/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                 </configuration>

@@ -88,38 +88,6 @@
 
   <profiles>
     <profile>
-      <id>checks</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <configuration>
-              <!-- The baseline runs only on 4.x, where GeneratedMessageV3 extends its superclass GeneratedMessage. -->
-              <dependencies>
-                <dependency>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protobuf-java</artifactId>
-                  <version>${protobuf.version}</version>
-                </dependency>
-              </dependencies>
-              <parameter>
-                <!-- Reported for interfaces that GeneratedMessageV3 adds, although it also implements their methods. -->
-                <overrideCompatibilityChangeParameters combine.children="append">
-                  <overrideCompatibilityChangeParameter>
-                    <compatibilityChange>METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE</compatibilityChange>
-                    <binaryCompatible>true</binaryCompatible>
-                    <sourceCompatible>true</sourceCompatible>
-                    <semanticVersionLevel>MINOR</semanticVersionLevel>
-                  </overrideCompatibilityChangeParameter>
-                </overrideCompatibilityChangeParameters>
-              </parameter>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <id>test-dependencies</id>
       <activation>
         <property>

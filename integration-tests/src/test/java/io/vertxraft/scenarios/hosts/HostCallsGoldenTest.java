@@ -32,8 +32,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The JSON messages between hosts, which must stay compatible as their package describes. After
@@ -73,17 +71,11 @@ class HostCallsGoldenTest {
     Files.writeString(OBSERVED, shapes.toString());
     Set<String> observed = qualified(OBSERVED);
     observed.add(VERSION);
-    for (String release : releases()) {
-      assertThat(observed).as(release).containsAll(recordedBy(release));
-    }
+    assertThat(observed).containsAll(recorded());
   }
 
-  static List<String> releases() {
-    return Baselines.since("9bddcff8");
-  }
-
-  private static Set<String> recordedBy(String release) throws IOException {
-    return qualified(Baselines.file(release, "host-calls.txt"));
+  private static Set<String> recorded() throws IOException {
+    return qualified(Baselines.file(Baselines.newest(), "host-calls.txt"));
   }
 
   /** Returns each section, and each field preceded by its section. */
@@ -97,11 +89,10 @@ class HostCallsGoldenTest {
     return lines;
   }
 
-  /** A host of an earlier release sends none of the fields that were added since. */
-  @ParameterizedTest
-  @MethodSource("releases")
-  void everyCallWorksWithOnlyTheRecordedFields(String release) throws IOException {
-    Set<String> recorded = recordedBy(release);
+  /** A host of the previous release sends none of the fields that were added since. */
+  @Test
+  void everyCallWorksWithOnlyTheRecordedFields() throws IOException {
+    Set<String> recorded = recorded();
     CallShapes shapes = new CallShapes();
     hosts
         .traffic()

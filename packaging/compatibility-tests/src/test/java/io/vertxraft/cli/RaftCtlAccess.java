@@ -2,7 +2,6 @@ package io.vertxraft.cli;
 
 import io.vertxraft.cli.impl.output.StandardStreams;
 import java.io.OutputStream;
-import java.util.Map;
 import picocli.CommandLine;
 
 /** Exposes the package-private command line to the compatibility tests. */
@@ -22,10 +21,5 @@ public final class RaftCtlAccess {
             return out;
           }
         });
-  }
-
-  /** Makes the environment supply the default values, and returns whether it is valid. */
-  public static boolean prepare(CommandLine raftctl, Map<String, String> environment) {
-    return RaftCtl.prepare(raftctl, new String[0], environment) == 0;
   }
 }

@@ -2,8 +2,6 @@ package io.vertxraft.compatibility;
 
 import static io.vertxraft.compatibility.Calls.result;
 
-import io.vertx.core.Promise;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftNode;
 import io.vertxraft.SessionOptions;
@@ -69,25 +67,5 @@ abstract class Applications extends Cluster {
     JsonObject session = Sessions.open(node);
     Sessions.apply(node, session, new Frame(0, tag, write.toBuffer()).toBuffer());
     return session;
-  }
-
-  /** Returns a member's events after one revision, up to that of another event. */
-  final JsonArray events(String id, long after, long last) {
-    JsonArray events = new JsonArray();
-    Promise<Void> complete = Promise.promise();
-    apps.get(id)
-        .events(after)
-        .exceptionHandler(complete::tryFail)
-        .handler(
-            event -> {
-              if (!complete.future().isComplete()) {
-                events.add(event.revision() + " " + event.value());
-              }
-              if (event.revision() >= last) {
-                complete.tryComplete();
-              }
-            });
-    result(complete.future());
-    return events;
   }
 }

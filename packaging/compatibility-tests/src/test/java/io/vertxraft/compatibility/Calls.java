@@ -1,6 +1,9 @@
 package io.vertxraft.compatibility;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertxraft.app.RaftApp;
 import io.vertxraft.examples.harness.Await;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,5 +36,24 @@ final class Calls {
             throw new AssertionError(e.getMessage(), e);
           }
         });
+  }
+
+  /** Returns a member's events after one revision, up to that of another event. */
+  static JsonArray events(RaftApp<?> app, long after, long last) {
+    JsonArray events = new JsonArray();
+    Promise<Void> complete = Promise.promise();
+    app.events(after)
+        .exceptionHandler(complete::tryFail)
+        .handler(
+            event -> {
+              if (!complete.future().isComplete()) {
+                events.add(event.revision() + " " + event.value());
+              }
+              if (event.revision() >= last) {
+                complete.tryComplete();
+              }
+            });
+    result(complete.future());
+    return events;
   }
 }

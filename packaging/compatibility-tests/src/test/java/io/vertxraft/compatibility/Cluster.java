@@ -116,10 +116,6 @@ abstract class Cluster {
     return List.copyOf(running.keySet());
   }
 
-  final List<Http> ports() {
-    return running.values().stream().map(Running::http).toList();
-  }
-
   final String address(String id) {
     return "127.0.0.1:" + peerPort(id);
   }
@@ -156,7 +152,7 @@ abstract class Cluster {
       running.put(id, launch(id));
       announce(id);
     }
-    ports().forEach(member -> member.get("/health"));
+    running.values().forEach(member -> member.http().get("/health"));
   }
 
   /** Makes the resolver answer for a member, until {@link #withdraw}. */
@@ -335,7 +331,7 @@ abstract class Cluster {
   final JsonObject assertContent(EarlierRelease release) throws Exception {
     JsonObject recorded = release.json(file("members.json"));
     // A second execution of any of these commands would have another reply.
-    assertThat(HttpSurface.objects(recorded, "sessions"))
+    assertThat(objects(recorded, "sessions"))
         .isNotEmpty()
         .allSatisfy(
             session -> {
@@ -351,8 +347,7 @@ abstract class Cluster {
     return recorded;
   }
 
-  final void assertRoutesAndMetrics(EarlierRelease release) throws IOException {
-    HttpSurface.assertRoutes(ports(), release.lines(file("routes.txt")));
-    HttpSurface.assertMetrics(ports(), release.lines(file("metrics.txt")));
+  static List<JsonObject> objects(JsonObject parent, String name) {
+    return parent.getJsonArray(name, new JsonArray()).stream().map(JsonObject.class::cast).toList();
   }
 }

@@ -5,8 +5,6 @@ import static io.vertxraft.compatibility.Calls.result;
 import static io.vertxraft.compatibility.Calls.retried;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;
@@ -32,7 +30,6 @@ import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Registration;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
-import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
 import io.vertxraft.coordinator.CoordinatorAccess;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.spi.ClientChannel;
@@ -95,27 +92,13 @@ final class Coordinators extends Servers {
     Coordination node = connect(options);
     result(node.voter());
     announce("n3");
-    voterPort().get("/health");
+    new Http(voterPort).get("/health");
     return node;
-  }
-
-  Http voterPort() {
-    return new Http(voterPort);
   }
 
   void closeVoter(Coordination node) {
     withdraw("n3");
     result(node.close());
-  }
-
-  /** Returns the metrics that any node can add to its application's registry, with a job's. */
-  static Names metrics(Coordination node) {
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    CoordinationMonitoring.bind(node, registry);
-    result(node.job("measured").cron("0 0 0 1 1 ?", "UTC").run(run -> Future.succeededFuture()));
-    // This meter is registered last.
-    eventually(() -> assertThat(registry.scrape()).contains("job_lateness"));
-    return HttpSurface.metrics(registry.scrape());
   }
 
   @Override
@@ -233,9 +216,7 @@ final class Coordinators extends Servers {
 
   private List<JsonObject> rows(String id, String table) {
     JsonObject page = http(id).get("/raft/api/v1/tables/" + table).json();
-    return HttpSurface.objects(page, "rows").stream()
-        .map(row -> row.getJsonObject("values"))
-        .toList();
+    return Cluster.objects(page, "rows").stream().map(row -> row.getJsonObject("values")).toList();
   }
 
   /** Reads without a client, whose session would change the state. */

@@ -10,25 +10,30 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.RaftModel;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.FreePorts;
 import java.nio.file.Path;
 
-/** The only member of a group that runs a model of the {@link Corpus} on a real directory. */
+/** The only member of a group that runs a model on a real directory. */
 final class CorpusMember implements AutoCloseable {
   private final Vertx vertx;
   private final RaftApp<?> app;
   private final String deployment;
 
-  CorpusMember(Vertx vertx, Corpus corpus, Path data) {
+  CorpusMember(Vertx vertx, RaftModel<?> model, Path data) {
     RaftAppOptions options =
         new RaftAppOptions(
             JsonObject.of("nodeId", "n1", "members", "n1=127.0.0.1:" + FreePorts.next())
                 .put("data", data.toString()));
     options.getRaft().getSnapshots().setRetainEntries(0).setRetainBytes(0);
     this.vertx = vertx;
-    this.app = new RaftApp<>(corpus.sample.model(), options);
+    this.app = new RaftApp<>(model, options);
     this.deployment = result(vertx.deployVerticle(app));
+  }
+
+  RaftApp<?> app() {
+    return app;
   }
 
   RaftNode node() {

@@ -52,7 +52,7 @@ public final class CorpusRecorder {
 
   private static byte[] record(Vertx vertx, Corpus corpus, Path root, boolean withSnapshot)
       throws Exception {
-    try (CorpusMember member = new CorpusMember(vertx, corpus, root.resolve("n1"))) {
+    try (CorpusMember member = new CorpusMember(vertx, corpus.sample.model(), root.resolve("n1"))) {
       corpus.run(member.target(), 0, STEPS_IN_SNAPSHOT);
       if (withSnapshot) {
         member.snapshot();
@@ -63,7 +63,8 @@ public final class CorpusRecorder {
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       Cluster.zip(zip, root, "n1");
       zip.putNextEntry(new ZipEntry(REPLIES));
-      try (CorpusMember member = new CorpusMember(vertx, corpus, root.resolve("n1"))) {
+      try (CorpusMember member =
+          new CorpusMember(vertx, corpus.sample.model(), root.resolve("n1"))) {
         zip.write(String.join("\n", corpus.resume(member.target())).getBytes(UTF_8));
       } catch (RuntimeException e) {
         // A later release may do better with the same data.

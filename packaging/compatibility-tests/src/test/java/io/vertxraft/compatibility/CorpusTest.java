@@ -116,7 +116,7 @@ class CorpusTest {
       expected = recorded;
     }
 
-    try (CorpusMember member = new CorpusMember(vertx, corpus, root.resolve("n1"))) {
+    try (CorpusMember member = new CorpusMember(vertx, corpus.sample.model(), root.resolve("n1"))) {
       if (CYCLIC.contains(name) && release.compareTo(COMMIT_4886CF37) <= 0) {
         corpus.queries(member.target(), STEPS_RECORDED);
         assertThatThrownBy(member::snapshot).hasMessageContaining("finalize-upgrade");
@@ -127,7 +127,8 @@ class CorpusTest {
     }
     // The first restart loads a snapshot of the group's earlier format, the second of the newest.
     for (int restart = 0; restart < 2; restart++) {
-      try (CorpusMember member = new CorpusMember(vertx, corpus, root.resolve("n1"))) {
+      try (CorpusMember member =
+          new CorpusMember(vertx, corpus.sample.model(), root.resolve("n1"))) {
         assertThat(expected)
             .endsWith(corpus.queries(member.target(), corpus.steps()).toArray(String[]::new));
         Calls.retried(() -> result(member.node().finalizeUpgrade()));

@@ -38,7 +38,6 @@ class EarlierApplicationTest {
     cluster.open(release.file(cluster.file("members.zip")), directory);
 
     JsonObject recorded = cluster.assertContent(release);
-    cluster.assertRoutesAndMetrics(release);
     assertFormatIsKept(release);
 
     RaftApp<?> app = cluster.apps.get("n2");
@@ -54,7 +53,7 @@ class EarlierApplicationTest {
     assertThat(event.value()).isEqualTo(new Ended("snapshot-later", "cancelled"));
     assertThat(event.revision()).isGreaterThan(revision);
 
-    HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
+    Cluster.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
     assertThat(Calls.retried(() -> result(app.read(new Describe()))))
         .contains("history snapshot-session abandoned", "history log-session abandoned");
     Cluster.check(app.node());

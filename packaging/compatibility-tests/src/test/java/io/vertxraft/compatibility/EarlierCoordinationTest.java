@@ -12,7 +12,6 @@ import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.protocol.IndexGap;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,10 +33,9 @@ class EarlierCoordinationTest {
     cluster.open(release.file(cluster.file("members.zip")), directory);
 
     JsonObject recorded = cluster.assertContent(release);
-    cluster.assertRoutesAndMetrics(release);
 
     long revision = recorded.getLong("revision");
-    HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(cluster.node(), open));
+    Cluster.objects(recorded, "sessions").forEach(open -> Sessions.close(cluster.node(), open));
     for (String part : Coordinators.PARTS) {
       eventually(
           () -> {
@@ -67,24 +65,6 @@ class EarlierCoordinationTest {
       assertThat(result(client.counter("snapshot").get())).isEqualTo(-40);
     } finally {
       result(client.close());
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceRegistry")
-  void an_embedded_voter_has_every_route_and_metric(EarlierRelease release) throws Exception {
-    cluster.open(release.file(cluster.file("members.zip")), directory);
-
-    Coordination node = cluster.embedVoter();
-    try {
-      List<Http> port = List.of(cluster.voterPort());
-      HttpSurface.assertRoutes(port, release.lines(cluster.file("voter-routes.txt")));
-      HttpSurface.assertMetrics(port, release.lines(cluster.file("voter-metrics.txt")));
-      Names missing = Names.parse(release.lines(cluster.file("node-metrics.txt")));
-      missing.removeAll(Coordinators.metrics(node));
-      assertThat(missing.lines()).as("missing metrics of a node").isEmpty();
-    } finally {
-      cluster.closeVoter(node);
     }
   }
 

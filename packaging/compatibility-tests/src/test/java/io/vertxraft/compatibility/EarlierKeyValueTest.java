@@ -79,7 +79,6 @@ class EarlierKeyValueTest {
         .fieldNames()
         .forEach(key -> found.put(key, values.getJsonObject(key).getString("value")));
     assertThat(found).isEqualTo(written());
-    HttpSurface.assertMetrics(cluster.ports(), release.lines("metrics.txt"));
     cluster.http("n2").served("PUT", "/kv/key-7", "again");
   }
 
@@ -91,15 +90,10 @@ class EarlierKeyValueTest {
   /** In bac874ae, n4 replaced n3, and then n2 lost its disk and was refilled from a snapshot. */
   @ParameterizedTest
   @MethodSource("groups")
-  void a_group_opens_with_every_value_session_member_route_and_metric(EarlierRelease release)
-      throws Exception {
+  void a_group_opens_with_every_value_session_and_member(EarlierRelease release) throws Exception {
     KeyValueGroup group = open(new KeyValueGroup(), release);
 
     group.assertContent(release);
-    group.assertRoutesAndMetrics(release);
-    if (EarlierRelease.sinceHosts().contains(release)) {
-      HttpSurface.assertRoutes(group.serveGroupList(), release.lines("group-list-routes.txt"));
-    }
 
     // The other two form a quorum only if both still count as voters.
     group.stop(List.of("n1"));
@@ -121,7 +115,6 @@ class EarlierKeyValueTest {
   private static void assertContinuesAfterGap(KeyValueGroup group, EarlierRelease release)
       throws Exception {
     JsonObject values = group.assertContent(release).getJsonObject("values");
-    group.assertRoutesAndMetrics(release);
 
     String index = group.http("n1").served("PUT", "/kv/key", "again").header("ETag");
     assertThat(Long.parseLong(index.replace("\"", "")))
@@ -149,7 +142,6 @@ class EarlierKeyValueTest {
 
     group.start(directory, List.of("n1"));
     group.assertContent(release);
-    group.assertRoutesAndMetrics(release);
     group.stop(List.of("n2"));
     group.http("n1").served("PUT", "/kv/key", "again");
   }
@@ -191,12 +183,10 @@ class EarlierKeyValueTest {
 
   @ParameterizedTest
   @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceHosts")
-  void a_sharded_store_opens_with_every_value_replica_route_and_metric(EarlierRelease release)
-      throws Exception {
+  void a_sharded_store_opens_with_every_value_and_replica(EarlierRelease release) throws Exception {
     KeyValueShards shards = open(new KeyValueShards(), release);
 
     JsonObject values = shards.assertContent(release).getJsonObject("values");
-    shards.assertRoutesAndMetrics(release);
 
     // Without the tombstones, the group would merely be unknown.
     Buffer delete = KvCodec.encode(new KvCommand.Delete(KvKey.of("key"), Condition.NONE));

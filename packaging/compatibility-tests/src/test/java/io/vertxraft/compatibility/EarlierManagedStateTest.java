@@ -31,14 +31,13 @@ class EarlierManagedStateTest {
     cluster.open(release.file(cluster.file("members.zip")), directory);
 
     JsonObject recorded = cluster.assertContent(release);
-    cluster.assertRoutesAndMetrics(release);
 
     RaftApp<?> app = cluster.apps.get("n2");
     ApplyOptions patient = new ApplyOptions().setTimeoutMs(120_000);
     for (String lot : List.of("snapshot-later", "log-later")) {
       assertThat(result(app.apply(new Ship(lot), patient))).as("timer of %s", lot).isTrue();
     }
-    HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
+    Cluster.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
     assertThat(Calls.retried(() -> result(app.read(new Describe()))))
         .noneMatch(line -> line.startsWith("lot "));
     // A new snapshot may reuse the files of the recorded one.

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** A release that the build must stay compatible with, as recorded in its baseline. */
+/** A release whose data must open, as recorded in its baseline. */
 enum EarlierRelease {
   COMMIT_1DC2AD6,
   COMMIT_BAC874AE,
@@ -17,12 +17,13 @@ enum EarlierRelease {
   COMMIT_FF52EA22,
   COMMIT_3E66B3A4,
   COMMIT_829E7460,
-  COMMIT_48659092;
+  COMMIT_48659092,
+  COMMIT_9E478FD5;
 
   /** Whether the slow tests run all their cases, as with the profile {@code checks}. */
   static final boolean ALL = Boolean.getBoolean("compatibility.all");
 
-  /** Returns the releases whose baselines have hosts, applications, coordination and variables. */
+  /** Returns the releases whose baselines have hosts, applications and coordination. */
   static List<EarlierRelease> sinceHosts() {
     return List.of(values()).subList(COMMIT_9BDDCFF8.ordinal(), values().length);
   }
@@ -32,7 +33,7 @@ enum EarlierRelease {
     return List.of(values()).subList(COMMIT_4886CF37.ordinal(), values().length);
   }
 
-  /** Returns the releases whose baselines have a registry of hosts and an embedded voter's port. */
+  /** Returns the releases whose baselines have a registry of hosts. */
   static List<EarlierRelease> sinceRegistry() {
     return List.of(values()).subList(COMMIT_FF52EA22.ordinal(), values().length);
   }
@@ -60,9 +61,9 @@ enum EarlierRelease {
     return selected(sinceIndexGaps());
   }
 
-  /** Returns whether the release has deleted the discarded values of its transactional state. */
+  /** Returns whether the release has deleted all discarded values of its transactional state. */
   boolean hasDeletedDiscards() {
-    return compareTo(COMMIT_48659092) >= 0;
+    return this == COMMIT_48659092;
   }
 
   String commit() {
@@ -71,10 +72,6 @@ enum EarlierRelease {
 
   JsonObject json(String name) throws IOException {
     return new JsonObject(Files.readString(file(name)));
-  }
-
-  List<String> lines(String name) throws IOException {
-    return Files.readAllLines(file(name));
   }
 
   Path file(String name) {

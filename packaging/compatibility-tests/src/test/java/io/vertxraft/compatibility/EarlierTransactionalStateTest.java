@@ -47,7 +47,6 @@ class EarlierTransactionalStateTest {
     cluster.open(release.file(cluster.file("members.zip")), directory);
 
     JsonObject recorded = cluster.assertContent(release);
-    cluster.assertRoutesAndMetrics(release);
 
     RaftApp<?> app = cluster.apps.get("n2");
     assertThat(Calls.retried(() -> result(app.read(new ListIndexes()))))
@@ -68,7 +67,7 @@ class EarlierTransactionalStateTest {
     for (String id : List.of("snapshot-later", "log-later", "new")) {
       assertThat(result(app.apply(new Deliver(id), patient))).as("timer of %s", id).isTrue();
     }
-    HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
+    Cluster.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
     Calls.eventually(
         () ->
             assertThat(describe())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
@@ -23,10 +22,6 @@ record Http(int port) {
   record Answer(int status, HttpHeaders headers, Buffer body) {
     String header(String name) {
       return headers.firstValue(name).orElse("");
-    }
-
-    String type() {
-      return header("Content-Type").replaceFirst(";.*", "");
     }
 
     JsonObject json() {
@@ -48,20 +43,13 @@ record Http(int port) {
         });
   }
 
-  /** Makes one request. The body of an event stream, which never ends, is left empty. */
   Answer call(String method, String path, String body) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
             .timeout(Duration.ofMinutes(1))
             .method(method, BodyPublishers.ofString(body))
             .build();
-    HttpResponse<InputStream> response = CLIENT.send(request, BodyHandlers.ofInputStream());
-    try (InputStream in = response.body()) {
-      Answer answer = new Answer(response.statusCode(), response.headers(), Buffer.buffer());
-      if (!answer.type().equals("text/event-stream")) {
-        answer.body().appendBytes(in.readAllBytes());
-      }
-      return answer;
-    }
+    HttpResponse<byte[]> response = CLIENT.send(request, BodyHandlers.ofByteArray());
+    return new Answer(response.statusCode(), response.headers(), Buffer.buffer(response.body()));
   }
 }

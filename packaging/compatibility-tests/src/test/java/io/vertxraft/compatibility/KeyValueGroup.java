@@ -1,14 +1,10 @@
 package io.vertxraft.compatibility;
 
-import static io.vertxraft.compatibility.Calls.result;
-
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
 import io.vertxraft.RaftNode;
 import io.vertxraft.compatibility.Http.Answer;
-import io.vertxraft.console.RaftConsole;
 import io.vertxraft.examples.kv.Condition;
 import io.vertxraft.examples.kv.KvAccess;
 import io.vertxraft.examples.kv.KvCodec;
@@ -16,7 +12,6 @@ import io.vertxraft.examples.kv.KvCommand;
 import io.vertxraft.examples.kv.KvKey;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** Key-value servers that form one group. */
 class KeyValueGroup extends Servers {
@@ -72,7 +67,7 @@ class KeyValueGroup extends Servers {
   @Override
   JsonObject readData(String id) throws Exception {
     JsonObject values = new JsonObject();
-    for (JsonObject listed : HttpSurface.objects(http(id).get("/kv?limit=1000").json(), "keys")) {
+    for (JsonObject listed : Cluster.objects(http(id).get("/kv?limit=1000").json(), "keys")) {
       Answer answer = http(id).get(path(listed.getString("key")));
       long index = Long.parseLong(answer.header("ETag").replace("\"", ""));
       JsonObject value = JsonObject.of("index", index, "value", answer.body().toString());
@@ -82,15 +77,5 @@ class KeyValueGroup extends Servers {
       values.put(listed.getString("key"), value);
     }
     return JsonObject.of("values", values);
-  }
-
-  /** Serves the console for a list of plain groups, which no server includes. */
-  final List<Http> serveGroupList() {
-    List<RaftNode> groups = List.of(replicas().get("n1"));
-    Router router = Router.router(vertx);
-    router.route("/raft/*").subRouter(RaftConsole.groups(vertx, () -> groups).build().router());
-    int port =
-        result(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
-    return List.of(new Http(port));
   }
 }

@@ -193,7 +193,7 @@ class LaterReleaseTest {
     return manifests(
         (snapshot, json) -> {
           JsonObject listed =
-              HttpSurface.objects(json, "files").stream()
+              Cluster.objects(json, "files").stream()
                   .filter(each -> each.getString("name").equals(name))
                   .findFirst()
                   .orElseThrow();

@@ -32,14 +32,6 @@ final class OptionSamples {
     return toJson(type == Member.class ? new Member("n2", "other", 7102, 2) : sample(type, "", 0));
   }
 
-  /** Reads JSON with the class, and writes it again. */
-  static JsonObject reread(Class<?> type, JsonObject json) throws ReflectiveOperationException {
-    return toJson(
-        type.isRecord()
-            ? type.getMethod("fromJson", JsonObject.class).invoke(null, json)
-            : type.getConstructor(JsonObject.class).newInstance(json));
-  }
-
   private static JsonObject toJson(Object value) throws ReflectiveOperationException {
     return new JsonObject(value.getClass().getMethod("toJson").invoke(value).toString());
   }

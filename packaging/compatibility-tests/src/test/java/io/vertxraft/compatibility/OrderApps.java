@@ -86,7 +86,7 @@ final class OrderApps extends Applications {
     long lostRevision = ((EventsLostException) result(failure.future())).lostRevision();
 
     // The last change is the event of a timer.
-    JsonArray events = events(id, lostRevision, state.revision());
+    JsonArray events = Calls.events(apps.get(id), lostRevision, state.revision());
     return JsonObject.of("revision", state.revision(), "state", new JsonArray(state.value()))
         .put("lostRevision", lostRevision)
         .put("events", events);

@@ -28,7 +28,8 @@ import java.util.Map;
  * Members of {@link Parcels}, by default of its third release. The snapshot has the writes of the
  * first two releases, and the log those of the last two. Each therefore has rows, timers, events, a
  * session, declared types, a discarded component and map, and a component and a map that the third
- * release does not know. Since 48659092, each also has a finished deletion of the discarded values.
+ * release does not know. Since 48659092, the snapshot also has a finished deletion of discarded
+ * values. Only that release deleted without a request, and so has one in its log too.
  */
 final class ParcelApps extends Applications {
   private final Map<String, RaftModel<?>> deployed = new HashMap<>();
@@ -63,8 +64,10 @@ final class ParcelApps extends Applications {
       result(client.apply(new Post(id, Sessions.KEPT_MS)));
     }
 
+    deploy(Second.MODEL, INITIAL_MEMBERS);
+    Calls.retried(() -> result(apps.get("n1").deleteDiscarded()));
+
     // A transfer of the leadership changes the release faster than the short timers are due.
-    deploy(Second.MODEL, List.of("n1", "n2"));
     deploy(Third.MODEL, List.of("n3"));
     lead("n1");
     for (String id : List.of("snapshot-later", "snapshot-moved", "snapshot-gone", "log-gone")) {
@@ -125,6 +128,6 @@ final class ParcelApps extends Applications {
     // The last change is the event of a timer.
     return JsonObject.of("revision", state.revision(), "state", new JsonArray(state.value()))
         .put("indexes", new JsonArray(indexes))
-        .put("events", events(id, 0, state.revision()));
+        .put("events", Calls.events(apps.get(id), 0, state.revision()));
   }
 }

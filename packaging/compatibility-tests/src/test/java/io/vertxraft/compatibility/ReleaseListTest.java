@@ -29,9 +29,9 @@ class ReleaseListTest {
 
   @Test
   void the_api_is_compared_with_the_newest_release() {
-    String newest = commits.get(commits.size() - 1);
-
-    assertThat(ROOT.resolve("pom.xml")).content().contains("${compatibility.directory}/" + newest);
+    assertThat(ROOT.resolve("pom.xml"))
+        .content()
+        .contains("<compatibility.release>" + Baselines.newest());
   }
 
   @Test

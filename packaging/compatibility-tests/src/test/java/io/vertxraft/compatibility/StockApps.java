@@ -53,6 +53,6 @@ final class StockApps extends Applications {
             });
     // The last change is the event of a timer.
     return JsonObject.of("revision", state.revision(), "state", new JsonArray(state.value()))
-        .put("events", events(id, 0, state.revision()));
+        .put("events", Calls.events(apps.get(id), 0, state.revision()));
   }
 }

@@ -2,7 +2,6 @@ package io.vertxraft.testkit.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Baselines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -153,23 +152,10 @@ class SimulatorMainTest {
   }
 
   @Test
-  void helpNamesTheExitCodesAndEveryFlagOfAnEarlierRelease()
-      throws InterruptedException, IOException {
+  void helpNamesTheExitCodes() throws InterruptedException {
     assertThat(run("--help")).isZero();
 
     assertThat(output()).contains("an invariant was violated");
-    for (String release : Baselines.commits()) {
-      // Whole words, because one flag can be a prefix of another.
-      assertThat(output().split("[^a-z-]+", -1)).containsAll(earlierFlags(release));
-    }
-  }
-
-  private static List<String> earlierFlags(String release) throws IOException {
-    Path flags = Baselines.file(release, "flags.txt");
-    return Files.readAllLines(flags).stream()
-        .filter(line -> line.startsWith("raft-sim "))
-        .map(line -> line.substring("raft-sim ".length()))
-        .toList();
   }
 
   @Test

@@ -2,17 +2,12 @@ package io.vertxraft.examples.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Baselines;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class DemoOptionsTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -71,20 +66,6 @@ class DemoOptionsTest {
     }
     assertThat(help).contains("--script", "Exit codes");
     assertThat(err.size()).isZero();
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.vertxraft.examples.harness.Baselines#commits")
-  void everyFlagOfAnEarlierReleaseIsThere(String release) throws IOException {
-    assertThat(run("--help")).isZero();
-    Path flags = Baselines.file(release, "flags.txt");
-    assertThat(Files.readAllLines(flags))
-        .filteredOn(line -> line.startsWith("raft-demo "))
-        .isNotEmpty()
-        .allSatisfy(
-            line ->
-                assertThat(out.toString(StandardCharsets.UTF_8))
-                    .containsPattern(line.substring("raft-demo ".length()) + "(?![a-z-])"));
   }
 
   private int run(String... args) {

@@ -67,7 +67,6 @@ class SnapshotsIT extends ProcessStory {
       assertThat(status(id).getFirstIndex()).as(id).isGreaterThan(1);
       assertThat(status(id).getSnapshots().getKept()).as(id).isNotEmpty();
     }
-    assertMetricsOfAnEarlierRelease();
     for (ChildProcess process : running.values()) {
       assertThat(process.terminate()).isZero();
       assertThat(process.output()).doesNotContain("Exception");
@@ -95,17 +94,6 @@ class SnapshotsIT extends ProcessStory {
     assertThat(status("n1").getSnapshots().getLastFailure()).contains("101");
     assertThat(running.get("n1").http().get("/metrics").text())
         .containsPattern("raft_snapshot_failed\\{.*} 1.0");
-  }
-
-  /** A leader has some that others lack. */
-  private void assertMetricsOfAnEarlierRelease() throws IOException {
-    StringBuilder all = new StringBuilder();
-    for (ChildProcess member : running.values()) {
-      all.append(member.http().get("/metrics").text());
-    }
-    assertThat(EarlierRelease.COMMIT_1DC2AD6.metrics())
-        .isNotEmpty()
-        .allMatch(name -> all.indexOf("\n" + name + "{") >= 0);
   }
 
   // --- the tools of the stories -----------------------------------------------------------------

@@ -1,13 +1,10 @@
 package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three members of 1dc2ad6 are updated one after the other, and then there are five. */
+/** Three members of the previous release are updated in turn, and then there are five. */
 @Tag("long")
 @Tag("extended")
 class UpdateAndGrowIT extends ProcessStory {
@@ -38,12 +35,9 @@ class UpdateAndGrowIT extends ProcessStory {
   }
 
   @Test
-  void a_group_of_an_earlier_release_is_updated_member_by_member_and_grows_to_five()
+  void a_group_of_the_previous_release_is_updated_member_by_member_and_grows_to_five()
       throws Exception {
-    String old = EarlierRelease.server("1dc2ad6").toString();
-    assumeTrue(
-        Files.isRegularFile(Path.of(old)),
-        "the server of 1dc2ad6 is missing: run .ci/run --extended old-servers");
+    String old = PreviousRelease.server();
     describe(FOUNDERS.toArray(String[]::new));
     for (String id : FOUNDERS) {
       running.put(id, ChildProcess.ofRelease(old, directory, httpPorts.get(id), arguments.get(id)));
@@ -63,11 +57,6 @@ class UpdateAndGrowIT extends ProcessStory {
     try (SteadyWriters writers = new SteadyWriters(2, running)) {
       writers.awaitMore();
       for (String id : FOUNDERS) {
-        if (id.equals("n3")) {
-          // Whoever leads, the members cannot be changed before the last one is updated.
-          assertThat(askForMembers("n1", grow).text())
-              .contains("n3 runs a version that cannot change members: update it first");
-        }
         running.get(id).terminate();
         start(id);
         running.get(id).awaitHealthy();

@@ -21,6 +21,12 @@ public final class Baselines {
     }
   }
 
+  /** Returns the commit of the newest release, the only one that must run beside this build. */
+  public static String newest() {
+    List<String> all = commits();
+    return all.get(all.size() - 1);
+  }
+
   /** Returns the commit of a release and those of all later ones. */
   public static List<String> since(String commit) {
     List<String> all = commits();
