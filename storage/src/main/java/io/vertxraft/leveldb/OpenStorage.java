@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.Closer;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.DirectoryAccess;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
@@ -83,6 +84,8 @@ final class OpenStorage implements AutoCloseable {
       StorageSettings settings = EngineSelection.resolve(home, options);
       DatabaseRecovery.Opened opened =
           opened(closer, home, () -> new DatabaseRecovery(directory, settings, room, cancelled));
+      // Covers a new or rebuilt database in a directory that cannot itself be restricted.
+      DirectoryAccess.restrictOrWarn(home);
       // One release has stored the data of restores and forced recoveries in an older format.
       directory.raiseFormat(formatOfSnapshots);
       for (GroupState group : opened.groups().values()) {

@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.leveldb.impl.directory.CatalogFiles;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.DirectoryAccess;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.Identity;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
@@ -263,6 +264,7 @@ public final class SnapshotImport {
         }
       }
     }
+    DirectoryAccess.restrictOrWarn(home);
     DataDirectory.sync(home);
     Renames.atomically(Identity.file(building), Identity.file(home));
     DataDirectory.sync(home);

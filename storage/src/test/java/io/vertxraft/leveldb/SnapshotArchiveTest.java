@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Archives that somebody has made or changed by hand. */
@@ -97,6 +99,22 @@ class SnapshotArchiveTest {
             Set.of("n1"));
     assertThat(imported.clusterId()).isEqualTo("new");
     assertThat(imported.files()).containsExactly(GOOD);
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+  void othersCannotReadAnImport() throws Exception {
+    Path archive = archive(entries(manifest(GOOD), "files/state", STATE));
+    DirectoryAccessTest.chmod(Files.createDirectory(directory.resolve("own")), "755");
+    DirectoryAccessTest.chmod(Files.createDirectory(directory.resolve("shared")), "1777");
+    for (String name : List.of("new", "own", "shared")) {
+      SnapshotImport.run(
+          archive, directory.resolve(name), new GroupIdentity("new", "g1", "n1"), Set.of("n1"));
+    }
+
+    assertThat(DirectoryAccessTest.mode(directory.resolve("new"))).isEqualTo("700");
+    assertThat(DirectoryAccessTest.mode(directory.resolve("own"))).isEqualTo("750");
+    assertThat(DirectoryAccessTest.mode(directory.resolve("shared/db"))).endsWith("0");
   }
 
   @Test

@@ -119,7 +119,8 @@ public final class DataDirectory implements AutoCloseable {
 
   /**
    * Creates a directory and its missing ancestors, and syncs the parent of each. Otherwise a power
-   * failure could lose the directory with all acknowledged data.
+   * failure could lose the directory with all acknowledged data. Other users get no {@linkplain
+   * DirectoryAccess access} to it, also if it exists.
    *
    * @throws StorageException if the path exists and is not a directory
    */
@@ -136,10 +137,14 @@ public final class DataDirectory implements AutoCloseable {
     for (Path at = home; at != null && !Presence.exists(at); at = at.getParent()) {
       missing.push(at);
     }
-    Files.createDirectories(home);
+    if (missing.size() > 1) {
+      Files.createDirectories(home.getParent());
+    }
+    DirectoryAccess.create(home);
     for (Path created : missing) {
       sync.sync(created.getParent());
     }
+    DirectoryAccess.restrict(home);
   }
 
   /** Returns whether the database was ever created completely. */

@@ -191,7 +191,7 @@ public final class EventFiles implements AutoCloseable {
 
   private void open() throws IOException {
     if (!isOpen) {
-      Files.createDirectories(directory);
+      Files.createDirectories(directory, DiskFiles.permissions(directory, "rwx------"));
       groupFiles.list();
       log.open(live);
       isOpen = true;
