@@ -292,7 +292,7 @@ paths:
         | Operation | Fields |
         |---|---|
         | `read` | none, to list the containers; or `container`, optionally with `key` or `prefix`, `from` (inclusive) and `to` (exclusive) in the form of a prefix, `duplicates` for an index, `reverse`, `after` and `limit` (100, at most 1,000) |
-        | `put` | `container`, `key`, `value`, and `expected` unless the row is new |
+        | `put` | `container`, `key`, `value` with each component that is set in the row, and `expected` unless the row is new |
         | `remove` | `container`, `key`, `expected` |
         | `call` | `tag`, and `json`, in which a write needs every component |
 

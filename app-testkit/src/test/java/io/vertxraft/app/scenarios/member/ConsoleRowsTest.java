@@ -363,11 +363,21 @@ class ConsoleRowsTest {
   }
 
   @Test
+  void onlyAnExplicitZeroClearsAComponent() {
+    withUsers(withRows(), "ada");
+
+    assertFails(put("ada", ADA, json("{'email':'a@b'}")), 400, "users", "omits points");
+    assertThat(valueOf("ada")).isEqualTo(ADA);
+    put("ada", ADA, json("{'email':'a@b','points':0}"));
+    assertThat(valueOf("ada")).isEqualTo(json("{'email':'a@b'}"));
+  }
+
+  @Test
   void invalidRequestsChangeNothingNameTheValidFormsAndRaiseNoAlarm() {
     RaftApp<?> app = withUsers(withRows(), "ada", "bob");
     try (Warnings warnings = new Warnings()) {
       assertFails(put("ada", ADA, "{\"email\":\"none\"}"), 400, "an address needs an @");
-      assertFails(put("ada", ADA, "{\"email\":\"BOB@example.org\"}"), 409, "unique index byEmail");
+      assertFails(put("ada", ADA, ADA.replace("ada@", "BOB@")), 409, "unique index byEmail");
       assertFails(put("ada", ADA, "{\"email\":\"a@b\",\"pionts\":2}"), 400, "pionts", "points");
       assertFails(
           put("ada", ADA, "{\"email\":\"a@b\",\"admin\":\"yes\"}"),
@@ -538,7 +548,7 @@ class ConsoleRowsTest {
     String edited = stored.replace(":1", ":2");
     assertThat(put("ada", stored, edited).getString("value")).isEqualTo(edited);
     assertThat(put("ada", edited, ADA).getString("value")).isEqualTo(stored);
-    String valid = "{\"email\":\"bad@example.org\"}";
+    String valid = ADA.replace("ada@", "bad@");
     assertThat(put("bad", valueOf("bad"), valid).getString("value")).isEqualTo(valid);
   }
 
@@ -575,7 +585,7 @@ class ConsoleRowsTest {
     token = "0123456789abcdef-write";
     assertThat(post("read", "container", "users").getInteger("status")).isEqualTo(403);
     token = ADMIN;
-    put("ada", ADA, "{\"email\":\"secret@example.org\"}");
+    put("ada", ADA, ADA.replace("ada@", "secret@"));
     put("ada", ADA, ADA);
     post("call", "tag", "register", "json", json("{'name':'secret','points':0}"));
 

@@ -8,6 +8,7 @@ import io.vertxraft.impl.rows.RowJson;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -77,6 +78,11 @@ public final class Form {
     } catch (IllegalArgumentException e) {
       throw misfit(owner, e.getMessage());
     }
+  }
+
+  /** Throws an {@link IllegalArgumentException} if a value omits a component that a row has set. */
+  void requireNamed(Json given, Json stored) {
+    shape.requireNamed(List.of(given), List.of(stored), new Shape.Place("", false));
   }
 
   /** Returns the refusal of a value, with the valid form. */

@@ -103,6 +103,12 @@ public record RowCorrection(ManagedState<?> state) {
     UnknownValues given = UnknownValues.in(type, typed);
     UnknownValues before = UnknownValues.in(type, stored);
     given.requireAmong(before);
+    try {
+      form.requireNamed(typed, stored);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          format("the value for %s is incomplete: %s", rows.container().name(), e.getMessage()), e);
+    }
     byte[] merged =
         rows.put(key, given.isEmpty() ? value : state.merge().read(rows, key, typed.toBytes()));
     before.requireKeptIn(UnknownValues.in(type, Json.of(merged)));

@@ -2,9 +2,11 @@ package io.vertxraft.app.impl.managed;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -30,6 +32,11 @@ interface Shape {
       return new Place(path + "[" + position + "]", needsAll);
     }
 
+    /** Names all entries. */
+    Place entries() {
+      return new Place(path + "[*]", needsAll);
+    }
+
     IllegalArgumentException refusal(String problem) {
       return new IllegalArgumentException((path.isEmpty() ? "it" : path) + " " + problem);
     }
@@ -40,6 +47,13 @@ interface Shape {
 
   /** Throws an {@link IllegalArgumentException} that does not quote the value. */
   default void check(Json value, Place place) {}
+
+  /**
+   * Throws an {@link IllegalArgumentException} if a new value omits a component that is set in a
+   * value that it may replace. There are several of each within a list, whose elements have no
+   * identity.
+   */
+  default void requireNamed(List<Json> given, List<Json> stored, Place place) {}
 
   /** Returns a value that is not null, with the components that it omits. */
   default Json complete(Json value) {
@@ -63,6 +77,17 @@ interface Shape {
 
   private static Json completeOrUnset(Shape shape, Json value) {
     return value.equals(Json.NONE) ? shape.unset() : shape.complete(value);
+  }
+
+  /** Returns the properties of objects by name. */
+  private static Map<String, List<Json>> propertiesOf(List<Json> objects) {
+    Map<String, List<Json>> all = new TreeMap<>();
+    for (Json object : objects) {
+      object
+          .properties()
+          .forEach((name, part) -> all.computeIfAbsent(name, none -> new ArrayList<>()).add(part));
+    }
+    return all;
   }
 
   private static Json mapProperties(Json object, BiFunction<String, Json, Json> change) {
@@ -136,6 +161,31 @@ interface Shape {
     }
 
     @Override
+    public void requireNamed(List<Json> given, List<Json> stored, Place place) {
+      long records = given.stream().filter(Json::isObject).count();
+      Map<String, List<Json>> named = propertiesOf(given);
+      Map<String, List<Json>> set = propertiesOf(stored);
+      set.keySet().retainAll(components.keySet());
+      set.forEach((name, parts) -> parts.removeIf(components.get(name).unset()::equals));
+      set.values().removeIf(List::isEmpty);
+      List<String> omitted =
+          set.keySet().stream()
+              .filter(name -> named.getOrDefault(name, List.of()).size() < records)
+              .toList();
+      if (!omitted.isEmpty()) {
+        throw place.refusal(
+            format(
+                "omits %s, which the row has set: repeat the stored value, or clear it with 0,"
+                    + " false or null",
+                String.join(", ", omitted)));
+      }
+      set.keySet().retainAll(named.keySet());
+      set.forEach(
+          (name, parts) ->
+              components.get(name).requireNamed(named.get(name), parts, place.component(name)));
+    }
+
+    @Override
     public Json complete(Json value) {
       Map<String, Json> all = value.properties();
       components.forEach(
@@ -202,6 +252,17 @@ interface Shape {
     }
 
     @Override
+    public void requireNamed(List<Json> given, List<Json> stored, Place place) {
+      Map<String, List<Json>> old = propertiesOf(stored);
+      propertiesOf(given)
+          .forEach(
+              (name, contents) ->
+                  subtype(name)
+                      .requireNamed(
+                          contents, old.getOrDefault(name, List.of()), place.component(name)));
+    }
+
+    @Override
     public Json complete(Json value) {
       return mapProperties(value, (name, content) -> completeOrUnset(subtype(name), content));
     }
@@ -232,6 +293,34 @@ interface Shape {
       }
     }
 
+    /** An element that both sides have is unchanged, wherever it has moved. */
+    @Override
+    public void requireNamed(List<Json> given, List<Json> stored, Place place) {
+      Map<Json, List<Json>> replaced = new LinkedHashMap<>();
+      for (Json each : elementsOf(stored)) {
+        replaced.computeIfAbsent(normal(each), none -> new ArrayList<>()).add(each);
+      }
+      List<Json> changed = new ArrayList<>();
+      for (Json each : elementsOf(given)) {
+        List<Json> same = replaced.getOrDefault(normal(each), List.of());
+        if (same.isEmpty()) {
+          changed.add(each);
+        } else {
+          same.remove(same.size() - 1);
+        }
+      }
+      element.requireNamed(
+          changed, replaced.values().stream().flatMap(List::stream).toList(), place.entries());
+    }
+
+    private Json normal(Json each) {
+      return element.compact(each, name -> false);
+    }
+
+    private static List<Json> elementsOf(List<Json> arrays) {
+      return arrays.stream().flatMap(array -> array.elements().stream()).toList();
+    }
+
     @Override
     public Json complete(Json value) {
       return mapElements(value, each -> completeOrUnset(element, each));
@@ -254,6 +343,25 @@ interface Shape {
     public void check(Json value, Place place) {
       key.check(value.element(0), place.entry(0));
       content.check(value.element(1), place.entry(1));
+    }
+
+    @Override
+    public void requireNamed(List<Json> given, List<Json> stored, Place place) {
+      Map<Json, List<Json>> old = contentsByKey(stored);
+      contentsByKey(given)
+          .forEach(
+              (same, contents) ->
+                  content.requireNamed(contents, old.getOrDefault(same, List.of()), place));
+    }
+
+    private Map<Json, List<Json>> contentsByKey(List<Json> pairs) {
+      Map<Json, List<Json>> contents = new LinkedHashMap<>();
+      for (Json pair : pairs) {
+        contents
+            .computeIfAbsent(key.compact(pair.element(0), name -> false), none -> new ArrayList<>())
+            .add(pair.element(1));
+      }
+      return contents;
     }
 
     @Override

@@ -95,7 +95,7 @@ class FormTest {
     return TypeFactory.defaultInstance().constructType(type);
   }
 
-  private static ValueType rowType(Class<?> type) {
+  static ValueType rowType(Class<?> type) {
     return new ValueTypes(Map.of()).of(typeOf(type), "");
   }
 

@@ -212,7 +212,8 @@ public final class StateRowsCommand extends ConsoleCommand {
         names = "--value",
         paramLabel = "JSON",
         required = true,
-        description = "The new value, or a line like those of 'rows get'.")
+        description =
+            "The new value, or a line like those of 'rows get'. It must name each component that is set in the row.")
     private String value;
 
     @Option(
