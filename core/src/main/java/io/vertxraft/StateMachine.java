@@ -2,6 +2,7 @@ package io.vertxraft;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.state.Thrown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -73,11 +74,12 @@ public interface StateMachine {
    * for the future, so capture any state that the result needs before returning.
    *
    * @param query the query passed to {@code read}
-   * @return the result; an exception or a failed future fails only this read
+   * @return the result; an exception or a failed future fails only this read. A client gets only
+   *     the exception's class, unless it is a {@link CommandRefusedException}
    */
   default Future<Buffer> query(Buffer query) {
     return Future.failedFuture(
-        new IllegalStateException(
+        new Thrown.Aborted(
             getClass().getName() + " does not support queries: override StateMachine.query"));
   }
 
@@ -98,7 +100,7 @@ public interface StateMachine {
    *     may have been discarded. An exception fails only this watch
    */
   default Changes changes(Buffer query, long fromIndex, int bytesMax) {
-    throw new IllegalStateException(
+    throw new Thrown.Aborted(
         getClass().getName() + " does not support watches: override StateMachine.changes");
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.codec.CommandDecoding;
+import io.vertxraft.impl.state.Thrown;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -164,8 +165,10 @@ final class TypedAdapter<C, R> implements StateMachine {
     try {
       return Future.succeededFuture(replyCodec.encode(answer));
     } catch (Exception e) {
+      LOG.log(Logger.Level.WARNING, "the answer to a query cannot be encoded", e);
       return Future.failedFuture(
-          new CodecException("the state machine cannot encode its answer: " + e, false, e));
+          new CodecException(
+              "the state machine cannot encode its answer: " + Thrown.name(e), false, e));
     }
   }
 

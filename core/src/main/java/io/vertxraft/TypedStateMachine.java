@@ -1,6 +1,7 @@
 package io.vertxraft;
 
 import io.vertx.core.Future;
+import io.vertxraft.impl.state.Thrown;
 
 /**
  * A state machine that applies application-defined commands one at a time. The contract of {@link
@@ -98,13 +99,13 @@ public interface TypedStateMachine<C, R> {
    * @return the result; an exception fails only this read
    */
   default R query(C query) {
-    throw new IllegalStateException(
+    throw new Thrown.Aborted(
         getClass().getName() + " does not support queries: override TypedStateMachine.query");
   }
 
   /** See {@link StateMachine#changes}. The watch's query is decoded by the command codec. */
   default Changes changes(C query, long fromIndex, int bytesMax) {
-    throw new IllegalStateException(
+    throw new Thrown.Aborted(
         getClass().getName() + " does not support watches: override TypedStateMachine.changes");
   }
 

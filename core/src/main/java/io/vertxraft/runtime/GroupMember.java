@@ -53,6 +53,7 @@ import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StatusBuilder;
+import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.runtime.identity.ForeignGroups;

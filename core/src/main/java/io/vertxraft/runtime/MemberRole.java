@@ -10,6 +10,7 @@ import io.vertxraft.impl.state.WitnessState;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
+import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RecoveredLog;
 import io.vertxraft.spi.SnapshotManifest;

@@ -64,6 +64,7 @@ import io.vertxraft.runtime.context.HostServices;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.VertxScheduler;
+import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;

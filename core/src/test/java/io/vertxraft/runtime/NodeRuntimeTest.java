@@ -150,11 +150,11 @@ class NodeRuntimeTest {
     assertThat(first.cause()).isInstanceOf(RaftException.Fatal.class);
     assertThat(second.cause())
         .isInstanceOf(RaftException.Fatal.class)
-        .hasMessageContaining("broken");
+        .hasRootCauseMessage("broken");
     RaftStatus status = status(node);
     assertThat(status.getState()).isEqualTo(NodeState.FAILED);
     assertThat(status.getFailure())
-        .contains("at log index 2 (term 1, 1 bytes)", "group 'default'", "broken");
+        .contains("at log index 2 (term 1, 1 bytes)", "group 'default'", "IllegalStateException");
     assertThat(status.getRole()).isEqualTo(RaftRole.FOLLOWER);
   }
 

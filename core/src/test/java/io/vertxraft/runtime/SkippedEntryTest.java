@@ -70,7 +70,7 @@ class SkippedEntryTest {
     assertThat(status.getFailure())
         .contains(
             format("at log index %d (term %d, 6 bytes)", poisonIndex(), poisonTerm()),
-            "cannot digest it",
+            "IllegalStateException",
             "skip");
     assertThat(status.getStuckIndex()).isEqualTo(poisonIndex());
     assertThat(status.getStuckTerm()).isEqualTo(poisonTerm());

@@ -2,12 +2,8 @@ package io.vertxraft.spring;
 
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
-import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.member.HttpOutcome;
-import org.springframework.boot.SpringBootVersion;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
@@ -20,18 +16,6 @@ import org.springframework.web.context.request.async.AsyncRequestTimeoutExceptio
 /** Turns the failures of calls into problem details. */
 @RestControllerAdvice
 final class RaftProblems {
-  private final boolean showsExceptions;
-
-  RaftProblems(Environment environment) {
-    // Each version ignores the other's property.
-    String setting =
-        SpringBootVersion.getVersion().startsWith("3.")
-            ? "server.error.include-message"
-            : "spring.web.error.include-message";
-    showsExceptions =
-        Binder.get(environment).bind(setting, String.class).orElse("").equalsIgnoreCase("always");
-  }
-
   @ExceptionHandler(RaftException.class)
   ProblemDetail failed(Exception thrown, RaftException failure) throws Exception {
     return of(thrown, failure);
@@ -39,11 +23,7 @@ final class RaftProblems {
 
   @ExceptionHandler(CommandRefusedException.class)
   ProblemDetail refused(Exception thrown, CommandRefusedException refusal) throws Exception {
-    ProblemDetail problem = of(thrown, refusal);
-    if (refusal.kind().equals(WriteHandler.FAILED) && !showsExceptions) {
-      problem.setDetail("the handler has failed; the call has no effect");
-    }
-    return problem;
+    return of(thrown, refusal);
   }
 
   @ExceptionHandler(UnknownOutcome.class)

@@ -43,8 +43,8 @@ public final class RaftWebAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean(name = "raftProblems")
-  RaftProblems raftProblems(Environment environment) {
-    return new RaftProblems(environment);
+  RaftProblems raftProblems() {
+    return new RaftProblems();
   }
 
   /**

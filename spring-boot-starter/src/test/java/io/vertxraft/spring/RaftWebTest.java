@@ -126,17 +126,16 @@ class RaftWebTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"never", "always"})
-  void aHandlersExceptionIsShownOnlyIfBootShowsMessages(String setting) {
+  @Test
+  void theMessageOfAHandlersExceptionIsNeverShown() {
     ApplicationContext context =
-        applications.start(Api.class, SERVLET, "--server.error.include-message=" + setting);
+        applications.start(Api.class, SERVLET, "--server.error.include-message=always");
     call(context, "/await/1");
 
     HttpResponse<String> failure = call(context, "/await/" + Long.MAX_VALUE);
 
     assertProblem(failure, 500, "HANDLER_FAILED");
-    assertThat(failure.body().contains("long overflow")).isEqualTo(setting.equals("always"));
+    assertThat(failure.body()).contains("ArithmeticException").doesNotContain("long overflow");
     assertThat(call(context, "/await/-1").body()).contains("the amount is negative");
   }
 

@@ -2,6 +2,7 @@ package io.vertxraft.app.testkit;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
@@ -20,6 +21,7 @@ import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.app.testkit.impl.Outcomes;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.state.ObservedState.Failure;
+import io.vertxraft.impl.state.Thrown;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +110,9 @@ public final class TestModel<S> {
     Buffer frame = request.toBuffer();
     boolean canChange = !stateMachine.running().hasRows();
     long before = canChange ? stateMachine.fullHash() : 0;
+    Failure known = stateMachine.queryFailure();
     Buffer reply = stateMachine.query(frame).result();
+    Failure failure = stateMachine.queryFailure();
     if (canChange && before != stateMachine.fullHash()) {
       throw new AssertionError(
           format(
@@ -118,6 +122,9 @@ public final class TestModel<S> {
     check.query(stateMachine, registered, frame, reply);
     if (log != null && model.isTransactional() && stateMachine.running() == model) {
       reads.add(new Replay.Read(log.size(), request));
+    }
+    if (failure != null && !failure.equals(known)) {
+      throw new VertxException(withMessage(failure), failure.cause());
     }
     return Replies.<R>decodeRevised(registered, reply).value();
   }
@@ -285,8 +292,12 @@ public final class TestModel<S> {
   static void requireNoFailure(ModelStateMachine<?> machine, Failure known) {
     Failure failure = machine.handlerFailure();
     if (failure != null && !failure.equals(known)) {
-      throw new AssertionError(failure.text(), failure.cause());
+      throw new AssertionError(withMessage(failure), failure.cause());
     }
+  }
+
+  private static String withMessage(Failure failure) {
+    return Thrown.reveal(failure.text(), failure.cause());
   }
 
   private RecordedCall record(RecordedCall next) {

@@ -152,7 +152,8 @@ class TestClusterTest {
     String failure = Await.value("a failure", () -> leader.node().status().await().getFailure());
     assertThat(failure)
         .containsPattern("index \\d+")
-        .contains("write 'crash'", "ArithmeticException: a bug in the handler");
+        .contains("write 'crash'", "ArithmeticException")
+        .doesNotContain("a bug in the handler");
   }
 
   @Test

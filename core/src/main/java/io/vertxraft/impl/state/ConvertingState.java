@@ -1,16 +1,15 @@
 package io.vertxraft.impl.state;
 
 import io.vertx.core.Future;
-import io.vertx.core.VertxException;
 
 /** Implemented by a state machine that converts its state at a later application version. */
 public interface ConvertingState {
   /** A conversion has thrown. No command is at fault, so none may be skipped. */
-  final class ConversionFailure extends VertxException {
+  final class ConversionFailure extends Thrown.Redacted {
     private static final long serialVersionUID = 1L;
 
     public ConversionFailure(String message, Throwable cause) {
-      super(message, cause, true);
+      super(message, cause);
     }
   }
 

@@ -22,9 +22,15 @@ public interface EvaluatingState {
    *
    * @param timeMs the leader's log time
    * @param entryBytesMax the limit for all effects in one entry
+   * @param lastIndex an index that precedes the entries of these calls, for reports
    */
   record Moment(
-      long term, long timeMs, int applicationVersion, int formatVersion, int entryBytesMax) {}
+      long term,
+      long timeMs,
+      int applicationVersion,
+      int formatVersion,
+      int entryBytesMax,
+      long lastIndex) {}
 
   /**
    * Returns whether commands are evaluated under an application version, and so under all higher

@@ -42,6 +42,11 @@ public interface ObservedState {
     return null;
   }
 
+  /** Returns whether the message of a failed save or load is the library's, and quotes no data. */
+  default boolean explains(Throwable failure) {
+    return false;
+  }
+
   /** Returns the text of the alarm {@code COMPONENT_DROPPED}, new for each reason; or null. */
   default String droppedComponents() {
     return null;

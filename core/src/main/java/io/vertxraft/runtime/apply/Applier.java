@@ -16,6 +16,7 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.impl.state.ConvertingState;
+import io.vertxraft.impl.state.Thrown;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
@@ -707,10 +708,11 @@ public final class Applier {
     if (replies == null || replies.size() != commands) {
       stuck(
           batch.commands(),
-          new IllegalStateException(
+          new Thrown.Redacted(
               format(
                   "StateMachine.apply returned %s replies for %d commands",
-                  replies == null ? "no" : replies.size(), commands)));
+                  replies == null ? "no" : replies.size(), commands),
+              null));
       return;
     }
     String difference = replay.add(batch.commands(), replies, batch.lastIndex());

@@ -538,16 +538,14 @@ public final class ChangeFeeds {
           new Rejected(Rejected.Reason.RECOVERING, nodeId + " is still replaying its log", null));
     }
     if (request.sequence() == FeedSource.STATE) {
-      return reads
-          .state(Consistency.LINEARIZABLE, request.body())
+      return WaitingQueries.redacted(
+              "query", readableIndex(), reads.state(Consistency.LINEARIZABLE, request.body()))
           .map(state -> transfers.answer(nodeId, request, state));
     }
     Events events = new Events(request.body(), request.sequence(), request);
     fetch(events);
     int bytesMax = StateTransfers.chunkBytes(request);
-    return events
-        .promise
-        .future()
+    return WaitingQueries.redacted("changes", readableIndex(), events.promise.future())
         .compose(page -> orClosed(page, found -> FeedCodec.events(found, bytesMax)));
   }
 

@@ -91,6 +91,7 @@ public final class PendingReads {
   public Future<Buffer> offerAttempt(Consistency consistency, Buffer query, long timeoutMs) {
     Read read = read(consistency, query, null);
     read.attemptNanos = Math.min(timeoutNanos, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+    read.isOfClient = true;
     read.askedAt = scheduler.nanoTime();
     return offer(read);
   }

@@ -19,6 +19,9 @@ public final class Read extends PendingCall {
   /** How long a caller that would retry waits for the read; 0 if the caller does not retry. */
   long attemptNanos;
 
+  /** Whether the caller may be in another process. */
+  boolean isOfClient;
+
   /** When that wait began. */
   long askedAt;
 

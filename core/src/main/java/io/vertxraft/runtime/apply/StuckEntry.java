@@ -7,6 +7,8 @@ import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.impl.state.ConvertingState;
+import io.vertxraft.impl.state.Thrown;
+import io.vertxraft.runtime.context.StateMachineFailures;
 import java.util.List;
 
 /**
@@ -46,7 +48,7 @@ public record StuckEntry(long index, long term, long bytes, String detail) {
       command = failed.command();
       why = failed.getCause() == null ? cause : failed.getCause();
     }
-    String reason = why.getMessage() == null ? why.toString() : why.getMessage();
+    String reason = StateMachineFailures.isPublic(why) ? why.getMessage() : Thrown.name(why);
     if (why instanceof CommandRefusedException) {
       reason +=
           " (to refuse one command of a batch, return CommandRefusedException.toReply as"

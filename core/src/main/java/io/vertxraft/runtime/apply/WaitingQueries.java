@@ -5,8 +5,10 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CodecException;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.context.CallContext;
+import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,7 +104,7 @@ final class WaitingQueries {
   private void ask(List<Read> due) {
     List<Answer> answers = new ArrayList<>(due.size());
     for (Read read : due) {
-      Future<Buffer> result = query(read);
+      Future<Buffer> result = redacted(read, query(read));
       if (result.isComplete()) {
         answers.add(new Answer(read, result));
       } else {
@@ -136,6 +138,23 @@ final class WaitingQueries {
                     List.of(
                         new Answer(read, Future.failedFuture(new VertxException(message, true))))));
     result.onComplete(done -> scheduler.execute(timer::cancel));
+  }
+
+  private static Future<Buffer> redacted(Read read, Future<Buffer> result) {
+    return !read.isOfClient || result.succeeded()
+        ? result
+        : redacted("query", read.stateIndex, result);
+  }
+
+  /** Keeps the message of an exception from a client, unless its own query cannot be decoded. */
+  static <T> Future<T> redacted(String method, long index, Future<T> result) {
+    if (result.failed()) {
+      Throwable cause = result.cause();
+      return cause instanceof CodecException
+          ? result
+          : Future.failedFuture(StateMachineFailures.redact(method, index, cause));
+    }
+    return result.succeeded() ? result : result.transform(done -> redacted(method, index, result));
   }
 
   private Future<Buffer> query(Read read) {

@@ -244,7 +244,12 @@ public final class Evaluations {
       int bytesMax = Math.min(parts.options().getCommandBytesMax(), carried);
       moment =
           new Moment(
-              term, time.nowMs(), applied.applicationVersion(), applied.formatVersion(), bytesMax);
+              term,
+              time.nowMs(),
+              applied.applicationVersion(),
+              applied.formatVersion(),
+              bytesMax,
+              core.log().lastIndex());
     }
     List<Envelope> commands = new ArrayList<>();
     for (Queued each : queue) {

@@ -12,6 +12,7 @@ import io.vertxraft.runtime.apply.SessionTable;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StoredSnapshot;
@@ -139,7 +140,8 @@ public final class SnapshotLoader implements Applier.Loader {
         return;
       }
       CallbackGuard guard =
-          new CallbackGuard(stateMachineContext, cause -> scheduler.execute(() -> end(cause)));
+          new CallbackGuard(
+              stateMachineContext, cause -> scheduler.execute(() -> end(redacted(cause))));
       reader = new StoredReader(snapshot, scheduler, guard);
       stateMachineContext.call(
           () ->
@@ -157,7 +159,12 @@ public final class SnapshotLoader implements Applier.Loader {
                   .check()
                   .onComplete(
                       checked ->
-                          scheduler.execute(() -> end(cause == null ? checked.cause() : cause))));
+                          scheduler.execute(
+                              () -> end(cause == null ? checked.cause() : redacted(cause)))));
+    }
+
+    private Throwable redacted(Throwable cause) {
+      return over ? cause : StateMachineFailures.redact(stateMachine, "loadSnapshot", index, cause);
     }
 
     private Future<Void> call(CallbackGuard guard) {

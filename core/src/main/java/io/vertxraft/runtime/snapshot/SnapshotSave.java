@@ -13,6 +13,7 @@ import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Slots;
+import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.SnapshotChunk;
@@ -245,7 +246,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     head = parts.core().witnesses().isLocal() ? head.withoutState() : head;
     guard =
         new CallbackGuard(
-            parts.stateMachineContext(), cause -> parts.scheduler().execute(() -> giveUp(cause)));
+            parts.stateMachineContext(), cause -> parts.scheduler().execute(() -> written(cause)));
     int version = applier.sessions().versions().effective();
     writer = new DraftWriter(index, head.lastTerm(), version, guard, this);
   }
@@ -283,9 +284,14 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   }
 
   private void written(Throwable cause) {
+    if (over) {
+      return;
+    }
     if (cause != null) {
-      giveUp(cause);
-    } else if (!over) {
+      giveUp(
+          StateMachineFailures.redact(
+              parts.stateMachine(), "saveSnapshot", head.lastIndex(), cause));
+    } else {
       stateMachineDone = true;
       pump();
     }

@@ -341,7 +341,7 @@ class ChangeFeedTest {
     assertThat(seen).isEmpty();
     assertThat(failures.get(0))
         .isInstanceOf(RaftException.Fatal.class)
-        .hasMessageContaining("broken");
+        .hasRootCauseMessage("broken");
   }
 
   @Test

@@ -37,7 +37,9 @@ class FailedMemberTest {
 
     Throwable cause = group.failureOf(replaceN3());
 
-    assertThat(cause).hasMessageContaining("n4 does not serve").hasMessageContaining(FAILURE);
+    assertThat(cause)
+        .hasMessageContaining("n4 does not serve")
+        .hasMessageContaining("IllegalStateException");
     assertThat(voters()).containsExactly("n1", "n2", "n3");
   }
 

@@ -162,13 +162,19 @@ class SnapshotLoadTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"fails, broken", "throws, broken", "returns null, returned null instead of a future"})
+  @CsvSource({
+    "fails, Throwable",
+    "throws, IllegalStateException",
+    "returns null, NullPointerException"
+  })
   void aStateMachineThatCannotLoadIsFatalForTheMember(String how, String why) {
     fixture.ledger.loading = reader -> misbehave(how);
     fixture.start();
     install();
 
-    assertThat(fixture.status().getFailure()).contains(why);
+    assertThat(fixture.status().getFailure())
+        .contains("loadSnapshot", why)
+        .doesNotContain("broken");
     assertThat(fixture.base.snapshots.openReaders()).isZero();
   }
 

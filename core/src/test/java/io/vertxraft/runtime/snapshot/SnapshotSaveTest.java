@@ -254,16 +254,18 @@ class SnapshotSaveTest {
 
     Future<SnapshotResult> result = fixture.save();
 
-    assertThat(result.cause()).hasMessageContaining(why);
+    assertThat(result.cause()).hasStackTraceContaining(why);
+    String shown = result.cause().getMessage();
+    assertThat(shown).doesNotContain("broken");
     assertThat(fixture.causes(RaftEventType.SNAPSHOT_FAILED))
         .hasSize(1)
         .first()
         .asString()
-        .contains(why);
-    assertThat(fixture.snapshotStatus().getLastFailure()).contains(why);
+        .contains(shown);
+    assertThat(fixture.snapshotStatus().getLastFailure()).contains(shown);
     assertThat(fixture.snapshotStatus().getActivity()).isEqualTo(SnapshotActivity.IDLE);
     assertThat(fixture.base.snapshots.published).isEmpty();
-    assertThat(alarms()).singleElement().asString().contains(why);
+    assertThat(alarms()).singleElement().asString().contains(shown);
     theNextOneSucceeds();
   }
 

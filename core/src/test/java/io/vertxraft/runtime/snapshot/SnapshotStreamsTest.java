@@ -445,7 +445,7 @@ class SnapshotStreamsTest {
     done.fail("cannot parse");
     fixture.run();
 
-    assertThat(failure()).isEqualTo("cannot parse");
+    assertThat(failure()).startsWith("StateMachine.loadSnapshot has failed");
   }
 
   @Test

@@ -206,7 +206,9 @@ class WatchTest {
     Reader good = started(client.watch(A));
     group.apply("n1", "a1");
     group.run(500);
-    assertThat(bad.failure).hasMessage("no such topic");
+    assertThat(bad.failure)
+        .hasMessageContaining("IllegalArgumentException")
+        .hasMessageNotContaining("no such topic");
     assertThat(good.seen()).containsExactly("[]", "a1");
   }
 

@@ -166,7 +166,7 @@ class ApplicationUpgradeTest {
 
     assertThat(group.status("n3").getState()).isEqualTo(NodeState.FAILED);
     assertThat(group.status("n3").getFailure())
-        .contains("log index " + index, "Account", "not a Deposit", "restart this member")
+        .contains("log index " + index, "CodecException", "restart this member")
         .doesNotContain("skip");
     group.failure(group.read("n3"));
     assertRejected(
@@ -183,7 +183,7 @@ class ApplicationUpgradeTest {
 
     group.restart("n3", account("n3", WITHOUT_MEMO, 0));
 
-    assertThat(group.status("n3").getFailure()).contains("cannot decode");
+    assertThat(group.status("n3").getFailure()).contains("that can decode the command");
   }
 
   @Test

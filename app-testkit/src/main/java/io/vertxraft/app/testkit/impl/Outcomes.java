@@ -1,6 +1,7 @@
 package io.vertxraft.app.testkit.impl;
 
 import io.vertx.core.Future;
+import io.vertxraft.impl.state.Thrown;
 
 /** Takes the results of a state machine that runs on the test's thread. */
 public final class Outcomes {
@@ -12,7 +13,8 @@ public final class Outcomes {
       throw new AssertionError(what + " here, because it is asynchronous: use a TestCluster");
     }
     if (future.failed()) {
-      throw new AssertionError(what + ": " + future.cause().getMessage(), future.cause());
+      throw new AssertionError(
+          what + ": " + Thrown.reveal(future.cause().getMessage(), future.cause()), future.cause());
     }
     return future.result();
   }

@@ -73,7 +73,8 @@ public record RecordedCall(
   /** Does what a leader does, and applies the bytes of the effects like a follower. */
   private Buffer evaluate(ModelStateMachine<?> machine) {
     Moment at =
-        new Moment(1, timeMs, version, formatVersion, RaftOptions.DEFAULT_COMMAND_BYTES_MAX);
+        new Moment(
+            1, timeMs, version, formatVersion, RaftOptions.DEFAULT_COMMAND_BYTES_MAX, index - 1);
     // A notification, which also makes a pending switch.
     Buffer reply = apply(machine, write == null ? command(null) : Command.wakeUp(index, 0));
     machine.restart();

@@ -93,7 +93,8 @@ class ManagedClusterTest {
           .isInstanceOfSatisfying(
               CommandRefusedException.class,
               refused -> assertThat(refused.kind()).isEqualTo(WriteHandler.FAILED))
-          .hasMessageContaining("count is negative");
+          .hasMessageContaining("IllegalArgumentException")
+          .hasMessageNotContaining("count is negative");
 
       for (String id : cluster.nodeIds()) {
         assertThat(cluster.member(id).read(new Length(1)).await()).isEqualTo(5);

@@ -69,7 +69,7 @@ class EvaluationTest {
   }
 
   private static Moment at(long timeMs) {
-    return new Moment(1, timeMs, 0, 4, ENTRY_BYTES);
+    return new Moment(1, timeMs, 0, 4, ENTRY_BYTES, 7);
   }
 
   private void evaluateDue(long timeMs) {
@@ -214,8 +214,9 @@ class EvaluationTest {
 
           assertThatThrownBy(this::commit)
               .isInstanceOf(CommandRefusedException.class)
-              .hasMessageContaining(message);
-          assertThat(leader.handlerFailure().text()).contains("write 'run'", message);
+              .hasMessage(leader.handlerFailure().text());
+          assertThat(leader.handlerFailure().text()).contains("write 'run'");
+          assertThat(leader.handlerFailure().cause().toString()).contains(message);
         });
     evaluate((s, w, ctx) -> "rows: " + s.texts().size());
     assertThat(commit()).isEqualTo("rows: 0");

@@ -6,6 +6,7 @@ import io.vertxraft.app.impl.managed.CollectionTypes.ListType;
 import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
 import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
 import io.vertxraft.app.impl.managed.DroppedValues.Row;
+import io.vertxraft.impl.state.Thrown;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -90,7 +91,7 @@ final class RowMerge {
    */
   Set<String> end() {
     if (conflict != null) {
-      throw new IllegalStateException(conflict);
+      throw new Thrown.Aborted(conflict);
     }
     return dropped.components();
   }

@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.ReadBudget;
 import io.vertxraft.app.impl.managed.UntouchedRows;
+import io.vertxraft.impl.state.Thrown;
 import java.io.IOException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -89,7 +90,7 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
           format(
               "the conversion to version %d threw %s: correct the function that was passed to"
                   + " after; the data is unchanged",
-              version, e),
+              version, Thrown.name(e)),
           e,
           true);
     }

@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.managed.RowChanges;
 import io.vertxraft.app.impl.model.Effects.Operation;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.bytes.Varints;
+import io.vertxraft.impl.state.Thrown;
 import java.util.Arrays;
 
 /** Encodes the {@link Effects} of one call, and ends a call that exceeds their limit. */
@@ -92,7 +93,7 @@ final class EffectsWriter implements RowChanges {
     isFull |= length > bytesMax;
     if (isFull) {
       length = 0;
-      throw new IllegalStateException(Effects.tooLarge(entryBytesMax));
+      throw new Thrown.Aborted(Effects.tooLarge(entryBytesMax));
     }
   }
 

@@ -12,6 +12,7 @@ import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
+import io.vertxraft.impl.state.Thrown;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Set;
@@ -216,13 +217,14 @@ final class Evaluator<S> {
   /** Raises the alarm, and returns what a caller receives. */
   private CommandRefusedException report(Outcome outcome, Moment at, String consequence) {
     Throwable cause = outcome.cause();
-    // The message may quote a whole write.
     String message =
         cause == null
             ? format("in %s, %s; %s", subject(), Effects.tooLarge(at.entryBytesMax()), consequence)
-            : format("the handler of %s threw %.500s; %s", subject(), cause, consequence);
+            : format(
+                "the handler of %s threw %s after log index %d; %s",
+                subject(), Thrown.name(cause), at.lastIndex(), consequence);
     if (!applied.isProbed()) {
-      applied.failures().report(subject(), message, cause);
+      applied.failures().report(subject(), message, cause, at.timeMs());
     }
     return new CommandRefusedException(WriteHandler.FAILED, message);
   }

@@ -17,6 +17,7 @@ import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.StateLoad;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ConvertingState;
@@ -63,6 +64,9 @@ public final class ModelStateMachine<S>
 
   /** Names what the latest load has not restored; null if it was complete. */
   private volatile String lossOfLoad;
+
+  /** The log index of the last command or snapshot. */
+  private volatile long lastIndex;
 
   /** The last task that reads the state on the worker. */
   private Future<?> reading = Future.succeededFuture();
@@ -156,6 +160,19 @@ public final class ModelStateMachine<S>
   @Override
   public Failure handlerFailure() {
     return replica.failures().latest();
+  }
+
+  /** Returns the latest exception of a query's handler, or null. */
+  public Failure queryFailure() {
+    return replica.failures().latestOfQuery();
+  }
+
+  /** Only a model's own format, and the classes that decode a row, run an application's code. */
+  @Override
+  public boolean explains(Throwable failure) {
+    boolean isOfRow =
+        failure.getCause() instanceof StateLoad.Misfit misfit && misfit.getCause() != null;
+    return (running().hasRows() || running().isJson()) && !isOfRow;
   }
 
   @Override
@@ -280,6 +297,7 @@ public final class ModelStateMachine<S>
   }
 
   private Reply apply(Command command) {
+    lastIndex = command.index();
     replica.enter(command.term());
     if (transactions != null) {
       return Reply.encoded(transactions.apply(command, startCheck));
@@ -348,7 +366,7 @@ public final class ModelStateMachine<S>
     if (!converting.succeeded()) {
       return converting.compose(converted -> query(query));
     }
-    QueryCall<?> call = new QueryCall<>(replica, query, running() == model);
+    QueryCall<?> call = new QueryCall<>(replica, query, running() == model, lastIndex);
     if (running().hasRows()) {
       return call.answerFromRows(worker);
     }
@@ -522,6 +540,7 @@ public final class ModelStateMachine<S>
         .load(model, reader, lost -> lossOfLoad = lost)
         .map(
             loaded -> {
+              lastIndex = reader.lastIndex();
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
               use(loaded);
               startCheck.changed(transactionalRows());

@@ -11,8 +11,7 @@ import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.ReadBudget;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.rows.RetainedRows;
-import io.vertxraft.logging.Logs;
-import java.lang.System.Logger;
+import io.vertxraft.impl.state.Thrown;
 import java.util.Collection;
 import java.util.List;
 
@@ -24,12 +23,11 @@ import java.util.List;
  * @param <S> the type of the state
  */
 final class QueryCall<S> {
-  private static final Logger LOG = Logs.of(Replica.class);
-
   private final Replica<S> replica;
   private final Buffer query;
   private final boolean isLatest;
   private final long revision;
+  private final long index;
 
   /** The timers at that revision, for an operator; none unless the state has rows. */
   private final Collection<Timers.Timer> timers;
@@ -38,8 +36,10 @@ final class QueryCall<S> {
    * Creates a call on the state machine's context.
    *
    * @param isLatest false if the replica's model runs only until the group switches
+   * @param index the log index of the replica's last command or snapshot
    */
-  QueryCall(Replica<S> replica, Buffer query, boolean isLatest) {
+  QueryCall(Replica<S> replica, Buffer query, boolean isLatest, long index) {
+    this.index = index;
     this.replica = replica;
     this.query = query;
     this.isLatest = isLatest;
@@ -135,9 +135,10 @@ final class QueryCall<S> {
     } catch (CommandRefusedException refused) {
       return Reply.encoded(refused.toReply());
     } catch (Exception e) {
-      String message = format("the handler of %s threw %s", registered, e);
+      String message =
+          format("the handler of %s threw %s at log index %d", registered, Thrown.name(e), index);
       if (!budget.isExhausted() && !replica.isProbed()) {
-        LOG.log(Logger.Level.WARNING, message, e);
+        replica.failures().reportQuery(message, e);
       }
       return Reply.encoded(Replies.queryFailed(message));
     }

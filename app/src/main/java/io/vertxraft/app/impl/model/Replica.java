@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.model;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
@@ -11,6 +10,7 @@ import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.managed.ReadBudget;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.impl.state.Thrown;
 import java.util.Collection;
 import java.util.List;
 
@@ -111,7 +111,7 @@ final class Replica<S> {
    * Runs a handler, and returns its reply or its refusal.
    *
    * @param subject names the handler in a failure
-   * @throws VertxException if the member must stop
+   * @throws Thrown.Redacted if the member must stop
    */
   private Object run(
       HandlerCall call,
@@ -136,11 +136,11 @@ final class Replica<S> {
       if (e instanceof CommandRefusedException) {
         return e;
       } else if (rows != null && e instanceof Exception undone) {
-        return failures.add(subject.toString(), call.index(), undone);
+        return failures.add(subject.toString(), call.index(), call.timeMs(), undone);
       }
       String origin = call.isTimer() ? format(", scheduled at log index %d,", call.index()) : "";
-      throw new VertxException(
-          format("the handler of %s%s threw %s%s", subject, origin, e, remedy), e, true);
+      throw new Thrown.Redacted(
+          format("the handler of %s%s threw %s%s", subject, origin, Thrown.name(e), remedy), e);
     }
     call.commit();
     if (rows != null) {

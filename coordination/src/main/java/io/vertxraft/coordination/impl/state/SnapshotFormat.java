@@ -13,6 +13,7 @@ import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.impl.state.Thrown;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -152,9 +153,9 @@ final class SnapshotFormat {
       }
       version = pending.getUnsignedShort(Integer.BYTES);
       if (version < 1 || version > VERSION_MAX) {
-        throw invalid(
+        throw new Thrown.Aborted(
             format(
-                "its format version is %d, expected 1 to %d; upgrade this voter",
+                "the snapshot cannot be read: its format version is %d, expected 1 to %d; upgrade this voter",
                 version, VERSION_MAX));
       }
     }

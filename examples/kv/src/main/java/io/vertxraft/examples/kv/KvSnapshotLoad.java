@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.examples.kv.KvState.Entry;
+import io.vertxraft.impl.state.Thrown;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -164,15 +165,19 @@ final class KvSnapshotLoad {
 
   private void fail(Throwable cause) {
     state = KvState.EMPTY;
+    String message =
+        String.format(
+            Locale.ROOT,
+            "file '%s' of the snapshot at index %d cannot be loaded after byte %d: %s",
+            name,
+            reader.lastIndex(),
+            restAt + position,
+            cause.getMessage());
+    // Only this reason is known to quote no key, so that the status may show it.
+    boolean isOfVersion = cause instanceof KvCodec.UnknownVersionException;
     done.tryFail(
-        new IllegalStateException(
-            String.format(
-                Locale.ROOT,
-                "file '%s' of the snapshot at index %d cannot be loaded after byte %d: %s",
-                name,
-                reader.lastIndex(),
-                restAt + position,
-                cause.getMessage()),
-            cause));
+        isOfVersion
+            ? new Thrown.Aborted(message).initCause(cause)
+            : new IllegalStateException(message, cause));
   }
 }

@@ -125,8 +125,8 @@ class UpgradeGuideTest {
   private void assertStoppedAtAMemo(String id) throws Exception {
     group.await(id, "the state FAILED", () -> group.status(id).getState() == NodeState.FAILED);
     assertThat(group.status(id).getFailure())
-        .contains("log index " + group.status(id).getStuckIndex(), "memo", "restart this member");
-    group.await(id, "the cause in the log", () -> group.log(id).contains("restart this member"));
+        .contains("log index " + group.status(id).getStuckIndex(), "restart this member");
+    group.await(id, "the cause in the log", () -> group.log(id).contains("memo"));
     assertThat(group.call(id, "/balance").getString("outcome")).isNotEqualTo("OK");
   }
 

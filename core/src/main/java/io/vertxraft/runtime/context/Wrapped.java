@@ -1,4 +1,4 @@
-package io.vertxraft.runtime;
+package io.vertxraft.runtime.context;
 
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.StateMachine;
@@ -6,7 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /** Finds an internal interface of a state machine inside any {@link DelegatingStateMachine}s. */
-final class Wrapped {
+public final class Wrapped {
   /** The field is read directly, because an accessor would become a part of the public API. */
   private static final VarHandle DELEGATE = delegate();
 
@@ -22,7 +22,7 @@ final class Wrapped {
   }
 
   /** Returns the outermost layer that has a type, or null. */
-  static <T> T find(Object stateMachine, Class<T> type) {
+  public static <T> T find(Object stateMachine, Class<T> type) {
     Object layer = stateMachine;
     while (!type.isInstance(layer) && layer instanceof DelegatingStateMachine wrapper) {
       layer = (StateMachine) DELEGATE.get(wrapper);

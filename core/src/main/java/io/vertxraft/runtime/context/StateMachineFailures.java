@@ -1,0 +1,54 @@
+package io.vertxraft.runtime.context;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftException;
+import io.vertxraft.SnapshotPostponedException;
+import io.vertxraft.SnapshotsUnsupportedException;
+import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.ObservedState;
+import io.vertxraft.impl.state.Thrown;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.spi.StorageException;
+import java.lang.System.Logger;
+
+/** Keeps the messages of a state machine's exceptions from clients, the status and alarms. */
+public final class StateMachineFailures {
+  private static final Logger LOG = Logs.of(StateMachineFailures.class);
+
+  private StateMachineFailures() {}
+
+  /** Returns whether the message was written for callers and operators. */
+  public static boolean isPublic(Throwable thrown) {
+    return thrown instanceof Thrown.Redacted
+        || thrown instanceof Thrown.Aborted
+        || thrown instanceof CommandRefusedException
+        || thrown instanceof RaftException
+        || thrown instanceof StorageException
+        || thrown instanceof SnapshotPostponedException
+        || thrown instanceof SnapshotsUnsupportedException;
+  }
+
+  /** Logs the failure of a state machine's method and wraps it, unless it is public or null. */
+  public static Throwable redact(String method, long index, Throwable thrown) {
+    if (thrown == null || isPublic(thrown)) {
+      return thrown;
+    }
+    String message =
+        format(
+            "StateMachine.%s has failed at log index %d with %s",
+            method, index, Thrown.name(thrown));
+    LOG.log(Logger.Level.WARNING, message, thrown);
+    return new Thrown.Redacted(message, thrown);
+  }
+
+  /** Redacts the failure of a save or load, unless a model has written its message. */
+  public static Throwable redact(
+      StateMachine stateMachine, String method, long index, Throwable thrown) {
+    ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);
+    return thrown != null && observed != null && observed.explains(thrown)
+        ? thrown
+        : redact(method, index, thrown);
+  }
+}
