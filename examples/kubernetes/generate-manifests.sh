@@ -13,7 +13,7 @@ fi
 render() {
   echo "# Generated from chart and values/$2 by generate-manifests.sh."
   echo "# README.md shows how to create the Secret \"$1\", and the group with \"raftctl bootstrap\"."
-  helm template "$1" chart --values "values/$2" --kube-version 1.34.0 | sed '1d; /^# Source: /d; /^$/d'
+  helm template "$1" chart --values "values/$2" --kube-version 1.34.0 --no-hooks | sed '1d; /^# Source: /d; /^$/d'
 }
 
 code=0

@@ -12,6 +12,7 @@ PORTS
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
+mkdir "$work/data" && touch "$work/data/bootstrap"
 java -jar "$raftctl" certs "$work" --members "n1=127.0.0.1:$peer" >/dev/null
 set -- "${prefix}NODE_ID=n1" "${prefix}MEMBERS=n1=127.0.0.1:$peer" "${prefix}DATA=$work/data" \
   "${prefix}CONSOLE_PORT=$console"

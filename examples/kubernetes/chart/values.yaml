@@ -6,9 +6,9 @@ fullnameOverride: ""
 # For the condition of a parent chart's dependency. This chart does not read it.
 enabled: true
 
-# true creates the group if there is none, so set it only for the first start. false never creates one. If it is null,
-# "helm install" creates a group unless it finds volume claims, even if that replaces a lost group with an empty one.
-bootstrap: null
+# true runs a Job that creates the group if there is none. Set it only for the first start, because it would also replace
+# a lost group with an empty one.
+bootstrap: false
 
 # raft-kv, raft-app (a RaftApp, also in Spring Boot) or clustered-vertx.
 program: raft-kv

@@ -1,20 +1,17 @@
 {{- /*
 Creates the group. "raftctl bootstrap" cannot tell a first start from the loss of all volumes, so the Job reads its
-permission from a ConfigMap before each attempt. An upgrade without a Job, bootstrap=false and a rollback withdraw it.
+permission from a ConfigMap before each attempt. A rollback, or a deployment without bootstrap=true, withdraws it.
 
 The Job is not a hook itself: "helm install --wait" runs such hooks only when the pods are ready, which needs the group.
 */}}
 {{- $name := include "raft.name" . }}
-{{- $permit := dict "chart" . "suffix" "bootstrap" "hook" "pre-install,pre-upgrade" "data" (dict "permitted" "false") }}
-{{- if include "raft.bootstraps" . }}
-{{- include "raft.note" (merge (dict "data" (dict "permitted" "true")) $permit) }}
+{{- include "raft.permit" (dict "chart" . "hook" "pre-install,pre-upgrade" "permitted" (.Values.bootstrap | default false)) }}
+{{- if .Values.bootstrap }}
 {{- if include "raft.isConnected" . }}
-{{- include "raft.note" (merge (dict "hook" "pre-rollback") $permit) }}
+{{- include "raft.permit" (dict "chart" . "hook" "pre-rollback" "permitted" false) }}
 {{- end }}
-{{- /* A Job that nobody has asked for runs once, and a copy of it does nothing after its deadline. */}}
-{{- $deadline := .Values.bootstrap | default false | ternary "" (now | dateModify "30m" | unixEpoch) }}
 {{- /* A Job is immutable and runs once, so each attempt has another name. */}}
-{{- $attempt := list .Values .Chart.Version .Release.Revision $deadline | toJson | sha256sum | trunc 8 }}
+{{- $attempt := list .Values .Chart.Version .Release.Revision | toJson | sha256sum | trunc 8 }}
 {{- $labels := dict "app.kubernetes.io/component" "bootstrap" }}
 ---
 apiVersion: batch/v1
@@ -23,7 +20,7 @@ metadata:
   {{- $job := printf "%s-bootstrap-%s" (trunc 44 $name | trimSuffix "-") $attempt }}
   {{- include "raft.metadata" (dict "chart" . "name" $job "labels" $labels) | nindent 2 }}
 spec:
-  backoffLimit: {{ if $deadline }}0{{ else }}6{{ end }}
+  backoffLimit: 6
   template:
     metadata:
       {{- $podLabels := merge (dict) $labels ((.Values.job).podLabels | default dict) }}
@@ -45,12 +42,6 @@ spec:
               trap 'exit 1' TERM
               members={{ $name }}.$NAMESPACE.svc.{{ .Values.clusterDomain }}.
               while [ "$(cat /permit/permitted)" = true ]; do
-                {{- with $deadline }}
-                if [ "$(date +%s)" -ge {{ . }} ]; then
-                  echo 'No group was created within 30 minutes of the installation. Deploy again with bootstrap=true.'
-                  exit 1
-                fi
-                {{- end }}
                 # The certificate has the short name, which public DNS would be asked for until this record exists.
                 getent hosts "$members" >/dev/null
                 if [ $? = 2 ]; then
@@ -83,6 +74,4 @@ spec:
               - secret: {name: {{ include "raft.caSecret" . }}, items: [{key: ca.crt, path: ca.crt}]}
         - name: permit
           configMap: {name: {{ $name }}-bootstrap}
-{{- else if or .Release.IsUpgrade (kindIs "bool" .Values.bootstrap) }}
-{{- include "raft.note" $permit }}
 {{- end }}

@@ -25,7 +25,7 @@
 {{- if and .Values.bootstrap .Values.maintenance -}}
   {{- fail "bootstrap is true, but with maintenance no member runs: set bootstrap to false" -}}
 {{- end -}}
-{{- if and (include "raft.bootstraps" .) (ne (int .Values.replicas) (int .Values.initialMembers)) -}}
+{{- if and .Values.bootstrap (ne (int .Values.replicas) (int .Values.initialMembers)) -}}
   {{- fail (printf "replicas is %v and initialMembers is %v: make them equal to create the group, or set bootstrap to false if it exists" .Values.replicas .Values.initialMembers) -}}
 {{- end -}}
 {{- range $key, $labels := dict "commonLabels" .Values.commonLabels "podLabels" .Values.podLabels "job.podLabels" (.Values.job).podLabels -}}

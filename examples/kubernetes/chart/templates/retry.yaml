@@ -1,18 +1,10 @@
-{{- /* Lets the same command repeat a first installation that has failed. These hooks delete no claim. */}}
-{{- $hasFailed := include "raft.hasFailedToInstall" . }}
-{{- $begins := and .Release.IsInstall (include "raft.bootstraps" .) (include "raft.isConnected" .) }}
-{{- if $begins }}
-{{- include "raft.note" (dict "chart" . "suffix" "installing" "hook" "pre-install") }}
-{{- end }}
-{{- if or $begins $hasFailed }}
-{{- include "raft.note" (dict "chart" . "suffix" "installing" "hook" "post-install,post-upgrade" "policy" "before-hook-creation,hook-succeeded") }}
-{{- end }}
-
 {{- /*
+Lets an upgrade with bootstrap=true repeat a first start that has failed. It deletes no claim.
+
 A rolling update replaces one pod and waits until it is ready, which takes a group, and so the other pods. If no pod is
 ready, this hook therefore takes the place of the StatefulSet and disappears, and the upgrade creates all pods again.
 */}}
-{{- if and .Release.IsUpgrade (kindIs "bool" .Values.bootstrap | ternary .Values.bootstrap $hasFailed) }}
+{{- if and .Release.IsUpgrade .Values.bootstrap }}
 {{- $existing := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "raft.name" .) }}
 {{- if and $existing (not ($existing.status).readyReplicas) }}
 {{- $set := include "raft.statefulSet" . | fromYaml }}
