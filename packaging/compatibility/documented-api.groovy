@@ -5,8 +5,9 @@ def baselines = new File(System.getProperty('maven.multiModuleProjectDirectory')
 def newest = new File(baselines, 'releases.txt').readLines().last().split(' ')[1]
 def documented = new File(baselines, "$newest/api.txt").readLines().toSet()
 
-def types = jApiClasses.findAll { it.fullyQualifiedName in documented }
-types.each { type ->
+// The plugin ignores the list that a script returns, so its own is changed.
+jApiClasses.retainAll { it.fullyQualifiedName in documented }
+jApiClasses.each { type ->
   // A new abstract method breaks the implementations of applications, so new members are compared too.
   def isFree = { member, name ->
     member.changeStatus != JApiChangeStatus.NEW && !(type.fullyQualifiedName + '#' + name in documented)
@@ -15,4 +16,4 @@ types.each { type ->
   type.fields.removeAll { isFree(it, it.name) }
   type.constructors.removeAll { isFree(it, 'new') }
 }
-return types
+return jApiClasses
