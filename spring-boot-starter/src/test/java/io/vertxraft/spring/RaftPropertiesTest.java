@@ -167,6 +167,18 @@ class RaftPropertiesTest {
   }
 
   @Test
+  void theProtectionOfThePortsIsSetAtTheTopLevel() {
+    properties(Map.of("raft.certs", "keys", "raft.coordination.unprotected", true));
+    variables(Map.of("RAFT_UNPROTECTED", "true"));
+
+    CoordinationOptions voter = new CoordinationOptions(RaftProperties.coordination(environment));
+
+    assertThat(RaftProperties.app(environment).getTransport().getCerts()).isEqualTo("keys");
+    assertThat(RaftProperties.app(environment).getTransport().isUnprotected()).isTrue();
+    assertThat(voter.getTransport().isUnprotected()).isTrue();
+  }
+
+  @Test
   void coordinationHasOptionsOfItsOwn() {
     properties(
         Map.of("raft.coordination.members[0]", "v1=a:1", "raft.coordination.node-name", "a"));
