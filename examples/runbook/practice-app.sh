@@ -3,7 +3,7 @@
 javac -proc:none -cp 'lib/*' Kv.java
 start() {
   cat >$1.json <<END
-{"nodeId": "$1", "clusterId": "$CLUSTER", "members": "$M", "bootstrap": "never",
+{"nodeId": "$1", "clusterId": "$CLUSTER", "members": "$M",
  "data": "data/$1", "address": "127.0.0.1:710${1#n}",
  "transport": {"keyCertOptions": {"type": "pem", "certPath": "certs/$1.crt", "keyPath": "certs/$1.key"},
                "trustOptions": {"type": "pem", "certPaths": ["certs/ca.crt"]}, "denyListPath": "certs/denied.txt"},

@@ -15,7 +15,7 @@ export RAFTCTL_CACERT=$PWD/certs/ca.crt RAFTCTL_TOKEN_FILE=$PWD/ops.token
 
 # Node n4 has the peer port 7104 and the operations port 8104, and so on.
 start() {
-  raft-kv --id $1 --cluster-id $CLUSTER --members $M --bootstrap never --data data/$1 \
+  raft-kv --id $1 --cluster-id $CLUSTER --members $M --data data/$1 \
     --address 127.0.0.1:710${1#n} --http 127.0.0.1:810${1#n} \
     --tls-cert certs/$1.crt --tls-key certs/$1.key --tls-ca certs/ca.crt --tls-deny certs/denied.txt \
     --http-tls-cert certs/$1.crt --http-tls-key certs/$1.key --credentials credentials >>$1.log 2>&1 &

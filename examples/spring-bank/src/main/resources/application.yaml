@@ -1,4 +1,7 @@
-# Without a profile, one temporary member runs. Start each of three members with:
+# For one member whose data is deleted when it stops:
+#   java -jar target/spring-bank.jar --raft.temporary=true
+# For three members, request the group once, and start each:
+#   mkdir -p data/n1 && touch data/n1/bootstrap
 #   java -jar target/spring-bank.jar --spring.profiles.active=cluster --node=1
 server:
   address: 127.0.0.1

@@ -65,10 +65,10 @@ public interface RaftHost {
   }
 
   /**
-   * Creates the cluster, if its nodes have {@link Bootstrap#NEVER} in their group defaults or if
-   * one of them is late. Call it once, on any node, as an act of the operator and not at every
-   * start: it cannot tell a first start from the loss of all disks. It does nothing if a node shows
-   * that the cluster exists, so it is safe to retry.
+   * Creates the cluster, like a file named {@code bootstrap} in the data directory. Call it once,
+   * on any node, as an act of the operator and not at every start: it cannot tell a first start
+   * from the loss of all disks. It does nothing if a node shows that the cluster exists, so it is
+   * safe to retry.
    *
    * @param without the nodes that the caller confirms to be down and empty; they join when they
    *     start. The call waits 60 election timeouts for all others
@@ -88,8 +88,8 @@ public interface RaftHost {
    * upgrade of a cluster is finalized, a conflict is noticed only if a node that holds the existing
    * group answers.
    *
-   * <p>In a new cluster it waits 60 election timeouts for all listed nodes, and with {@link
-   * Bootstrap#NEVER} until the cluster is {@linkplain #bootstrap() created}.
+   * <p>In a new cluster it waits until the cluster is {@linkplain #bootstrap() created}. With
+   * {@link Bootstrap#AUTO} it fails if a listed node is silent for 60 election timeouts.
    *
    * @param groupId 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}
    */

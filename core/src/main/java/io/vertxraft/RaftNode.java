@@ -231,9 +231,9 @@ public interface RaftNode extends RaftCommands {
   }
 
   /**
-   * Creates the group, if its nodes have {@link Bootstrap#NEVER}. Call it once, on any initial
-   * member, as an act of the operator and not at every start: it cannot tell a first start from the
-   * loss of all disks.
+   * Creates the group, like a file named {@code bootstrap} in the data directory. Call it once, on
+   * any initial member, as an act of the operator and not at every start: it cannot tell a first
+   * start from the loss of all disks.
    *
    * <p>Every initial member must run, be empty, and never have learned of a group; the call waits
    * 30 election timeouts for that. It then permits one election among exactly those storage

@@ -90,8 +90,8 @@ public class RaftOptions {
   /** Default {@link #getStateMachineThreading()}: the event loop. */
   public static final ThreadingModel DEFAULT_STATE_MACHINE_THREADING = ThreadingModel.EVENT_LOOP;
 
-  /** Default {@link #getBootstrap()}: automatic. */
-  public static final Bootstrap DEFAULT_BOOTSTRAP = Bootstrap.AUTO;
+  /** Default {@link #getBootstrap()}: only on request. */
+  public static final Bootstrap DEFAULT_BOOTSTRAP = Bootstrap.NEVER;
 
   /** Default {@link #getRestartCheck()}: best effort. */
   public static final RestartCheck DEFAULT_RESTART_CHECK = RestartCheck.BEST_EFFORT;
@@ -393,8 +393,8 @@ public class RaftOptions {
   }
 
   /**
-   * Returns whether this node may bootstrap a new group by itself while its storage is empty. Use
-   * {@link Bootstrap#NEVER} in production.
+   * Returns whether this node requests a new group at every start with empty storage. Keep the
+   * default {@link Bootstrap#NEVER} wherever data matters.
    */
   public Bootstrap getBootstrap() {
     return bootstrap;

@@ -89,7 +89,11 @@ public final class HostGroup implements AutoCloseable {
 
   /** Starts a stopped host with the data that it had. */
   public RaftHost start(String nodeId) {
-    RaftHostOptions options = new RaftHostOptions().setNodeId(nodeId).setNodes(nodes);
+    RaftHostOptions options =
+        new RaftHostOptions()
+            .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+            .setNodeId(nodeId)
+            .setNodes(nodes);
     configure.accept(options);
     InMemoryStorage storage =
         storages.compute(nodeId, (id, old) -> old == null ? new InMemoryStorage() : old.reopen());

@@ -84,10 +84,7 @@ public final class AppGroups {
     return start(
         vertx,
         Model.of(model),
-        () ->
-            Objects.requireNonNullElseGet(
-                    RaftAppOptions.ofDeployment(copy, System.getenv()), RaftAppOptions::new)
-                .validate());
+        () -> RaftAppOptions.ofDeployment(copy, System.getenv()).validate());
   }
 
   /**

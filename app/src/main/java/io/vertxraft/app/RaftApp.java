@@ -65,7 +65,7 @@ public final class RaftApp<S> implements Deployable, AppClient {
   /**
    * Creates an application that reads its {@linkplain RaftAppOptions options} from the deployment's
    * configuration, the file that {@code RAFT_CONFIG} names, and the environment; later ones win.
-   * With none of these, it runs one member in a temporary directory and logs a warning.
+   * Without any, the deployment fails.
    *
    * @throws IllegalArgumentException if the model is incomplete
    */
@@ -138,11 +138,7 @@ public final class RaftApp<S> implements Deployable, AppClient {
     }
     AppMember starting = new AppMember(context, model);
     return resolveOptions(context)
-        .compose(
-            resolved ->
-                resolved == null
-                    ? starting.startTemporary()
-                    : starting.start(resolved, storage, transport))
+        .compose(resolved -> starting.start(resolved, storage, transport))
         .transform(
             started ->
                 started.succeeded()
@@ -173,15 +169,8 @@ public final class RaftApp<S> implements Deployable, AppClient {
       return Future.succeededFuture(options);
     }
     JsonObject config = Objects.requireNonNullElseGet(context.config(), JsonObject::new);
-    if (config.containsKey(AppMember.TEMPORARY)) {
-      return Future.succeededFuture();
-    }
     return context.executeBlocking(
-        () -> {
-          RaftAppOptions given = RaftAppOptions.ofDeployment(config, System.getenv());
-          return given == null ? null : given.validate();
-        },
-        false);
+        () -> RaftAppOptions.ofDeployment(config, System.getenv()).validate(), false);
   }
 
   private Future<Void> serve(AppMember started) {

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.app.impl.member.AppMember;
 import io.vertxraft.app.impl.member.AppOptionSources;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
@@ -33,6 +34,7 @@ import java.util.Objects;
 public class RaftAppOptions {
   private RaftOptions raft = new RaftOptions();
   private String data;
+  private boolean temporary;
   private AppConsoleOptions console;
   private LevelDbOptions storage = new LevelDbOptions();
   private GrpcTransportOptions transport = new GrpcTransportOptions();
@@ -49,6 +51,7 @@ public class RaftAppOptions {
   public RaftAppOptions(RaftAppOptions other) {
     raft = new RaftOptions(other.raft);
     data = other.data;
+    temporary = other.temporary;
     console = other.console == null ? null : new AppConsoleOptions(other.console);
     storage = new LevelDbOptions(other.storage);
     transport = new GrpcTransportOptions(other.transport);
@@ -71,6 +74,7 @@ public class RaftAppOptions {
     JsonObject none = new JsonObject();
     raft = new RaftOptions(json.getJsonObject("raft", none));
     data = json.getString("data");
+    temporary = json.getBoolean("temporary", false);
     console =
         json.containsKey("console") ? new AppConsoleOptions(json.getJsonObject("console")) : null;
     storage = new LevelDbOptions(json.getJsonObject("storage", none));
@@ -94,24 +98,10 @@ public class RaftAppOptions {
   /**
    * Reads a deployment's configuration, then the file that {@code RAFT_CONFIG} names, then the
    * environment. Blocks.
-   *
-   * @return null only if there is no trace of a configuration
    */
   static RaftAppOptions ofDeployment(JsonObject config, Map<String, String> environment) {
-    List<String> variables = AppOptionSources.variables(environment);
-    if (config.isEmpty() && variables.isEmpty()) {
-      return null;
-    }
-    OptionLoader given =
-        AppOptionSources.addEnvironment(AppOptionSources.loader().add(config), environment);
-    if (given.toJson().isEmpty() && config.isEmpty()) {
-      throw new IllegalArgumentException(
-          format(
-              "the environment has %s, but no option is set: set nodeId, members and data, or unset"
-                  + " the variables to run one temporary member",
-              String.join(", ", variables)));
-    }
-    return new RaftAppOptions(given);
+    return new RaftAppOptions(
+        AppOptionSources.addEnvironment(AppOptionSources.loader().add(config), environment));
   }
 
   /** Returns the JSON form that {@link #RaftAppOptions(JsonObject)} reads. */
@@ -120,6 +110,7 @@ public class RaftAppOptions {
         new JsonObject()
             .put("raft", raft.toJson())
             .put("data", data)
+            .put("temporary", temporary)
             .put("console", console == null ? null : console.toJson())
             .put("storage", storage.toJson())
             .put("transport", transport.toJson())
@@ -141,6 +132,28 @@ public class RaftAppOptions {
   }
 
   RaftAppOptions validate(boolean needsData) {
+    if (temporary) {
+      requireNoPlace(needsData);
+    } else {
+      requirePlace(needsData);
+    }
+    if (storage.getDirectory() != null) {
+      throw new IllegalArgumentException("storage.directory is set: use the option data instead");
+    }
+    (temporary ? AppMember.alone(raft) : raft).validate();
+    transport.validate();
+    client.validate();
+    metrics.validate();
+    if (console != null) {
+      console.validate();
+    }
+    if (multiRaft != null) {
+      requireOnlyLimits(multiRaft.toJson());
+    }
+    return this;
+  }
+
+  private void requirePlace(boolean needsData) {
     List<String> missing = new ArrayList<>();
     if (raft.getNodeId() == null) {
       missing.add("nodeId");
@@ -155,23 +168,23 @@ public class RaftAppOptions {
       throw new IllegalArgumentException(
           format(
               "the configuration lacks %s; a complete one is {\"nodeId\": \"n1\", \"members\":"
-                  + " \"n1=host1:7101,n2=host2:7101,n3=host3:7101\", \"data\": \"data/n1\"}",
-              String.join(" and ", missing)));
+                  + " \"n1=host1:7101,n2=host2:7101,n3=host3:7101\", \"data\": \"data/n1\"}, or the"
+                  + " variables RAFT_NODE_ID, RAFT_MEMBERS and RAFT_DATA%s",
+              String.join(" and ", missing),
+              missing.size() == 3
+                  ? ". To test a RaftApp with data that is deleted when it stops, set temporary=true"
+                      + " or RAFT_TEMPORARY=true instead"
+                  : ""));
     }
-    if (storage.getDirectory() != null) {
-      throw new IllegalArgumentException("storage.directory is set: use the option data instead");
+  }
+
+  /** A leftover setting must not turn a configured member into one that deletes its data. */
+  private void requireNoPlace(boolean needsData) {
+    if (raft.getNodeId() != null || !raft.getMembers().isEmpty() || data != null || !needsData) {
+      throw new IllegalArgumentException(
+          "temporary is true, but nodeId, members, data or a storage is given too: remove"
+              + " temporary to keep the data, or remove the others to delete it at every stop");
     }
-    raft.validate();
-    transport.validate();
-    client.validate();
-    metrics.validate();
-    if (console != null) {
-      console.validate();
-    }
-    if (multiRaft != null) {
-      requireOnlyLimits(multiRaft.toJson());
-    }
-    return this;
   }
 
   private static void requireOnlyLimits(JsonObject host) {
@@ -206,6 +219,21 @@ public class RaftAppOptions {
   /** Sets {@link #getData()}. */
   public RaftAppOptions setData(String data) {
     this.data = data;
+    return this;
+  }
+
+  /**
+   * Returns whether a {@link RaftApp} runs as a single member without a peer port, whose data is
+   * deleted when it stops. This is for tests, and excludes {@code nodeId}, {@code members} and
+   * {@code data}. False by default.
+   */
+  public boolean isTemporary() {
+    return temporary;
+  }
+
+  /** Sets {@link #isTemporary()}. */
+  public RaftAppOptions setTemporary(boolean temporary) {
+    this.temporary = temporary;
     return this;
   }
 

@@ -171,11 +171,22 @@ class RaftAppOptionsTest {
   }
 
   @Test
-  void onlyTheAbsenceOfAnyConfigurationSelectsTheTemporaryMember() throws IOException {
+  void theTemporaryMemberMustBeStatedAndExcludesAConfiguredOne() {
+    JsonObject none = new JsonObject();
+
+    assertThatThrownBy(() -> RaftAppOptions.ofDeployment(none, Map.of("HOME", "/")).validate())
+        .hasMessageContainingAll("RAFT_MEMBERS", "RAFT_TEMPORARY=true");
+    Map<String, String> stated = Map.of("RAFT_TEMPORARY", "true");
+    assertThat(RaftAppOptions.ofDeployment(none, stated).validate().isTemporary()).isTrue();
+    assertThatThrownBy(() -> RaftAppOptions.ofDeployment(with("{}"), stated).validate())
+        .hasMessageContaining("remove temporary to keep the data");
+  }
+
+  @Test
+  void anIncompleteConfigurationIsRefused() throws IOException {
     JsonObject none = new JsonObject();
     String empty = Files.writeString(directory.resolve("empty.json"), "{}").toString();
 
-    assertThat(RaftAppOptions.ofDeployment(none, Map.of("HOME", "/", "RAFT_KV_ID", "n1"))).isNull();
     for (Map<String, String> environment :
         List.of(
             Map.of("RAFT_NODE_ID", "n1"),

@@ -122,9 +122,9 @@ class ClusterBackupTest {
       options.addNode(new Member(node, "127.0.0.1", node.hashCode()));
     }
     options.getGroupDefaults().setStorageStallMs(60_000);
-    if (!id.startsWith("n")) {
+    if (id.startsWith("n")) {
       // A restored cluster needs no bootstrap.
-      options.getGroupDefaults().setBootstrap(Bootstrap.NEVER);
+      options.getGroupDefaults().setBootstrap(Bootstrap.AUTO);
     }
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(home.resolve(id).toString()));

@@ -141,7 +141,7 @@ class ForceMembersTest {
         .isZero();
 
     assertThat(out.toString())
-        .contains("n1 is now the only member", "epoch 1", "--bootstrap never", "members add");
+        .contains("n1 is now the only member", "epoch 1", "request no bootstrap", "members add");
     LevelDbStorage storage = storage();
     GroupStorage group = storage.open(N1, Runnable::run).await();
     MembershipEntry alone = newest(group);

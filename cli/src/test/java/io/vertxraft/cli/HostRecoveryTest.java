@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupOptions;
@@ -13,6 +14,7 @@ import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.examples.harness.Await;
@@ -59,7 +61,12 @@ class HostRecoveryTest {
 
   /** Starts a host whose groups reply with the number of commands that they have applied. */
   private RaftHost start(String nodeId) {
-    RaftHostOptions options = new RaftHostOptions().setNodeId(nodeId).addNode(N1).addNode(N2);
+    RaftHostOptions options =
+        new RaftHostOptions()
+            .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+            .setNodeId(nodeId)
+            .addNode(N1)
+            .addNode(N2);
     options.getGroupDefaults().setApplyTimeoutMs(60_000).setStorageStallMs(60_000);
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(home.resolve(nodeId).toString()));

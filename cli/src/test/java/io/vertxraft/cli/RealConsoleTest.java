@@ -9,6 +9,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
@@ -67,6 +68,7 @@ class RealConsoleTest {
       RaftVerticle verticle =
           new RaftVerticle(
               new RaftOptions()
+                  .setBootstrap(Bootstrap.AUTO)
                   .setClusterId("shop")
                   .setGroupId("orders")
                   .setNodeId(id)
@@ -337,6 +339,7 @@ class RealConsoleTest {
         LevelDbStorage.create(new LevelDbOptions().setDirectory(volume.toString()));
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setClusterId("shop2")
             .setGroupId("orders")
             .setNodeId("m1")

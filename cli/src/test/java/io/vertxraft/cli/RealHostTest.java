@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.cli.impl.ExitCodes;
@@ -67,6 +69,7 @@ class RealHostTest {
     for (String id : IDS) {
       RaftHostOptions options =
           new RaftHostOptions()
+              .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
               .setNodeId(id)
               .setNodes(nodes)
               .setQuiesceAfterMs(200)

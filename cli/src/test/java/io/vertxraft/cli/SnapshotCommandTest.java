@@ -214,7 +214,7 @@ class SnapshotCommandTest {
       assertThat(importFor(nodeId)).as(err.toString()).isZero();
       assertThat(out.toString())
           .contains(
-              format("initialized shop-restored/orders-2/%s from", nodeId), "--bootstrap never")
+              format("initialized shop-restored/orders-2/%s from", nodeId), "no bootstrap request")
           .contains("index 4711, term 7", "the log continues after index " + RESTORED_INDEX);
       Path home = directory.resolve("new-" + nodeId);
       assertThat(run("snapshot", "verify", home)).isZero();

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
@@ -67,7 +68,11 @@ final class ThreeNodes implements AutoCloseable {
     for (String id : IDS) {
       RaftVerticle verticle =
           new RaftVerticle(
-              new RaftOptions().setGroupId(GROUP).setNodeId(id).setMembers(MEMBERS),
+              new RaftOptions()
+                  .setBootstrap(Bootstrap.AUTO)
+                  .setGroupId(GROUP)
+                  .setNodeId(id)
+                  .setMembers(MEMBERS),
               all.stateMachine(id),
               all.disks.get(id),
               all.network.transport());
@@ -102,7 +107,11 @@ final class ThreeNodes implements AutoCloseable {
     RaftHost host =
         RaftHost.create(
             vertx,
-            new RaftHostOptions().setNodeId(id).setNodes(MEMBERS).setBalanceLeaders(false),
+            new RaftHostOptions()
+                .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+                .setNodeId(id)
+                .setNodes(MEMBERS)
+                .setBalanceLeaders(false),
             disks.get(id),
             network.transport(),
             groupId -> stateMachine(id));

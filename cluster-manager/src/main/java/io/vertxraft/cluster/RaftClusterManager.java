@@ -43,8 +43,8 @@ public final class RaftClusterManager implements ClusterManager {
 
   /**
    * Creates a manager that {@linkplain CoordinationOptions#load() reads its options} when it joins.
-   * If there are none, it runs in development mode: the cluster is confined to this process, and
-   * its state is in memory. Joining fails instead if a variable or file suggests a cluster.
+   * Joining fails unless they name the members, or select development mode, in which the cluster is
+   * confined to this process.
    */
   public RaftClusterManager() {
     this.hosts = null;
@@ -95,7 +95,8 @@ public final class RaftClusterManager implements ClusterManager {
     used = true;
     CoordinationHost host =
         hosts == null
-            ? CoordinationHost.create(CoordinationOptions.load().orElse(null), true)
+            ? CoordinationHost.create(
+                CoordinationOptions.load().orElseGet(CoordinationOptions::new), true)
             : hosts.get();
     development = host.isDevelopment();
     node = new ClusterNode(vertx, host, () -> registrationListener);

@@ -58,7 +58,7 @@ class ConfigurationTest extends ClusterTestBase {
   @Test
   void wrongOptionsFailTheStartWithTheRemedy() {
     assertThatThrownBy(() -> start(new CoordinationOptions()))
-        .hasMessage("no members: name the voters in the options or in vertx-raft-cluster.json");
+        .hasMessageStartingWith("no members: name the voters in the options");
     assertThatThrownBy(() -> start(voters.newCluster().setVoterId("n4")))
         .hasMessage(
             "voter 'n4' is not one of the members n1, n2, n3: correct it, or set raft.address to join");
@@ -104,9 +104,9 @@ class ConfigurationTest extends ClusterTestBase {
   }
 
   @Test
-  void theConfigurationOfAnotherManagerFailsTheStart() {
-    assertThatThrownBy(() -> startWith("vertx.hazelcast.config", "prod.xml"))
-        .hasMessageContaining("because of the system property vertx.hazelcast.config");
+  void withoutConfigurationTheStartFailsAndNamesBothRemedies() {
+    assertThatThrownBy(() -> await(Vertx.builder().buildClustered()))
+        .hasMessageContainingAll("VERTX_RAFT_MEMBERS", "VERTX_RAFT_MODE=development");
   }
 
   @Test
@@ -145,9 +145,9 @@ class ConfigurationTest extends ClusterTestBase {
   }
 
   @Test
-  void withoutConfigurationTheInstancesOfThisProcessFormACluster() {
-    started.add(await(Vertx.builder().buildClustered()));
-    started.add(await(Vertx.builder().buildClustered()));
+  void inDevelopmentModeTheInstancesOfThisProcessFormACluster() {
+    startWith("vertx.raft.mode", "development");
+    startWith("vertx.raft.mode", "development");
     await(
         started
             .get(0)

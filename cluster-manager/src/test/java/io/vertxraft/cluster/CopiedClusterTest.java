@@ -3,6 +3,7 @@ package io.vertxraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.VertxOptions;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
@@ -40,6 +41,7 @@ class CopiedClusterTest {
             .setSessionTimeoutMs(sessionTimeoutMs)
             .setDirectory(directory.resolve(name).toString());
     options.getStorage().setFreeSpaceBytesMin(0);
+    options.getRaft().setBootstrap(Bootstrap.AUTO);
     return options;
   }
 

@@ -3,6 +3,7 @@ package io.vertxraft.cluster;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
 import io.vertxraft.RaftClient;
@@ -73,6 +74,7 @@ public final class Voters implements AutoCloseable {
     RaftOptions options =
         Voter.raftOptions(
             new RaftOptions()
+                .setBootstrap(Bootstrap.AUTO)
                 .setNodeId(id)
                 .setMembers(members)
                 .setElectionTimeoutMs(electionTimeoutMs)

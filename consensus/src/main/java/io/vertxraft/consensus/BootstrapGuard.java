@@ -20,10 +20,7 @@ import java.util.TreeMap;
  * leader. The candidate's log is empty, or ends with the snapshot that was imported from a backup.
  * A node that has ever learned that its group exists never takes part.
  *
- * <p>The listening period is twice the sum of the transport's {@code reconnectDelayMaxMs} and
- * {@code heartbeatIntervalMs}, 1.2 s by default.
- *
- * <p>With {@code bootstrap} set to {@code NEVER}, a node takes part only under a {@link Permit}.
+ * <p>A node takes part only under a {@link Permit}, which follows a request to create the group.
  *
  * <ul>
  *   <li><b>Invariant.</b> A permit names one directory for every initial member. Its holder votes
@@ -37,8 +34,8 @@ import java.util.TreeMap;
  * </ul>
  *
  * <p>A group that is restored from a backup starts with the same election and the same first entry.
- * Its log begins after the imported snapshot, and {@code bootstrap} plays no part. The same method
- * also builds the first entry of a host's group and of a forced recovery.
+ * Its log begins after the imported snapshot, and it needs no permit. The same method also builds
+ * the first entry of a host's group and of a forced recovery.
  *
  * <ul>
  *   <li><b>Invariant.</b> Only directories that have imported the same backup count in the first
@@ -53,7 +50,7 @@ public final class BootstrapGuard {
   public static final long UNIDENTIFIED = -1;
 
   /**
-   * An operator's permission to elect the first leader.
+   * The permission to elect the first leader.
    *
    * @param directories the incarnation of each initial member
    * @param term the highest term of those members; the election uses a later one
@@ -81,23 +78,9 @@ public final class BootstrapGuard {
   /** The group that won against the bootstrap in this node's log; 0 if none is known to have. */
   private long winningRival;
 
-  private boolean listens;
-  private long listenUntil;
-
   BootstrapGuard(MemberState state, long existingGroup) {
     this.state = state;
     this.existingGroup = existingGroup;
-  }
-
-  /** Delays a bootstrap until the leader of an existing group has had time to connect. */
-  public void listenUntil(long instant) {
-    listens = true;
-    listenUntil = instant;
-  }
-
-  /** Returns whether only the listening period keeps this node from a bootstrap. */
-  public boolean isListening(long now) {
-    return listens && now - listenUntil < 0 && awaitsFirstEntry() && isWilling();
   }
 
   /** Returns whether this node learned that its group exists while its log was empty. */
@@ -118,13 +101,8 @@ public final class BootstrapGuard {
   /**
    * Returns whether this node, before the first entry, may campaign or vote for such a candidate.
    */
-  boolean mayBootstrap(long now) {
-    return isWilling() && !isListening(now);
-  }
-
-  private boolean isWilling() {
-    return (state.settings().mayBootstrap() || !permitted.isEmpty() || startIndex() > 0)
-        && !knowsOfGroup();
+  boolean mayBootstrap() {
+    return (!permitted.isEmpty() || startIndex() > 0) && !knowsOfGroup();
   }
 
   /** Returns whether this node's directory holds no entry, and has never learned of a group. */
@@ -132,23 +110,35 @@ public final class BootstrapGuard {
     return state.log().lastIndex() == 0 && !knowsOfGroup() && !state.eligibility().isDamaged();
   }
 
-  /** Accepts a permit if it names this directory. A node with {@code AUTO} needs none. */
+  /** Returns whether this node has received a permit since it started. */
+  public boolean hasPermit() {
+    return !permitted.isEmpty();
+  }
+
+  /** Accepts a permit if it names this directory. */
   public void permit(Permit permit, long now) {
     Long own = permit.directories().get(state.nodeId());
-    if (state.settings().mayBootstrap()
-        || !isUnused()
+    if (!isUnused()
         || !Objects.equals(own, state.handshake().incarnation())
         || permitted.equals(permit.directories())) {
       return;
     }
-    permitted.clear();
-    permitted.putAll(permit.directories());
+    allow(permit.directories());
     // This also ends a campaign under an earlier permit, in whose term a lost directory may have
     // voted.
     state
         .becomeFollower(permit.term(), null, "a bootstrap was requested", now)
         .onQuorumReachable(now);
     state.stepped(Probe.Step.TICK);
+  }
+
+  /**
+   * Sets the directories of the permit, without any check or effect. A driver of the bare core
+   * calls it before the first turn, in place of the polls that issue a permit.
+   */
+  public void allow(Map<String, Long> directories) {
+    permitted.clear();
+    permitted.putAll(directories);
   }
 
   /** Returns whether this node holds a permit for the first election that omits a directory. */
@@ -256,7 +246,8 @@ public final class BootstrapGuard {
 
   /**
    * Returns the initial members as the first entry of a new group records them: each bound to the
-   * directory that the permit names or that was heard during the bootstrap, or absent.
+   * directory that the permit names. After an import, each is bound to the directory that was heard
+   * with the same import, or absent.
    */
   List<Member> initialMembers() {
     Map<String, Long> directories = permitted.isEmpty() ? present : permitted;

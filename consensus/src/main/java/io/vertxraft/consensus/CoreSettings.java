@@ -12,7 +12,6 @@ import java.util.Map;
  * @param nodeId the local member
  * @param configuration the configuration to use until the log contains one
  * @param members the initial members, as the first entry of a new group records them
- * @param mayBootstrap whether this node may take part in a bootstrap while its log is empty
  * @param priorities election priorities by node id, see {@link Priorities}; an unlisted member has
  *     the priority in the log, or else 1
  * @param electionTimeout minimum wait before a campaign; the maximum is 1.5 times that
@@ -32,7 +31,6 @@ public record CoreSettings(
     String nodeId,
     Configuration configuration,
     List<MembershipEntry.Member> members,
-    boolean mayBootstrap,
     Map<String, Integer> priorities,
     ElectionTimeout electionTimeout,
     long heartbeatNanos,
@@ -51,7 +49,7 @@ public record CoreSettings(
     priorities = Map.copyOf(priorities);
   }
 
-  /** Creates settings without member addresses, with bootstrap allowed. */
+  /** Creates settings without member addresses. */
   public CoreSettings(
       String groupId,
       String nodeId,
@@ -72,7 +70,6 @@ public record CoreSettings(
         nodeId,
         configuration,
         List.of(),
-        true,
         priorities,
         new ElectionTimeout(electionTimeoutNanos),
         heartbeatNanos,

@@ -178,8 +178,8 @@ public final class Handshake {
   }
 
   /**
-   * Advances the strict check, and schedules one early campaign, once a quorum has answered and
-   * both the handshake and the listening period are over.
+   * Advances the strict check, and schedules one early campaign, once a quorum has answered and the
+   * handshake is over.
    */
   public void lookAround(long now) {
     strict.advance(isOver(now), now);
@@ -187,7 +187,7 @@ public final class Handshake {
         !strict.isPending()
             && Quorum.reached(
                 state.configuration(), id -> id.equals(state.nodeId()) || answers.contains(id));
-    if (!isQuorumReachable && isEnough && isOver(now) && !state.bootstrap().isListening(now)) {
+    if (!isQuorumReachable && isEnough && isOver(now)) {
       isQuorumReachable = true;
       state.role().onQuorumReachable(now);
     }

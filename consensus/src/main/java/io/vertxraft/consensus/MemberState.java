@@ -372,7 +372,7 @@ final class MemberState {
       return voters.countsSelf()
           && !witnesses.isLocal()
           && !handshake.strict().isPending()
-          && bootstrap.mayBootstrap(now);
+          && bootstrap.mayBootstrap();
     }
     if (!handshake.hasAll()
         // A sole voter needs no vote, but its learners may know that it is an older copy.
@@ -413,7 +413,7 @@ final class MemberState {
     if (bootstrap.knowsOfGroup()) {
       reached(Mark.SECOND_FOUNDING_REFUSED);
     }
-    return bootstrap.mayBootstrap(now) && !bootstrap.excludes(sender.incarnation());
+    return bootstrap.mayBootstrap() && !bootstrap.excludes(sender.incarnation());
   }
 
   /** Returns whether this member is the sole voter. */

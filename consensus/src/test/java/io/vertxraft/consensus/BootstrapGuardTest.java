@@ -98,20 +98,11 @@ class BootstrapGuardTest {
   }
 
   @Test
-  void theFirstEntryBindsEveryMemberThatWasHeard() {
+  void theFirstEntryBindsEveryDirectoryOfThePermit() {
     n1.startEmpty();
-    introduction("n3", EMPTY_N3, false);
     bootstrapWithSecond();
 
     assertThat(boundIncarnations()).containsExactly(1L, 2L, 3L);
-  }
-
-  @Test
-  void theFirstEntryMarksASilentMemberAbsent() {
-    n1.startEmpty();
-    bootstrapWithSecond();
-
-    assertThat(boundIncarnations()).containsExactly(1L, 2L, ABSENT);
   }
 
   @Test
@@ -136,18 +127,6 @@ class BootstrapGuardTest {
     n1.initialMembers = Set.of("n2", "n3");
 
     assertThat(n1.startEmpty().campaigns()).isFalse();
-  }
-
-  @Test
-  void aNodeTakesNoPartBeforeItsListeningPeriodEnds() {
-    n1.startEmpty().core.bootstrap().listenUntil(n1.now + 4 * TIMEOUT);
-
-    assertThat(n1.campaigns()).isFalse();
-    n1.pass(TIMEOUT - 1);
-    assertThat(n1.votesFor("n2", EMPTY_N2, 0)).isFalse();
-    n1.pass(1);
-    assertThat(n1.votesFor("n2", EMPTY_N2, 0)).isTrue();
-    assertThat(n1.campaigns()).isTrue();
   }
 
   static Stream<RaftMessage> proofsOfAGroupWithoutIdentity() {

@@ -263,6 +263,7 @@ final class CoreCluster {
       int held = snapshot.size();
       Recovery recovery = new Recovery(hardState, log, held, held, damaged);
       core = new RaftCore(settings, recovery, random::nextLong, now);
+      core.bootstrap().allow(Map.of(id, 0L));
       core.snapshots().available(held, held == 0 ? 0 : snapshot.get(held - 1).term());
       applied.clear();
       applied.addAll(snapshot);

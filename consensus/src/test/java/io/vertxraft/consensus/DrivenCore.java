@@ -45,7 +45,10 @@ final class DrivenCore {
   Set<String> initialMembers = Set.of("n1", "n2", "n3");
   long incarnation = 1;
   long groupId;
+
+  /** Whether the core starts with a permit for the initial members. */
   boolean mayBootstrap = true;
+
   DurableFacts facts = DurableFacts.NONE;
   long idleNanos;
   boolean damaged;
@@ -199,6 +202,12 @@ final class DrivenCore {
                 facts),
             bound -> random % bound,
             now);
+    if (mayBootstrap) {
+      Map<String, Long> directories = new TreeMap<>();
+      initialMembers.forEach(id -> directories.put(id, Long.valueOf(id.substring(1))));
+      directories.replace("n1", incarnation);
+      core.bootstrap().allow(directories);
+    }
     return this;
   }
 
@@ -211,7 +220,6 @@ final class DrivenCore {
         "n1",
         Configuration.of(initialMembers),
         members,
-        mayBootstrap,
         Map.of(),
         new ElectionTimeout(TIMEOUT),
         HEARTBEAT,

@@ -36,14 +36,13 @@ import java.util.function.Supplier;
 public interface Coordination {
   /**
    * Creates an instance with the {@linkplain CoordinationOptions#load() options from outside the
-   * code}. If there are none, it runs in development mode: all instances in this process share one
-   * voter that keeps the state in memory.
+   * code}. They must name the members, or select {@link CoordinationMode#DEVELOPMENT}.
    *
-   * @throws IllegalArgumentException if the options are invalid or incomplete, or if there are none
-   *     although a variable or file suggests a cluster
+   * @throws IllegalArgumentException if the options are missing, invalid or incomplete
    */
   static Coordination create(Vertx vertx) {
-    return CoordinationImpl.create(vertx, CoordinationOptions.load().orElse(null));
+    return CoordinationImpl.create(
+        vertx, CoordinationOptions.load().orElseGet(CoordinationOptions::new));
   }
 
   /**

@@ -201,19 +201,8 @@ public class CoordinationOptions {
               file, CONFIG_PROPERTY, CONFIG_VARIABLE));
     }
     given.addEnvironment(environment, CONFIG_VARIABLE).addProperties(properties, CONFIG_PROPERTY);
-    if (given.sources().isEmpty()) {
-      return Optional.empty();
-    }
-    if (given.toJson().isEmpty()) {
-      warn(
-          format(
-              "no option is set, but development mode is off because of the %s: set members, or"
-                  + " VERTX_RAFT_MODE=development",
-              String.join(" and the ", given.sources())));
-    } else {
-      unused.forEach(CoordinationOptions::warn);
-    }
-    return Optional.of(of(given));
+    unused.forEach(CoordinationOptions::warn);
+    return given.sources().isEmpty() ? Optional.empty() : Optional.of(of(given));
   }
 
   private static boolean addResource(OptionLoader given, String name, Surroundings process) {
@@ -310,7 +299,11 @@ public class CoordinationOptions {
   public CoordinationOptions validate() {
     if (mode == CoordinationMode.PRODUCTION && members.isEmpty()) {
       throw new IllegalArgumentException(
-          "no members: name the voters in the options or in " + CONFIG_RESOURCE);
+          format(
+              "no members: name the voters in the options, in %s on the class path, or as"
+                  + " VERTX_RAFT_MEMBERS=n1=host1:7101,n2=host2:7101,n3=host3:7101. For a single"
+                  + " process whose locks exclude no other, set VERTX_RAFT_MODE=development instead",
+              CONFIG_RESOURCE));
     }
     validateClusterName();
     try {
@@ -388,10 +381,7 @@ public class CoordinationOptions {
     }
   }
 
-  /**
-   * Returns the mode, by default {@code PRODUCTION}. A process without any options runs in
-   * development mode; {@code VERTX_RAFT_MODE=production} prevents that even if its file is missing.
-   */
+  /** Returns the mode, by default {@code PRODUCTION}. */
   public CoordinationMode getMode() {
     return mode;
   }

@@ -82,13 +82,13 @@ class CoordinationOptionsTest {
   }
 
   @Test
-  void onlyTheAbsenceOfAllConfigurationMeansDevelopmentMode() throws IOException {
+  void optionsWithoutMembersAreRefused() throws IOException {
     assertThat(load(Map.of("VERTX_RAFT_SERVICE_HOST", "10.0.0.9"), Map.of())).isEmpty();
     assertThat(load(Map.of("VERTX_RAFT_CACHE", "cache"), Map.of())).isEmpty();
 
     assertThatThrownBy(
             () -> load(Map.of("VERTX_RAFT_NODE_NAME", "a"), Map.of()).orElseThrow().validate())
-        .hasMessage("no members: name the voters in the options or in vertx-raft-cluster.json");
+        .hasMessageStartingWith("no members: name the voters in the options");
     assertThatThrownBy(() -> load(Map.of("VERTX_RAFT_MEMBRES", MEMBERS), Map.of()))
         .hasMessageContaining("VERTX_RAFT_MEMBRES; did you mean VERTX_RAFT_MEMBERS?");
     assertThatThrownBy(() -> load(Map.of(), Map.of("vertx.raft.cluster.config", "missing.json")))
@@ -221,7 +221,7 @@ class CoordinationOptionsTest {
   }
 
   @Test
-  void aVariableThatEndsDevelopmentModeIsNotCalledUnused() throws IOException {
+  void anUnknownVariableIsCalledUnused() throws IOException {
     List<String> logged = new ArrayList<>();
     Logger logger = Logger.getLogger(CoordinationOptions.class.getName());
     logger.setFilter(entry -> !logged.add(entry.getMessage()));
@@ -231,7 +231,7 @@ class CoordinationOptionsTest {
       logger.setFilter(null);
     }
 
-    assertThat(logged).singleElement().asString().contains("development mode", "VERTX_RAFT_HOME");
+    assertThat(logged).singleElement().asString().contains("VERTX_RAFT_HOME is unused");
   }
 
   @Test

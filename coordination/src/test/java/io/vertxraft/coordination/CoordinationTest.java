@@ -90,9 +90,17 @@ class CoordinationTest {
   }
 
   @Test
-  void withoutConfigurationAllInstancesOfTheProcessShareOneVoter() {
-    Coordination first = Coordination.create(vertx);
-    Coordination second = Coordination.create(vertx);
+  void withoutOptionsItRefusesToStartAndNamesBothRemedies() {
+    assertThatThrownBy(() -> Coordination.create(vertx))
+        .hasMessageContainingAll("VERTX_RAFT_MEMBERS", "VERTX_RAFT_MODE=development");
+  }
+
+  @Test
+  void inDevelopmentModeAllInstancesOfTheProcessShareOneVoter() {
+    Coordination first =
+        Coordination.create(vertx, new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT));
+    Coordination second =
+        Coordination.create(vertx, new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT));
 
     result(first.counter(cluster).addAndGet(5));
 

@@ -49,6 +49,7 @@ class EmbeddedVotersTest {
       options.addMember(new Member("n" + i, "127.0.0.1", FreePorts.next()));
     }
     options.getStorage().setFreeSpaceBytesMin(0);
+    options.getRaft().setBootstrap(Bootstrap.AUTO);
     return options;
   }
 

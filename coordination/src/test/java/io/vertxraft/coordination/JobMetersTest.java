@@ -28,7 +28,8 @@ class JobMetersTest {
   private static final String RARELY = "0 0 29 2 *";
 
   private final Vertx vertx = Vertx.vertx();
-  private final Coordination node = Coordination.create(vertx);
+  private final Coordination node =
+      Coordination.create(vertx, new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT));
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final String name = UUID.randomUUID().toString();

@@ -3,8 +3,10 @@ package io.vertxraft.coordination;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.Member;
+import io.vertxraft.RaftOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,6 +38,7 @@ final class RollingApplication extends VerticleBase {
             vertx,
             new CoordinationOptions()
                 .setMembers(Stream.of(args[1].split(",", -1)).map(Member::parse).toList())
+                .setRaft(new RaftOptions().setBootstrap(Bootstrap.AUTO))
                 .setVoterId(args[0])
                 .setDirectory(Path.of(args[2], args[0]).toString()));
     vertx

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class RxApiTest {
   private final io.vertx.rxjava3.core.Vertx vertx = io.vertx.rxjava3.core.Vertx.vertx();
-  private final Coordination coordination = Coordination.create(vertx);
+  private final Coordination coordination =
+      Coordination.create(vertx, new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT));
   private final String name = UUID.randomUUID().toString();
 
   @AfterEach

@@ -52,6 +52,8 @@ class CoordinatorTest {
   static void start() throws Exception {
     voter = new Member("n1", "127.0.0.1", FreePorts.next());
     String[] flags = {
+      "--bootstrap",
+      "auto",
       "--id",
       "n1",
       "--members",

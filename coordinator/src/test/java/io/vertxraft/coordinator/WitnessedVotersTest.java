@@ -62,6 +62,7 @@ class WitnessedVotersTest {
   private void start(Program<? extends ServerApplication> program, String id, List<Member> listed) {
     String[] flags = {
       "--id=" + id,
+      "--bootstrap=auto",
       "--members=" + listed.stream().map(Member::toString).collect(Collectors.joining(",")),
       "--http=127.0.0.1:" + FreePorts.next(),
       "--data=" + directory.resolve(id),

@@ -37,6 +37,9 @@ final class BootstrapCalls {
   /** How many election timeouts a call waits, because members may still be starting. */
   private static final int PATIENCE_TIMEOUTS = 30;
 
+  private static final String START_ALL =
+      ": start all initial members, with the same members, clusterId and groupId";
+
   private static final String MEMBERS = "members";
   private static final String DIRECTORIES = "directories";
   private static final String INCARNATION = "incarnation";
@@ -52,6 +55,7 @@ final class BootstrapCalls {
   /** The call in progress, which concurrent callers share; or null. */
   private Promise<Boolean> call;
 
+  private Future<Void> started = Future.succeededFuture();
   private long startedAt;
   private RaftScheduler.Timer timer;
 
@@ -65,6 +69,40 @@ final class BootstrapCalls {
     this.parts = parts;
     this.core = parts.core();
     this.peerCalls = peerCalls;
+  }
+
+  /** Serves the request of the bootstrap file or option, if there is one now or later. */
+  void start() {
+    if (!parts.shared().isHosted()) {
+      Future<Void> first =
+          parts
+              .bootstrap()
+              .start(
+                  parts.options().getBootstrap(),
+                  () -> exists(parts) || core.bootstrap().knowsOfGroup(),
+                  this::runIfAllAreUp);
+      started = initialMembers(parts).size() == 1 ? first : started;
+    }
+  }
+
+  /** Completes when a sole initial member has served its request, so that it leads once started. */
+  Future<Void> started() {
+    return started;
+  }
+
+  /** A poll that is sent before the members are connected would be lost, and delay the call. */
+  private Future<Boolean> runIfAllAreUp() {
+    List<String> silent =
+        initialMembers(parts).stream()
+            .filter(id -> !id.equals(core.nodeId()) && !core.handshake().hasAnswered(id))
+            .toList();
+    return silent.isEmpty() || core.handshake().incarnation() == 0
+        ? run()
+        : Future.failedFuture(
+            new Rejected(
+                Rejected.Reason.NODE_UNAVAILABLE,
+                "there is no answer from " + String.join(", ", silent) + START_ALL,
+                null));
   }
 
   /** Starts a call, or joins the one in progress. */
@@ -93,6 +131,7 @@ final class BootstrapCalls {
 
   /** Ends the call in progress, because the member stops. */
   void stop(RaftException cause) {
+    parts.bootstrap().stop();
     if (call != null) {
       fail(cause, Unknown.Reason.NODE_STOPPED);
     }
@@ -118,6 +157,10 @@ final class BootstrapCalls {
   }
 
   private void poll() {
+    if (exists(parts)) {
+      end().complete(permit != null);
+      return;
+    }
     List<String> members = initialMembers(parts);
     JsonObject request = JsonObject.of(AdminRequests.CALL, CALL, MEMBERS, describeMembers(parts));
     if (permit != null) {
@@ -158,8 +201,7 @@ final class BootstrapCalls {
       String trouble =
           answer.succeeded()
               ? answer.result().getString(OBSTACLE)
-              : answer.cause().getMessage()
-                  + ": start all initial members, with the same members, clusterId and groupId";
+              : answer.cause().getMessage() + START_ALL;
       if (trouble == null) {
         directories.put(each.getKey(), answer.result().getLong(INCARNATION));
         term = Math.max(term, answer.result().getLong(TERM));
@@ -167,11 +209,16 @@ final class BootstrapCalls {
         obstacle = trouble;
       }
     }
+    boolean isPermitted = permit != null && permit.directories().equals(directories);
     if (obstacle == null && directories.equals(previous)) {
       permit = new Permit(directories, term);
     }
     previous = obstacle == null ? directories : Map.of();
-    pollAgain(obstacle);
+    if (obstacle == null && !isPermitted) {
+      poll();
+    } else {
+      pollAgain(obstacle);
+    }
   }
 
   private static boolean isFinal(Rejected rejected) {
@@ -248,13 +295,6 @@ final class BootstrapCalls {
                   members, core.nodeId(), request.getString(MEMBERS))));
     }
     long incarnation = core.handshake().incarnation();
-    if (incarnation == 0) {
-      return Future.failedFuture(
-          refused(
-              format(
-                  "the storage or transport of %s has no incarnations, which a bootstrap on request needs: create the group with bootstrap set to auto",
-                  core.nodeId())));
-    }
     JsonObject named = request.getJsonObject(DIRECTORIES);
     if (named != null) {
       Permit granted = new Permit(JsonLists.longs(named), request.getLong(TERM));

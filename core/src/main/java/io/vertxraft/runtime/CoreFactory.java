@@ -1,6 +1,5 @@
 package io.vertxraft.runtime;
 
-import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.CoreSettings;
@@ -77,7 +76,6 @@ final class CoreFactory {
         options.getNodeId(),
         Configuration.of(priorities.keySet()),
         members,
-        options.getBootstrap() == Bootstrap.AUTO,
         priorities,
         new ElectionTimeout(nanos(options.getElectionTimeoutMs())),
         nanos(options.getHeartbeatIntervalMs()),

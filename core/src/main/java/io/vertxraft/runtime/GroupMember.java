@@ -43,6 +43,7 @@ import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.command.VersionGate;
 import io.vertxraft.runtime.compat.UnvalidatedCommands;
+import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.CurrentMembers;
@@ -194,7 +195,7 @@ final class GroupMember {
     this.snapshots =
         new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);
     this.room = new LogRoom(parts, applier, snapshots, health::witnessLog);
-    this.transfers = new TransferCalls(scheduler, options, host, core);
+    this.transfers = new TransferCalls(parts);
     this.logTime = new LogTime(parts, new AppliedView(applier));
     EvaluatingState evaluating = Wrapped.find(stateMachine, EvaluatingState.class);
     this.versions = newVersionGate(evaluating);
@@ -269,6 +270,8 @@ final class GroupMember {
         core,
         host,
         new MemberAddresses(options, scheduler, core),
+        new BootstrapRequest(
+            options.getNodeId(), "group", opened.storage().bootstrapFile(), scheduler),
         events,
         probe,
         calls.shared());
@@ -350,13 +353,13 @@ final class GroupMember {
     return identity.origin().groupId();
   }
 
-  /** See {@link StartupHandshake#done}. */
+  /** See {@link StartupHandshake#done} and {@link BootstrapCalls#started}. */
   Future<Void> introduced() {
-    return handshake.done();
+    return handshake.done().compose(done -> bootstrap.started());
   }
 
   void start(Transport.Endpoint endpoint) {
-    health.watchPeers(endpoint, handshake, parts.addresses());
+    health.watchPeers(endpoint, handshake, parts);
     foreignGroups.start(endpoint);
     core.troubles(
         health.troubles(this::obstacleToJoining, new PeerFailures(this::askStatus)::take));
@@ -373,7 +376,7 @@ final class GroupMember {
       isRelocated = Relocation.check(parts, opened, this::storageFailed);
     }
     identity.start(endpoint);
-    calls.memberPolls().attach(core, hosted::located);
+    calls.memberPolls().attach(parts, hosted::located);
     hosted.start(peers, this::mayQuiesce);
     host.start();
     handshake.start(endpoint, peers.calls());
@@ -397,6 +400,7 @@ final class GroupMember {
       applier.askWakeTime();
       applier.commit(opened.commitIndex());
     }
+    bootstrap.start();
   }
 
   private PeerServices newPeerServices(Transport.Endpoint endpoint) {
@@ -435,7 +439,7 @@ final class GroupMember {
 
   private void fenced(String advice) {
     health.fenced(advice);
-    calls.exclude(Rejections.notLeader(options, core));
+    calls.exclude(Rejections.notLeader(parts));
   }
 
   private void discovered(long group) {

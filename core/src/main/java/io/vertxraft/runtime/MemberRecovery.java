@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
@@ -298,14 +297,10 @@ final class MemberRecovery {
       LOG.log(
           members.containsAll(listed) ? Logger.Level.INFO : Logger.Level.WARNING,
           "''{0}'': the options list {1}, but the group has {2}: the option members"
-              + " applies only to bootstrap; use `raftctl members` to change the membership{3}",
+              + " applies only to bootstrap; use `raftctl members` to change the membership",
           options.getNodeId(),
           String.join(", ", new TreeSet<>(listed)),
-          String.join(", ", new TreeSet<>(members)),
-          options.getBootstrap() == Bootstrap.NEVER
-              ? ""
-              : ". If a majority of the listed nodes starts empty while this group does not answer,"
-                  + " they create a second group: set bootstrap to never on all nodes");
+          String.join(", ", new TreeSet<>(members)));
     }
   }
 

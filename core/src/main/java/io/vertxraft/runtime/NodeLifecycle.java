@@ -231,7 +231,7 @@ final class NodeLifecycle {
             options.getNodeId());
     LOG.log(
         Logger.Level.WARNING,
-        "group ''{0}'': {1}; set the option bootstrap to never",
+        "group ''{0}'': {1}; request a bootstrap only for a new group",
         options.getGroupId(),
         why);
     Rejected interrupted = new Rejected(Rejected.Reason.NOT_LEADER, why + "; retry", null);

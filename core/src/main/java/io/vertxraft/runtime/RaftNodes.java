@@ -141,7 +141,7 @@ public final class RaftNodes {
     stop.add(Phase.WITHDRAW, limitMs -> announceStop(node::advertise), node.closed());
     // The member stays eligible, because its group may need it until it closes.
     stop.add(Phase.TRANSFER, limitMs -> EarlyTransfer.attempt(node), node.closed());
-    BootstrapNotice.watch(node);
+
     return node;
   }
 

@@ -6,6 +6,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.context.ConsensusHost;
+import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Starts leadership transfers and reports their outcome. Confined to the node's context. */
 final class TransferCalls {
+  private final MemberContext parts;
   private final RaftScheduler scheduler;
   private final RaftOptions options;
   private final ConsensusHost host;
@@ -21,11 +23,12 @@ final class TransferCalls {
   private Promise<Void> pending;
   private RaftScheduler.Timer timer;
 
-  TransferCalls(RaftScheduler scheduler, RaftOptions options, ConsensusHost host, RaftCore core) {
-    this.scheduler = scheduler;
-    this.options = options;
-    this.host = host;
-    this.core = core;
+  TransferCalls(MemberContext parts) {
+    this.parts = parts;
+    this.scheduler = parts.scheduler();
+    this.options = parts.options();
+    this.host = parts.host();
+    this.core = parts.core();
   }
 
   /**
@@ -35,7 +38,7 @@ final class TransferCalls {
    */
   Future<Void> begin(String target) {
     if (!core.isLeader()) {
-      return Future.failedFuture(Rejections.notLeader(options, core));
+      return Future.failedFuture(Rejections.notLeader(parts));
     }
     AtomicReference<String> obstacle = new AtomicReference<>("the node has stopped");
     host.step(raft -> obstacle.set(raft.leadership().transfer(target, scheduler.nanoTime())));

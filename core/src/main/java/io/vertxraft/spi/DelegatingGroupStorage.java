@@ -6,6 +6,7 @@ import io.vertxraft.protocol.LogEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -104,6 +105,11 @@ public abstract class DelegatingGroupStorage implements GroupStorage {
   @Override
   public EventStore events() {
     return delegate.events();
+  }
+
+  @Override
+  public Optional<BootstrapFile> bootstrapFile() {
+    return delegate.bootstrapFile();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.vertxraft.spi;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The durable list of the replicas in a storage and of the tombstones of former replicas.
@@ -53,6 +54,11 @@ public interface GroupCatalog {
 
   /** Returns the host's record at the time the catalogue was opened; empty if there was none. */
   byte[] hostRecord();
+
+  /** Returns the file that requests the bootstrap of a cluster. By default there is none. */
+  default Optional<BootstrapFile> bootstrapFile() {
+    return Optional.empty();
+  }
 
   /**
    * Creates an empty replica with a new random incarnation.

@@ -5,6 +5,7 @@ import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.LogEntry;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -180,6 +181,11 @@ public interface GroupStorage {
    */
   default EventStore events() {
     return EventStore.NONE;
+  }
+
+  /** Returns the file that requests a bootstrap. By default there is none. */
+  default Optional<BootstrapFile> bootstrapFile() {
+    return Optional.empty();
   }
 
   /**

@@ -244,9 +244,7 @@ public interface Transport {
     }
 
     /**
-     * Returns the longest pause between two attempts to connect to a member that is down. An empty
-     * node listens for longer than this before it takes part in a bootstrap, so that the leader of
-     * an existing group can reach it first.
+     * Returns the longest pause between two attempts to connect to a member that is down.
      *
      * @return nanoseconds; half a second by default, and 0 for a transport without connections,
      *     which has no use for addresses

@@ -104,6 +104,7 @@ public final class DirectoryGroup {
   private RaftOptions optionsOf(String id) {
     RaftOptions own =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setNodeId(id)
             .setMembers(initial.stream().map(DirectoryGroup::member).toList());
     if (!initial.contains(id)) {

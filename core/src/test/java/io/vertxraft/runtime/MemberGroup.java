@@ -70,10 +70,8 @@ public final class MemberGroup {
 
   public MemberGroup() {
     scheduler.drawFrom(7);
-    for (String id : List.of("n1", "n2", "n3")) {
-      fixtures.put(id, new NodeFixture(scheduler));
-      start(id);
-    }
+    List.of("n1", "n2", "n3").forEach(id -> fixtures.put(id, new NodeFixture(scheduler)));
+    fixtures.keySet().forEach(this::start);
     advance(5_000);
   }
 

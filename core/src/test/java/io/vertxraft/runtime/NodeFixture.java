@@ -118,6 +118,8 @@ public final class NodeFixture {
   /** The origin that the node's messages carry. */
   private Origin origin = Origin.NONE;
 
+  private NodeRuntime created;
+
   public NodeFixture() {
     this(new ManualScheduler());
   }
@@ -141,28 +143,34 @@ public final class NodeFixture {
     NodeRuntime node = create(options);
     node.start();
     scheduler.run();
+
     return node;
   }
 
+  /** Without incarnations the node gets a permit, because scripted peers answer no polls. */
   public NodeRuntime create(RaftOptions options) {
-    return new NodeRuntime(
-        options,
-        evaluating == null ? new Current() : evaluating.apply(new Current()),
-        new StateMachineContext() {
-          @Override
-          public Future<Executor> open() {
-            return Future.succeededFuture(task -> stateMachineContext.execute(task));
-          }
+    created =
+        new NodeRuntime(
+            options,
+            evaluating == null ? new Current() : evaluating.apply(new Current()),
+            new StateMachineContext() {
+              @Override
+              public Future<Executor> open() {
+                return Future.succeededFuture(task -> stateMachineContext.execute(task));
+              }
 
-          @Override
-          public Future<Void> close() {
-            return contextStaysOpen ? Promise.<Void>promise().future() : Future.succeededFuture();
-          }
-        },
-        new Storage(),
-        new Network(),
-        scheduler,
-        Probe.NONE);
+              @Override
+              public Future<Void> close() {
+                return contextStaysOpen
+                    ? Promise.<Void>promise().future()
+                    : Future.succeededFuture();
+              }
+            },
+            new Storage(),
+            new Network(),
+            scheduler,
+            Probe.NONE);
+    return created;
   }
 
   /** What the next life of the node will find on its disk. */
@@ -453,6 +461,9 @@ public final class NodeFixture {
     @Override
     public Future<Endpoint> join(
         GroupIdentity identity, List<PeerAddress> members, Executor context, Receiver inbound) {
+      if (incarnation == 0) {
+        created.core().bootstrap().allow(Map.of(created.nodeId(), 0L));
+      }
       receiver = inbound;
       return Future.succeededFuture(this);
     }

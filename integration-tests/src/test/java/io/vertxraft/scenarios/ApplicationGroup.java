@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
 import io.vertxraft.RaftAlarm;
@@ -32,7 +33,8 @@ public final class ApplicationGroup {
   private static final long PATIENCE_MS = 60_000;
 
   public final SimWorld world = new SimWorld(5, List.of("n1", "n2", "n3", "n4"));
-  public final RaftOptions options = new RaftOptions().setGroupId("sim");
+  public final RaftOptions options =
+      new RaftOptions().setGroupId("sim").setBootstrap(Bootstrap.AUTO);
   private final Map<String, NodeRuntime> nodes = new TreeMap<>();
 
   public ApplicationGroup() {

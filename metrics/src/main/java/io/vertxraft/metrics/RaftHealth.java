@@ -168,6 +168,9 @@ public final class RaftHealth {
     if (status.getState() == NodeState.WAITING) {
       return "is not a member of a group yet: add it with 'raftctl members add'";
     }
+    if (status.getAttributes().containsKey(Observation.AWAITS_BOOTSTRAP)) {
+      return "is not ready: " + status.getAttributes().get(Observation.AWAITS_BOOTSTRAP);
+    }
     if (status.getState() == NodeState.REMOVED) {
       return "was removed from the group: close it, or add it again";
     }

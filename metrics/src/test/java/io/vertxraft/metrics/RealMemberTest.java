@@ -12,6 +12,7 @@ import io.vertx.ext.healthchecks.CheckResult;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftVerticle;
@@ -32,7 +33,10 @@ class RealMemberTest {
     Vertx vertx = Vertx.vertx();
     RaftVerticle member =
         new RaftVerticle(
-            new RaftOptions().setNodeId("n1").addMember(new Member("n1", "127.0.0.1", 1)),
+            new RaftOptions()
+                .setBootstrap(Bootstrap.AUTO)
+                .setNodeId("n1")
+                .addMember(new Member("n1", "127.0.0.1", 1)),
             StateMachine.of(command -> command.payload()),
             new MemoryStorage(),
             new LocalNetwork().transport());
@@ -67,7 +71,10 @@ class RealMemberTest {
             .build();
     RaftVerticle verticle =
         new RaftVerticle(
-            new RaftOptions().setNodeId("n1").addMember(new Member("n1", "127.0.0.1", 1)),
+            new RaftOptions()
+                .setBootstrap(Bootstrap.AUTO)
+                .setNodeId("n1")
+                .addMember(new Member("n1", "127.0.0.1", 1)),
             StateMachine.of(command -> command.payload()),
             new MemoryStorage(),
             new LocalNetwork().transport());

@@ -1,14 +1,9 @@
 package io.vertxraft.spring;
 
-import static io.vertxraft.impl.text.Text.format;
-
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
-import io.vertxraft.app.impl.member.AppMember;
 import org.springframework.aot.generate.AccessControl;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -31,8 +26,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @Conditional(RaftAutoConfiguration.InUse.class)
 @Import(VertxConfiguration.class)
 public final class RaftAutoConfiguration {
-  private static final String PRODUCTION = "(?i)(.*[-_.])?(prd|prod|production)([-_.].*)?";
-
   RaftAutoConfiguration() {}
 
   /** An application that deploys its own {@link RaftApp} beans gets everything else. */
@@ -48,7 +41,7 @@ public final class RaftAutoConfiguration {
     interface App {}
   }
 
-  /** There is no such bean for a temporary member. */
+  /** There is no such bean for a temporary member, or without any option. */
   @Bean
   @ConditionalOnMissingBean
   RaftAppOptions raftAppOptions(ConfigurableEnvironment environment) {
@@ -96,38 +89,23 @@ public final class RaftAutoConfiguration {
       RaftLifecycle lifecycle,
       ConfigurableEnvironment environment) {
     VertxConfiguration.requireNetty();
-    boolean isTemporary = RaftProperties.isTemporary(environment);
-    RaftAppOptions options = isTemporary ? null : configured.getIfAvailable();
-    DeploymentOptions deployment = new DeploymentOptions();
-    if (isTemporary) {
-      deployment.setConfig(JsonObject.of(AppMember.TEMPORARY, RaftProperties.TEMPORARY));
-    } else if (options == null) {
-      requireNoProduction(environment);
+    RaftAppOptions options =
+        RaftProperties.isTemporary(environment)
+            ? new RaftAppOptions().setTemporary(true)
+            : configured.getIfAvailable();
+    if (options == null) {
+      throw new RaftStartException(
+          "No Raft option is set.",
+          "Set raft.node-id, raft.members and raft.data. For a test or a training run, whose data is"
+              + " deleted at every stop, set raft.temporary=true instead.",
+          null);
     }
     return RaftStartException.during(
         "Starting the Raft member",
         () -> {
-          RaftApp<S> app = options == null ? new RaftApp<>(model) : new RaftApp<>(model, options);
-          vertx.deployVerticle(app, deployment).await();
+          RaftApp<S> app = new RaftApp<>(model, options);
+          vertx.deployVerticle(app).await();
           return app;
         });
-  }
-
-  private static void requireNoProduction(ConfigurableEnvironment environment) {
-    String[] active = environment.getActiveProfiles();
-    // Boot forgets the default profiles when it converts the environment to another web type.
-    String[] defaults =
-        environment.getProperty(
-            "spring.profiles.default", String[].class, environment.getDefaultProfiles());
-    for (String profile : active.length > 0 ? active : defaults) {
-      if (profile.matches(PRODUCTION)) {
-        throw new RaftStartException(
-            format(
-                "The profile '%s' is active, but no Raft option is set, so the data would be deleted at every stop.",
-                profile),
-            "Set raft.node-id, raft.members and raft.data, or raft.temporary=true for a test or a training run.",
-            null);
-      }
-    }
   }
 }

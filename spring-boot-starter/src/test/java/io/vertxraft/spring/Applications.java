@@ -46,7 +46,9 @@ final class Applications implements AutoCloseable {
 
   private final List<ConfigurableApplicationContext> started = new ArrayList<>();
 
-  /** Starts an application, without a web server unless the arguments ask for one. */
+  /**
+   * Starts an application with a temporary member and no web server, unless the arguments differ.
+   */
   ConfigurableApplicationContext start(Class<?> source, String... arguments) {
     ConfigurableApplicationContext context =
         new SpringApplicationBuilder(source)
@@ -56,7 +58,10 @@ final class Applications implements AutoCloseable {
                 "spring.main.web-application-type=none",
                 "logging.level.root=off",
                 "server.address=127.0.0.1",
-                "server.port=0")
+                "server.port=0",
+                "raft.temporary="
+                    + List.of(arguments).stream()
+                        .noneMatch(each -> each.startsWith("--raft.node-id")))
             .run(arguments);
     context.getBeanProvider(GracefulStop.class).ifAvailable(stop -> stop.setDelayMs(0));
     started.add(context);

@@ -58,7 +58,10 @@ class RaftAutoConfigurationTest {
 
   private String[] member(int port) {
     return new String[] {
-      "--raft.node-id=n1", "--raft.members=n1=127.0.0.1:" + port, "--raft.data=" + directory
+      "--raft.node-id=n1",
+      "--raft.bootstrap=auto",
+      "--raft.members=n1=127.0.0.1:" + port,
+      "--raft.data=" + directory
     };
   }
 
@@ -118,6 +121,7 @@ class RaftAutoConfigurationTest {
             "--raft.members=n1=127.0.0.1:" + FreePorts.next(),
             "--raft.data=" + data.toUri(),
             "--raft.coordination.node-id=v1",
+            "--raft.coordination.bootstrap=auto",
             "--raft.coordination.members=v1=127.0.0.1:" + FreePorts.next(),
             "--raft.coordination.data=" + voter.toUri());
 
@@ -192,7 +196,7 @@ class RaftAutoConfigurationTest {
 
     @Bean
     RaftApp<Accounts> ownApp(Vertx vertx, RaftModel<Accounts> model) {
-      RaftApp<Accounts> app = new RaftApp<>(model);
+      RaftApp<Accounts> app = new RaftApp<>(model, new RaftAppOptions().setTemporary(true));
       vertx.deployVerticle(app).await();
       return app;
     }
@@ -211,7 +215,8 @@ class RaftAutoConfigurationTest {
   static class TwoApps {
     @Bean
     RaftApp<Accounts> deployed(Vertx vertx) {
-      RaftApp<Accounts> app = new RaftApp<>(new Bank().model());
+      RaftApp<Accounts> app =
+          new RaftApp<>(new Bank().model(), new RaftAppOptions().setTemporary(true));
       vertx.deployVerticle(app).await();
       app.whenReady().await();
       return app;
@@ -237,10 +242,17 @@ class RaftAutoConfigurationTest {
 
   @Test
   void aFailedStartIsExplained() throws IOException {
-    assertThat(failureOf("--spring.profiles.active=eu-prod").getAction()).contains("raft.node-id");
-    assertThat(failureOf("--spring.profiles.default=prod").getAction()).contains("raft.node-id");
+    assertThat(failureOf("--raft.temporary=false").getAction())
+        .contains("raft.node-id", "raft.temporary=true");
     assertThat(failureOf("--raft.node-id=n1").getDescription()).contains("lacks members and data");
-    assertThat(failureOf("--raft.coordination.memberz=v1=a:1").getDescription())
+    Throwable misspelled =
+        catchThrowable(
+            () ->
+                applications.start(
+                    Applications.Empty.class,
+                    "--raft.temporary=false",
+                    "--raft.coordination.memberz=v1=a:1"));
+    assertThat(new RaftFailureAnalyzer().analyze(misspelled).getDescription())
         .contains("did you mean 'members'");
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThat(failureOf(member(taken.getLocalPort())).getDescription())

@@ -6,11 +6,13 @@ import io.vertx.core.Future;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord.State;
+import io.vertxraft.spi.BootstrapFile;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.Room;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** The catalogue of a {@link LevelDbStorage}. Each change runs on the writer thread. */
@@ -59,6 +61,11 @@ final class LevelDbCatalog implements GroupCatalog {
   @Override
   public byte[] hostRecord() {
     return hostRecord;
+  }
+
+  @Override
+  public Optional<BootstrapFile> bootstrapFile() {
+    return Optional.of(new LevelDbBootstrapFile(storage, context));
   }
 
   @Override

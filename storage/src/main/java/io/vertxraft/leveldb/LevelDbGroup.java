@@ -26,6 +26,7 @@ import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.spi.BootstrapFile;
 import io.vertxraft.spi.EventStore;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RecoveredLog;
@@ -40,6 +41,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -396,6 +398,11 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   @Override
   public EventStore events() {
     return events;
+  }
+
+  @Override
+  public Optional<BootstrapFile> bootstrapFile() {
+    return Optional.of(new LevelDbBootstrapFile(storage, context));
   }
 
   /** Returns a write that changes only the meta record. */

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -76,7 +77,11 @@ class HealedMemberTest {
 
   private Future<Void> start(String id) throws Exception {
     RaftOptions options =
-        new RaftOptions().setNodeId(id).setElectionTimeoutMs(500).setStorageStallMs(60_000);
+        new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
+            .setNodeId(id)
+            .setElectionTimeoutMs(500)
+            .setStorageStallMs(60_000);
     for (int i = 1; i <= 3; i++) {
       options.addMember(new Member("n" + i, "local", i));
     }

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
@@ -66,10 +67,14 @@ public final class TestGroup {
     return network;
   }
 
-  /** Starts all members, and returns them in order. There may be no leader yet. */
+  /**
+   * Starts all members, and returns them in order once the group exists. Its creation needs all of
+   * them, so partition the network only afterwards. After a restart there may be no leader yet.
+   */
   public Future<List<RaftNode>> startAll() {
     return Future.all(members.stream().map(member -> start(member.getNodeId())).toList())
-        .map(all -> all.list());
+        .map(all -> all.<RaftNode>list())
+        .compose(started -> started.get(0).bootstrap().map(started));
   }
 
   /** Starts a member with the data that it had. If it is running, it is closed first. */
@@ -90,6 +95,7 @@ public final class TestGroup {
         new RaftOptions()
             .setNodeId(nodeId)
             .setMembers(members)
+            .setBootstrap(Bootstrap.AUTO)
             .setElectionTimeoutMs(ELECTION_TIMEOUT_MS)
             .setHeartbeatIntervalMs(ELECTION_TIMEOUT_MS / 10);
     configuration.accept(options);

@@ -12,6 +12,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.metrics.MetricsOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.metrics.VertxMetrics;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.GroupOptions;
@@ -137,7 +138,8 @@ class HostClientGrpcTest {
             .setNodeId(nodeId)
             .setNodes(members)
             .setBalanceLeaders(false)
-            .setGroupDefaults(new RaftOptions().setApplyTimeoutMs(60_000));
+            .setGroupDefaults(
+                new RaftOptions().setBootstrap(Bootstrap.AUTO).setApplyTimeoutMs(60_000));
     RaftHost host =
         RaftHost.create(vertx, hostOptions, new InMemoryStorage(), transport, id -> new Counter());
     Member self =

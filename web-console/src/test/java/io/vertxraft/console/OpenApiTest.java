@@ -9,6 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.ConfigurationStatus;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupState;
@@ -21,6 +22,7 @@ import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotResult;
@@ -305,7 +307,10 @@ class OpenApiTest {
 
   private void backupContents() {
     RaftHostOptions options =
-        new RaftHostOptions().setNodeId("n1").addNode(new Member("n1", "127.0.0.1", 1));
+        new RaftHostOptions()
+            .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+            .setNodeId("n1")
+            .addNode(new Member("n1", "127.0.0.1", 1));
     RaftHost host =
         RaftHost.create(
             vertx,

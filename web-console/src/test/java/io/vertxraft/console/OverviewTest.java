@@ -10,6 +10,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
+import io.vertxraft.impl.quorum.Observation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -48,15 +49,15 @@ class OverviewTest {
   }
 
   @Test
-  void emptyMembersPointToTheBootstrap() {
-    Views views =
-        Views.of(
-            Reports.lost("n1", RaftRole.FOLLOWER, 0).setLastIndex(0),
-            Reports.lost("n2", RaftRole.FOLLOWER, 0).setLastIndex(0),
-            Reports.lost("n3", RaftRole.FOLLOWER, 0).setLastIndex(0));
+  void aNodeWithoutAGroupShowsItsAdviceEvenIfItsPeersAreDown() {
+    RaftStatus empty = Reports.lost("n1", RaftRole.FOLLOWER, 0).setLastIndex(0);
+    empty.setAttributes(Map.of(Observation.AWAITS_BOOTSTRAP, "no group: run `touch`"));
 
-    assertThat(frame(views).toJson().getJsonObject("banner").getString("nextStep"))
-        .contains("raftctl bootstrap");
+    JsonObject banner = frame(Views.of(empty)).toJson().getJsonObject("banner");
+
+    assertThat(banner.getString("title")).isEqualTo("Waiting");
+    assertThat(banner.getString("cause")).isEqualTo("No group has been created");
+    assertThat(banner.getString("nextStep")).isEqualTo("No group: run `touch`.");
   }
 
   @Test

@@ -414,7 +414,8 @@ public final class TestCluster implements BeforeEachCallback, AfterEachCallback,
     if (address(nodeId).getPort() > size) {
       Member own = address(nodeId);
       options.getRaft().setAddress(own.getHost() + ":" + own.getPort());
-      options.getRaft().setBootstrap(Bootstrap.NEVER);
+    } else {
+      options.getRaft().setBootstrap(Bootstrap.AUTO);
     }
     options.getClient().setRetryDelayMaxMs(100).setAttemptTimeoutMs(2_000);
     configuration.accept(options);

@@ -13,6 +13,7 @@ import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationMap;
+import io.vertxraft.coordination.CoordinationMode;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Query;
@@ -66,7 +67,9 @@ class GuideTest {
   void theExamplesWork() {
     Vertx vertx = Vertx.vertx();
     try {
-      Coordination coordination = Coordination.create(vertx);
+      Coordination coordination =
+          Coordination.create(
+              vertx, new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT));
       Map<String, Long> seen = new ConcurrentHashMap<>();
       vertx.eventBus().<Long>consumer("outbox.flush", token -> seen.put("mailer", token.body()));
       Prices prices = new Prices(coordination);

@@ -35,6 +35,9 @@ public record Observation(
   /** The status attribute of a member that has started with the log of other addresses. */
   public static final String RELOCATED = "raft.relocated";
 
+  /** The status attribute that says why an empty node waits for the creation of its group. */
+  public static final String AWAITS_BOOTSTRAP = "raft.awaitsBootstrap";
+
   /** The status attribute with a digest of the components that an application discards. */
   public static final String DISCARDS = "raft.discards";
 

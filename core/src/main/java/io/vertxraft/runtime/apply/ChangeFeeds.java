@@ -170,7 +170,7 @@ public final class ChangeFeeds {
     } else if (parts == null) {
       waiting.add(wanted);
     } else if (parts.core().witnesses().isLocal()) {
-      wanted.promise.tryFail(Rejections.notLeader(parts.options(), parts.core()));
+      wanted.promise.tryFail(Rejections.notLeader(parts));
     } else {
       wanted.fetch();
     }
@@ -497,7 +497,7 @@ public final class ChangeFeeds {
       return;
     }
     if (CurrentMembers.isRemoved(parts.options(), parts.core())) {
-      answer.fail(Rejections.notLeader(parts.options(), parts.core()));
+      answer.fail(Rejections.notLeader(parts));
       return;
     }
     if (request.kind() == ClientRequest.Kind.WATCH) {
@@ -534,8 +534,7 @@ public final class ChangeFeeds {
   private Future<Buffer> serveWatch(ClientRequest request) {
     String nodeId = parts.options().getNodeId();
     if (readableIndex() == 0) {
-      return Future.failedFuture(
-          new Rejected(Rejected.Reason.RECOVERING, nodeId + " is still replaying its log", null));
+      return Future.failedFuture(Rejections.recovering(parts, "is still replaying its log"));
     }
     if (request.sequence() == FeedSource.STATE) {
       return WaitingQueries.redacted(

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandFate;
 import io.vertxraft.Consistency.Level;
-import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Choice;
 import io.vertxraft.consensus.Effects;
@@ -34,6 +33,7 @@ import java.util.function.LongConsumer;
  */
 public final class ReadRouter implements PendingReads.Sink {
   private final RaftScheduler scheduler;
+  private final MemberContext parts;
   private final RaftOptions options;
   private final RaftCore core;
   private final ConsensusHost host;
@@ -66,6 +66,7 @@ public final class ReadRouter implements PendingReads.Sink {
       PeerCalls peerCalls,
       MemberGate gate) {
     this.scheduler = parts.scheduler();
+    this.parts = parts;
     this.options = parts.options();
     this.host = parts.host();
     this.core = parts.core();
@@ -166,13 +167,11 @@ public final class ReadRouter implements PendingReads.Sink {
       probe.reached(Mark.READ_REFUSED_RECOVERING);
       reads.fail(
           read,
-          new Rejected(
-              Rejected.Reason.RECOVERING,
-              options.getNodeId()
-                  + (applier.isLoading()
-                      ? " is loading a snapshot"
-                      : " is still replaying its log after a restart"),
-              core.leaderId()));
+          Rejections.recovering(
+              parts,
+              applier.isLoading()
+                  ? "is loading a snapshot"
+                  : "is still replaying its log after a restart"));
     } else if (read.consistency.getLevel() == Level.LOCAL) {
       applier.query(0, read);
     } else if (read.consistency.getLevel() == Level.BOUNDED && isFreshEnough(read)) {
@@ -220,7 +219,7 @@ public final class ReadRouter implements PendingReads.Sink {
   }
 
   private void rejectForLeader(Read read) {
-    reads.fail(read, Rejections.notLeader(options, core));
+    reads.fail(read, Rejections.notLeader(parts));
   }
 
   private void askCore(List<Read> batch, boolean lease) {

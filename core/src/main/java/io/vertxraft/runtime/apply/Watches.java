@@ -261,7 +261,7 @@ final class Watches {
       Rejected isolated = Rejections.isolated(parts.core());
       abort(promise -> promise.tryFail(isolated));
     } else if (remotePolls > 0 && parts.core().leaderId() == null) {
-      Rejected leaderless = Rejections.notLeader(parts.options(), parts.core());
+      Rejected leaderless = Rejections.notLeader(parts);
       for (Poll poll : List.copyOf(polls)) {
         if (poll.isRemote) {
           remove(poll).tryFail(leaderless);

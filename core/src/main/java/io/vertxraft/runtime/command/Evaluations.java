@@ -394,7 +394,7 @@ public final class Evaluations {
   void abandon() {
     for (Queued each; (each = queue.poll()) != null; ) {
       parts.probe().reached(Mark.EVALUATION_ABANDONED);
-      Rejected notLeader = Rejections.notLeader(parts.options(), core);
+      Rejected notLeader = Rejections.notLeader(parts);
       Proposal.Conditions conditions = each.proposal.conditions;
       // The member that has forwarded a proposal knows whether its caller requires this term.
       long callersTerm = conditions.passedOn() ? 0 : conditions.requiredTerm();

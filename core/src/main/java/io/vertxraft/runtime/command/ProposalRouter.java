@@ -38,6 +38,7 @@ public final class ProposalRouter {
   /** Half of the messages that a transport queues by default. */
   private static final int FORWARDED_BACKLOG_MAX = 8_192;
 
+  private final MemberContext parts;
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final RaftCore core;
@@ -76,6 +77,7 @@ public final class ProposalRouter {
     this.policy = policy;
     this.time = time;
     this.versions = versions;
+    this.parts = parts;
     this.options = parts.options();
     this.scheduler = parts.scheduler();
     this.core = parts.core();
@@ -222,7 +224,7 @@ public final class ProposalRouter {
   }
 
   private Rejected notLeader() {
-    return Rejections.notLeader(options, core);
+    return Rejections.notLeader(parts);
   }
 
   private void takeOrReject(Proposal proposal, List<Proposal> own) {

@@ -73,7 +73,7 @@ public final class UpgradeFinalizer {
     if ((leads || appended > 0) && applied.formatVersion() >= target && isInformed()) {
       end().complete(applied.formatVersion());
     } else if (!leads) {
-      fail(Rejections.notLeader(parts.options(), core), Unknown.Reason.LEADERSHIP_LOST);
+      fail(Rejections.notLeader(parts), Unknown.Reason.LEADERSHIP_LOST);
     } else if (appended == 0 && gate.mayRaise() && gate.formatObstacles(requestedAt).isEmpty()) {
       appended = target;
       expireAfter(parts.options().getApplyTimeoutMs());

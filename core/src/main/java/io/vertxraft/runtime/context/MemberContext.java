@@ -18,6 +18,7 @@ import io.vertxraft.spi.RaftScheduler;
  * @param core the consensus core
  * @param host runs the core in turns
  * @param addresses gives the transport the addresses of the peers
+ * @param bootstrap the request to create the group
  * @param events publishes events
  * @param probe the hook for tests
  * @param shared the services of the host, if there is one
@@ -31,6 +32,7 @@ public record MemberContext(
     RaftCore core,
     ConsensusHost host,
     MemberAddresses addresses,
+    BootstrapRequest bootstrap,
     MemberEvents events,
     Probe probe,
     HostServices shared) {}

@@ -2,7 +2,6 @@ package io.vertxraft.runtime.context;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
@@ -72,7 +71,9 @@ public final class Rejections {
   }
 
   /** Returns the rejection of a request that needs a leader, with advice for the member's state. */
-  public static Rejected notLeader(RaftOptions options, RaftCore core) {
+  public static Rejected notLeader(MemberContext parts) {
+    RaftOptions options = parts.options();
+    RaftCore core = parts.core();
     String self = core.nodeId();
     if (CurrentMembers.isRemoved(options, core)) {
       MembershipEntry newest = core.log().memberships().inForce();
@@ -106,14 +107,8 @@ public final class Rejections {
               self, RaftAlarm.SECOND_GROUP),
           null);
     }
-    boolean waitsForGroup = core.log().lastIndex() == 0 && core.leaderId() == null;
-    if (waitsForGroup && options.getBootstrap() == Bootstrap.NEVER) {
-      return new Rejected(
-          Rejected.Reason.NOT_LEADER,
-          format(
-              "%s does not lead: its storage is empty and bootstrap is never, so it waits for the leader of an existing group; try again later, or create a new group with `raftctl bootstrap`",
-              self),
-          null);
+    if (awaitsBootstrap(parts)) {
+      return new Rejected(Rejected.Reason.NOT_LEADER, parts.bootstrap().advice(), null);
     }
     if (core.witnesses().isLocal()) {
       String leaderId = core.isLeader() ? null : core.witnesses().servingLeader();
@@ -133,6 +128,28 @@ public final class Rejections {
           null);
     }
     return notLeader(self, core.leaderId());
+  }
+
+  /**
+   * Returns the rejection of a read by a member that has no current state.
+   *
+   * @param activity what the member does instead, unless it has no group
+   */
+  public static Rejected recovering(MemberContext parts, String activity) {
+    RaftCore core = parts.core();
+    return new Rejected(
+        Rejected.Reason.RECOVERING,
+        core.handshake().isNew() && core.leaderId() == null
+            ? notLeader(parts).getMessage()
+            : core.nodeId() + " " + activity,
+        core.leaderId());
+  }
+
+  /** A host creates its groups itself. */
+  private static boolean awaitsBootstrap(MemberContext parts) {
+    return !parts.shared().isHosted()
+        && parts.core().bootstrap().isUnused()
+        && parts.core().leaderId() == null;
   }
 
   /** Returns why a data member accepts no entries for lack of disk space. */

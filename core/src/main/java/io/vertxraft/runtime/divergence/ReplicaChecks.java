@@ -338,7 +338,7 @@ public final class ReplicaChecks {
    */
   public Future<String> repair(String source) {
     if (core.witnesses().isLocal()) {
-      return Future.failedFuture(Rejections.notLeader(parts.options(), core));
+      return Future.failedFuture(Rejections.notLeader(parts));
     }
     return repair.run(
         () -> source == null ? check().map(this::healthy) : Future.succeededFuture(source));

@@ -11,7 +11,7 @@ import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.command.PendingProposals;
-import io.vertxraft.runtime.context.MemberAddresses;
+import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.StageMeter;
@@ -73,8 +73,8 @@ public final class MemberHealth {
 
   /** Starts monitoring the peers, as the transport and the handshake report them. */
   public void watchPeers(
-      Transport.Endpoint endpoint, StartupHandshake handshake, MemberAddresses addresses) {
-    monitor.start(endpoint, handshake, addresses);
+      Transport.Endpoint endpoint, StartupHandshake handshake, MemberContext parts) {
+    monitor.start(endpoint, handshake, parts.addresses(), parts.bootstrap());
   }
 
   /** Starts monitoring the disk space; the source returns the text of the alarm, or null. */

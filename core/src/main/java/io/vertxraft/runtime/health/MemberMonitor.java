@@ -2,7 +2,6 @@ package io.vertxraft.runtime.health;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
@@ -22,6 +21,7 @@ import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.compat.EarlierMembers;
+import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberAddresses;
 import io.vertxraft.runtime.context.MemberEvents;
@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -49,6 +50,9 @@ final class MemberMonitor {
 
   /** Longer, because the members of a group may be started one at a time. */
   private static final int LEADERLESS_TIMEOUTS_AT_START = 30;
+
+  /** Without a request nothing will elect a leader, so only an existing one is waited for. */
+  private static final int LEADERLESS_TIMEOUTS_WITHOUT_GROUP = 1;
 
   private static final int UNREACHABLE_TIMEOUTS = 20;
 
@@ -84,6 +88,7 @@ final class MemberMonitor {
   private Supplier<String> duplicates = () -> null;
   private Supplier<String> diskShortage = () -> null;
   private Predicate<String> doubles = member -> false;
+  private BootstrapRequest bootstrap;
 
   MemberMonitor(
       RaftOptions options,
@@ -116,8 +121,14 @@ final class MemberMonitor {
    * @param endpoint reports connection and certificate problems
    * @param handshake reports peers whose messages arrive but are dropped
    * @param addresses explains why a recorded address is not used
+   * @param request explains why an empty node waits
    */
-  void start(Transport.Endpoint endpoint, StartupHandshake handshake, MemberAddresses addresses) {
+  void start(
+      Transport.Endpoint endpoint,
+      StartupHandshake handshake,
+      MemberAddresses addresses,
+      BootstrapRequest request) {
+    bootstrap = request;
     strangers = handshake::alarms;
     splitBrain = handshake::splitBrain;
     certificates = endpoint::certificateTrouble;
@@ -260,6 +271,13 @@ final class MemberMonitor {
       target.setContainers(JsonLists.array(containers, ObservedState.Container::toJson));
     }
     target.setAttributes(Observation.withNotice(target.getAttributes(), observed.notice()));
+    if (awaitsBootstrap()
+        && !hasEnded
+        && CurrentMembers.state(options, core) == NodeState.RUNNING) {
+      Map<String, String> attributes = new TreeMap<>(target.getAttributes());
+      attributes.put(Observation.AWAITS_BOOTSTRAP, bootstrap.advice());
+      target.setAttributes(attributes);
+    }
   }
 
   /** Drops all alarms, because the member has stopped. */
@@ -322,7 +340,17 @@ final class MemberMonitor {
   }
 
   private int leaderlessTimeouts() {
+    if (awaitsBootstrap() && !bootstrap.isPending()) {
+      return LEADERLESS_TIMEOUTS_WITHOUT_GROUP;
+    }
     return led ? LEADERLESS_TIMEOUTS : LEADERLESS_TIMEOUTS_AT_START;
+  }
+
+  private boolean awaitsBootstrap() {
+    return bootstrap != null
+        && nodes == null
+        && core.bootstrap().isUnused()
+        && !core.bootstrap().hasPermit();
   }
 
   private String whyNobodyLeads(long now) {
@@ -333,12 +361,8 @@ final class MemberMonitor {
               + " new group instead, stop all initial members and move their directories away",
           core.nodeId());
     }
-    if (core.handshake().isNew() && options.getBootstrap() == Bootstrap.NEVER) {
-      return format(
-          "the storage of %s is empty and the option bootstrap is never, so it waits for the leader of"
-              + " an existing group: start the members that have data, or create a new group with"
-              + " `raftctl bootstrap`",
-          core.nodeId());
+    if (awaitsBootstrap()) {
+      return bootstrap.advice();
     }
     StrictRestart strict = core.handshake().strict();
     if (strict.isWaiting()) {

@@ -94,7 +94,7 @@ public final class HostRuntime
   private final ReplicaTable replicas = new ReplicaTable();
   private final Attributes attributes = new Attributes();
   private final Promise<Void> closed = Promise.promise();
-  private final Promise<Void> joined = Promise.promise();
+
   private final HostAccess access;
 
   private volatile Running running;
@@ -135,11 +135,6 @@ public final class HostRuntime
   /** Completes when the host is closed. */
   public Future<Void> closed() {
     return closed.future();
-  }
-
-  /** Completes when the host knows that its cluster exists. */
-  public Future<Void> joined() {
-    return joined.future();
   }
 
   @Override
@@ -270,10 +265,6 @@ public final class HostRuntime
     host.operations().start(reopened);
     host.parts().liveness().start();
     isServing = true;
-    host.parts().cluster().onChange(joined::tryComplete);
-    if (host.parts().roster().exists() || replicas.hasHistory()) {
-      joined.tryComplete();
-    }
     Future<Void> open =
         completeOn(scheduler, reopened)
             .onSuccess(done -> host.parts().liveness().restarting(isClosing));

@@ -8,7 +8,6 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
-import io.vertxraft.runtime.BootstrapNotice;
 import io.vertxraft.runtime.RaftNodes;
 import io.vertxraft.runtime.host.link.VertxHostContexts;
 import io.vertxraft.spi.RaftStorage;
@@ -36,7 +35,7 @@ public final class RaftHosts {
     stop.keep(RaftNodes.owner(vertx, context), host.closed());
     stop.add(Phase.WITHDRAW, limitMs -> RaftNodes.announceStop(host::advertise), host.closed());
     stop.add(Phase.TRANSFER, limitMs -> host.transferLeaderships(), host.closed());
-    BootstrapNotice.watch(host, host.joined());
+
     return host;
   }
 }

@@ -32,7 +32,7 @@ final class ConflictTexts {
     String rejoin =
         parts.shared().isHosted()
             ? "move the node's directory away, keep it, and start the node with an empty one. If only the registry is affected, run `raftctl nodes rebuild-registry` on this node instead"
-            : "move the directory away, keep it, and start with an empty one and bootstrap set to never";
+            : "move the directory away, keep it, and start with an empty one";
     return format(
         "the storage directory of '%s' has different entries from that of %s, which leads group"
             + " '%s', %s. It is unchanged, and holds the entries %d to %d, which the group"

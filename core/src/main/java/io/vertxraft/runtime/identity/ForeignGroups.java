@@ -28,7 +28,7 @@ public final class ForeignGroups {
   /** The remedy for a wrong directory, which may be the only copy of another group's data. */
   static final String MOVE_AWAY =
       "start that node with the right directory, or move the wrong one away, keep it, and start"
-          + " with bootstrap set to never";
+          + " with an empty one";
 
   /** The id of an unsolicited message; no request uses it. */
   private static final long UNASKED = 0;

@@ -162,8 +162,8 @@ public final class SecondGroup {
     return format(
         "%s has data of a second group '%s', bootstrapped at the addresses of the existing group"
             + " with identity %s. It acknowledges nothing and keeps its data. To rejoin the existing"
-            + " group, stop it, move its storage directory away and start it with bootstrap set to"
-            + " never; writes that the second group acknowledged exist only in the moved directory",
+            + " group, stop it, move its storage directory away and start it with an empty"
+            + " one; writes that the second group acknowledged exist only in the moved directory",
         nodeId, groupId, Origin.text(claimant));
   }
 }

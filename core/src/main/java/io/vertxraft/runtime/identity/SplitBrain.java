@@ -84,7 +84,7 @@ final class SplitBrain {
     return format(
         "split brain: two groups named '%s' acknowledge writes, this one of %s (identity %s) and"
             + " another of %s (identity %s). Keep the one whose data you need. Stop the members of the"
-            + " other, move their directories away, and restart them with bootstrap set to never. Add"
+            + " other, move their directories away, and restart them without a bootstrap request. Add"
             + " those that then wait with 'raftctl members add'. If the other is a separate deployment,"
             + " correct the addresses",
         parts.options().getGroupId(),

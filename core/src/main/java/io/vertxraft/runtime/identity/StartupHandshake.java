@@ -128,13 +128,6 @@ public final class StartupHandshake {
     peerCalls = newPeerCalls;
     compares = core.handshake().incarnation() != 0 && core.log().lastIndex() > 0;
     compares &= !core.handshake().isSkipped();
-    if (core.handshake().incarnation() != 0) {
-      // Allow for a connection attempt that fails just before this node listens, and for the
-      // heartbeat that follows the next attempt.
-      long heartbeat = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
-      core.bootstrap()
-          .listenUntil(parts.scheduler().nanoTime() + 2 * (endpoint.redialNanos() + heartbeat));
-    }
     if (parts.options().getRestartCheck() == RestartCheck.STRICT) {
       requireStrictCheck();
     }
@@ -180,7 +173,7 @@ public final class StartupHandshake {
 
   private void askAll() {
     long now = parts.scheduler().nanoTime();
-    if (identity.origin().groupId() == 0 && !isAboutToLeadAlone(now)) {
+    if (identity.origin().groupId() == 0) {
       done.tryComplete();
     }
     completeIfOver(now);
@@ -211,9 +204,7 @@ public final class StartupHandshake {
     asked.forEach(member -> ask(member, now));
     boolean polls =
         core.handshake().isOver(now)
-            && (core.bootstrap().awaitsFirstEntry()
-                ? !core.bootstrap().isListening(now)
-                : waitsForLatePeers());
+            && (core.bootstrap().awaitsFirstEntry() || waitsForLatePeers());
     long pauseMs =
         polls
             ? parts.options().getElectionTimeoutMs() / 2
@@ -231,12 +222,6 @@ public final class StartupHandshake {
    */
   private boolean waitsForLatePeers() {
     return compares && parts.shared().isHosted();
-  }
-
-  /** The start of a sole initial member includes its listening period: it leads right after. */
-  private boolean isAboutToLeadAlone(long now) {
-    return core.bootstrap().isListening(now)
-        && core.configuration().members().equals(Set.of(core.nodeId()));
   }
 
   /** Returns the voters that the strict check waits for, and whose addresses the log has. */
@@ -306,7 +291,7 @@ public final class StartupHandshake {
           Logger.Level.WARNING,
           () ->
               "the option members lists this node, but its group exists and does not; "
-                  + Rejections.notLeader(parts.options(), core).getMessage());
+                  + Rejections.notLeader(parts).getMessage());
     }
   }
 
@@ -317,7 +302,7 @@ public final class StartupHandshake {
 
   /** Completes the handshake if it is over, unless the member is about to fail its start. */
   private void completeIfOver(long now) {
-    if (!isEnding && core.handshake().isOver(now) && !isAboutToLeadAlone(now)) {
+    if (!isEnding && core.handshake().isOver(now)) {
       done.tryComplete();
     }
   }
@@ -453,7 +438,7 @@ public final class StartupHandshake {
     String remedy =
         parts.shared().isHosted()
             ? "copy what is still needed, then stop this replica and add the node to the group, which deletes it"
-            : "move it away, and start with bootstrap set to never";
+            : "move it away, and start with an empty one";
     leftBehind =
         format(
             "the storage directory of '%s' has obsolete data of group '%s': %s; it may hold the only copy of writes that the recovery lost: %s",

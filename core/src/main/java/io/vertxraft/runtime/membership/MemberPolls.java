@@ -10,6 +10,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.client.MemberList;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
@@ -34,6 +35,7 @@ public final class MemberPolls {
   private final RaftScheduler scheduler;
   private final RaftOptions options;
   private final Map<Promise<Buffer>, Poll> waiting = new LinkedHashMap<>();
+  private MemberContext parts;
   private RaftCore core;
   private UnaryOperator<Member> locator;
   private RaftException refusal;
@@ -50,9 +52,10 @@ public final class MemberPolls {
    *
    * @param newLocator gives a member its present address, or returns null to omit it
    */
-  public void attach(RaftCore newCore, UnaryOperator<Member> newLocator) {
+  public void attach(MemberContext member, UnaryOperator<Member> newLocator) {
     locator = newLocator;
-    core = newCore;
+    parts = member;
+    core = member.core();
     refusal = null;
   }
 
@@ -107,7 +110,7 @@ public final class MemberPolls {
     } else if (refusal != null) {
       answer.tryFail(refusal);
     } else if (core.leaderId() == null || CurrentMembers.isRemoved(options, core)) {
-      answer.tryFail(Rejections.notLeader(options, core));
+      answer.tryFail(Rejections.notLeader(parts));
     }
     return answer.future().isComplete();
   }

@@ -142,7 +142,7 @@ public final class MembershipRequests {
     waiting.add(call);
     if (CurrentMembers.isRemoved(parts.options(), core)) {
       look(call);
-      end(call, Rejections.notLeader(parts.options(), core));
+      end(call, Rejections.notLeader(parts));
     } else {
       askForChange(call);
       watch(call);
@@ -368,7 +368,7 @@ public final class MembershipRequests {
   /** Cancels the pending change; completes when the cancellation is committed. */
   public Future<Void> cancel() {
     if (CurrentMembers.isRemoved(parts.options(), core)) {
-      return Future.failedFuture(Rejections.notLeader(parts.options(), core));
+      return Future.failedFuture(Rejections.notLeader(parts));
     }
     return ask(new JsonObject().put(ASK, CANCEL)).compose(this::cancelAnswered);
   }

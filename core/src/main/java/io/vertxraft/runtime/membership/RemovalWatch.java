@@ -87,7 +87,7 @@ public final class RemovalWatch {
     boolean now = core.leaderId() == null && state() == NodeState.REMOVED;
     if (now != isExcluded && !stopped) {
       isExcluded = now;
-      excluded.accept(now ? Rejections.notLeader(parts.options(), core) : null);
+      excluded.accept(now ? Rejections.notLeader(parts) : null);
     }
   }
 

@@ -221,7 +221,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
    */
   public Future<Backup> backup(Executor reader) {
     return parts.core().witnesses().isLocal()
-        ? Future.failedFuture(Rejections.notLeader(parts.options(), parts.core()))
+        ? Future.failedFuture(Rejections.notLeader(parts))
         : backups.open(applier.appliedIndex(), reader);
   }
 

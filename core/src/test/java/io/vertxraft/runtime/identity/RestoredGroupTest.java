@@ -228,13 +228,13 @@ class RestoredGroupTest {
   }
 
   @Test
-  void aBootstrapWithALateMemberAndAJoinRaiseNoAlarmAboutBindings() {
+  void aBootstrapAndAJoinRaiseNoAlarmAboutBindings() {
     group.options = options -> {};
     group.forbid(RaftAlarm.MEMBERS_UNBOUND);
-    startWithoutN3();
+    group.start("n1", "n2");
     group.advance(1_500);
     group.start("n3", "n4");
-    group.untilVotes("n3");
+    group.until(() -> group.node("n1").core().isReady());
 
     Member n4 = DirectoryGroup.member("n4");
     group.await(group.node("n1").changeMembership(new MembershipChange().add(n4)));

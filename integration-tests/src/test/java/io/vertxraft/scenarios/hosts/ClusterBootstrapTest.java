@@ -13,9 +13,6 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.impl.quorum.Observation;
-import io.vertxraft.runtime.BootstrapNotice;
-import io.vertxraft.runtime.host.HostRuntime;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
@@ -27,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Creating a cluster of hosts by a call, and waiting for a late node. */
 class ClusterBootstrapTest {
   private static SimHosts hosts(long seed, int size, Bootstrap mode) {
-    RaftHostOptions options = new RaftHostOptions();
-    options.getGroupDefaults().setBootstrap(mode);
-    return new SimHosts(seed, size, options);
+    SimHosts hosts = new SimHosts(seed, size, new RaftHostOptions());
+    hosts.hosts().forEach(host -> host.options().getGroupDefaults().setBootstrap(mode));
+    return hosts;
   }
 
   private static void boot(SimHosts hosts, String... nodeIds) {
@@ -68,11 +65,13 @@ class ClusterBootstrapTest {
   }
 
   @Test
-  void oneListedNodeWithNeverSuffices() {
-    SimHosts hosts = hosts(2, 3, Bootstrap.AUTO);
-    hosts.host("n3").options().getGroupDefaults().setBootstrap(Bootstrap.NEVER);
+  void oneListedNodeWithAutoSuffices() {
+    SimHosts hosts = hosts(2, 3, Bootstrap.NEVER);
+    hosts.host("n3").options().getGroupDefaults().setBootstrap(Bootstrap.AUTO);
 
-    assertNoCluster(start(hosts));
+    start(hosts).create("g", "n1");
+
+    requireOn(hosts, Roster.REGISTRY, "n1", "n2", "n3");
   }
 
   @Test
@@ -180,19 +179,5 @@ class ClusterBootstrapTest {
     hosts.startAll().create("h", "n1");
     requireOn(hosts, Roster.REGISTRY, "n1", "n2", "n3");
     assertThat(hosts.await(hosts.api("n3").bootstrap(List.of("n1")))).isFalse();
-  }
-
-  @Test
-  void aHostWithAutoGivesTheNoticeOnceItsClusterExists() {
-    SimHosts hosts = hosts(8, 2, Bootstrap.AUTO);
-    boot(hosts, "n1");
-    HostRuntime first = hosts.host("n1").api();
-    BootstrapNotice.watch(first, first.joined());
-    assertThat(hosts.await(first.status()).attributes()).doesNotContainKey(Observation.NOTICE);
-
-    hosts.startAll().create("g", "n1");
-
-    assertThat(hosts.await(first.status()).attributes()).containsKey(Observation.NOTICE);
-    assertThat(alarms(hosts, "n1")).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package io.vertxraft.scenarios.recovery;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -32,8 +33,10 @@ import io.vertxraft.testkit.sim.SimDisk;
 import io.vertxraft.testkit.sim.SimReply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -136,6 +139,17 @@ class BootstrapStoriesTest {
     assertThat(status(nodes[0]).getGroupIdentity()).isNotEqualTo(status(n(3)).getGroupIdentity());
   }
 
+  /** Creates a group without its other initial members, as earlier releases and restores can. */
+  private void bootstrapByAMajority(SimNode... nodes) {
+    until(() -> Stream.of(nodes).allMatch(SimNode::isRunning), "they run");
+    Map<String, Long> directories =
+        Stream.of(nodes)
+            .collect(
+                toMap(SimNode::nodeId, node -> node.runtime().core().handshake().incarnation()));
+    Stream.of(nodes).forEach(node -> node.runtime().core().bootstrap().allow(directories));
+    until(() -> Stream.of(nodes).allMatch(BootstrapStoriesTest::hasCommitted), "they bootstrap");
+  }
+
   private void assertRejoins(SimNode node) {
     until(
         () ->
@@ -181,7 +195,7 @@ class BootstrapStoriesTest {
     }
     cluster.boot(n(2));
     cluster.boot(n(3));
-    until(() -> hasCommitted(n(2)) && hasCommitted(n(3)), "they bootstrap");
+    bootstrapByAMajority(n(2), n(3));
     SimNode leader = cluster.leader();
     cluster.boot(n(1));
     cluster.run(6 * T);
@@ -196,22 +210,6 @@ class BootstrapStoriesTest {
   }
 
   @Test
-  void theEmptiedInitialMemberOfAGrownGroupHearsTheLeaderBeforeItBootstraps() {
-    begin(3, 1);
-    n(1).machine().crash();
-    until(() -> cluster.leader() != null, "another member leads");
-    n(1).machine().disk().empty();
-    cluster.network().isolate("n1");
-    cluster.boot(n(1));
-    cluster.run(40);
-    assertThat(n(1).lastIndex()).as("it is still listening").isZero();
-    cluster.network().healAll();
-
-    assertRejoins(n(1));
-    cluster.finish();
-  }
-
-  @Test
   void theInitialMemberOfAGrownGroupWaitsBehindAPartitionIfItMayNotBootstrap() {
     begin(3, 1);
     wipe(n(1));
@@ -220,8 +218,8 @@ class BootstrapStoriesTest {
     cluster.boot(n(1));
     cluster.run(40 * T);
 
-    assertThat(put(n(1), 8).cause()).hasMessageContaining("bootstrap is never");
-    assertThat(alarm(n(1), RaftAlarm.NO_LEADER)).contains("the option bootstrap is never");
+    assertThat(put(n(1), 8).cause()).hasMessageContaining("no group has been created");
+    assertThat(alarm(n(1), RaftAlarm.NO_LEADER)).contains("look for its data");
     cluster.network().healAll();
     assertRejoins(n(1));
     cluster.finish();
@@ -254,23 +252,17 @@ class BootstrapStoriesTest {
   }
 
   @Test
-  void anInitialMemberThatMissedTheBootstrapCountsOnlyAfterALeaderHasHeardIt() {
+  void anEmptyMajorityCreatesNoGroupUntilTheLastInitialMemberAnswers() {
     create(3, 3);
     cluster.boot(n(1));
     cluster.boot(n(2));
-    until(() -> hasCommitted(n(1)) && hasCommitted(n(2)), "two members bootstrap");
-    SimNode first = cluster.leader();
-    first.machine().crash();
-    cluster.boot(n(3));
-    cluster.run(20 * T);
+    cluster.run(40 * T);
     assertThat(cluster.leader()).isNull();
+    assertThat(alarm(n(1), RaftAlarm.NO_LEADER)).contains("no answer from n3");
 
-    cluster.boot(first);
-    until(cluster::hasConverged, "n3 has the log");
-    cluster.run(2 * T);
-    first.machine().crash();
-    until(() -> cluster.leader() != null, "n3 is part of a quorum");
-    assertThat(put(cluster.leader(), 1).cause()).isNull();
+    cluster.boot(n(3));
+
+    until(() -> hasCommitted(n(3)), "they bootstrap");
   }
 
   @Test
@@ -351,7 +343,7 @@ class BootstrapStoriesTest {
 
   @Test
   void everyMemberOfASecondGroupWithoutCommandsRejoins() {
-    begin(5, 3);
+    begin(5, 2);
     secondGroupOf(n(1), n(2));
 
     cluster.network().healAll();
@@ -365,7 +357,7 @@ class BootstrapStoriesTest {
 
   @Test
   void aSecondGroupIsNotClaimedThroughOneOfItsMembersAlone() {
-    begin(5, 3);
+    begin(5, 2);
     secondGroupOf(n(1), n(2));
     cluster.network().healAll();
     List.of("n3", "n4", "n5").forEach(other -> cluster.network().cut("n2", other));
@@ -413,7 +405,7 @@ class BootstrapStoriesTest {
     cluster.run(10 * T);
     assertThat(put(n(1), 102).cause()).hasMessageContaining("second group");
     assertThat(alarm(n(1), RaftAlarm.SECOND_GROUP))
-        .contains("move its storage directory away", "bootstrap set to never");
+        .contains("move its storage directory away", "with an empty one");
 
     wipe(n(1));
     n(1).nextOptions().setBootstrap(Bootstrap.NEVER);
@@ -425,7 +417,7 @@ class BootstrapStoriesTest {
 
   @Test
   void aSecondGroupDoesNotStopTheOnlyMemberWithData() {
-    begin(3, 3);
+    begin(3, 2);
     secondGroupOf(n(1), n(2));
     cluster.restart(n(3));
 

@@ -9,14 +9,12 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.PreVoteRequest;
-import io.vertxraft.runtime.BootstrapNotice;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.testkit.run.SimCluster;
 import io.vertxraft.testkit.run.SimNode;
@@ -40,18 +38,14 @@ class ExplicitBootstrapTest {
 
   private SimCluster cluster;
 
-  private void create(long seed, int size, int initialMembers, Bootstrap mode) {
+  private void create(long seed, int size, int initialMembers) {
     RaftOptions options =
-        new RaftOptions()
-            .setGroupId("sim")
-            .setElectionTimeoutMs(T)
-            .setHeartbeatIntervalMs(50)
-            .setBootstrap(mode);
-    cluster = new SimCluster(seed, size, initialMembers, options);
+        new RaftOptions().setGroupId("sim").setElectionTimeoutMs(T).setHeartbeatIntervalMs(50);
+    cluster = new SimCluster(seed, size, initialMembers, options).withoutBootstrap();
   }
 
   private void start(int size) {
-    create(1, size, size, Bootstrap.NEVER);
+    create(1, size, size);
     cluster.bootAll();
     cluster.run(2 * T);
   }
@@ -308,7 +302,7 @@ class ExplicitBootstrapTest {
 
   @Test
   void theListsOfInitialMembersMustBeEqualAndIncludeTheCaller() {
-    create(1, 4, 3, Bootstrap.NEVER);
+    create(1, 4, 3);
     n(3).nextOptions().addMember(new Member("n5", "sim", 5));
     cluster.bootAll();
     cluster.run(2 * T);
@@ -321,7 +315,7 @@ class ExplicitBootstrapTest {
   void randomCallsCrashesPartitionsAndOneLostDiskNeverYieldTwoGroups() {
     for (int seed = 1; seed <= Integer.getInteger("bootstrap.seeds", 100); seed++) {
       int size = seed % 4 == 0 ? 5 : 3;
-      create(seed, size, size, Bootstrap.NEVER);
+      create(seed, size, size);
       cluster.bootAll();
       cluster.run(T);
       Random random = new Random(seed);
@@ -365,27 +359,8 @@ class ExplicitBootstrapTest {
   }
 
   @Test
-  void onlyAMemberOfAnExistingGroupWithAutoGivesTheNotice() {
-    create(1, 3, 3, Bootstrap.AUTO);
-    n(3).nextOptions().setBootstrap(Bootstrap.NEVER);
-    cluster.network().isolate("n1");
-    cluster.network().isolate("n2");
-    cluster.bootAll();
-    cluster.nodes().forEach(node -> BootstrapNotice.watch(node.runtime()));
-    cluster.run(4 * T);
-    assertThat(status(1).getAttributes()).isEmpty();
-
-    cluster.network().healAll();
-    cluster.run(10 * T);
-
-    assertThat(status(1).getAttributes().get(Observation.NOTICE)).contains("set it to never");
-    assertThat(status(1).getAlarms()).isEmpty();
-    assertThat(status(3).getAttributes()).isEmpty();
-  }
-
-  @Test
   void nodesThatDisagreeAboutAWitnessCreateNoGroup() {
-    create(1, 3, 3, Bootstrap.NEVER);
+    create(1, 3, 3);
     RaftOptions other = n(2).nextOptions();
     other.setMembers(
         other.getMembers().stream()

@@ -363,9 +363,10 @@ class SnapshotStoriesTest {
 
   @Test
   void aMemberThatHasNothingAtAllIsGivenASnapshotAndWhatFollows() {
-    cluster.boot(n1);
-    cluster.boot(n2);
+    cluster.bootAll();
     group.letLead(n1);
+    n3.machine().crash();
+    n3.machine().disk().empty();
     SnapshotResult newest = group.cutLogsOf(SMALL, n1, n2);
     group.put(5, 100);
     cluster.boot(n3);

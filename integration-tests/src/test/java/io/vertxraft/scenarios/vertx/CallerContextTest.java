@@ -15,6 +15,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.streams.ReadStream;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Codec;
 import io.vertxraft.Command;
 import io.vertxraft.CommandStream;
@@ -108,7 +109,7 @@ class CallerContextTest {
   private void start(Caller newKind, RaftOptions options) throws Exception {
     kind = newKind;
     assumeTrue(!kind.name().endsWith("VIRTUAL_THREAD") || Runtime.version().feature() >= 21);
-    options.setNodeId("n1").addMember(new Member("n1", "local", 1));
+    options.setBootstrap(Bootstrap.AUTO).setNodeId("n1").addMember(new Member("n1", "local", 1));
     caller = nodeContext;
     node =
         onCaller(

@@ -8,6 +8,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftClient;
@@ -41,7 +42,10 @@ class ClosedVertxTest {
     for (Member member : members) {
       RaftVerticle verticle =
           new RaftVerticle(
-              new RaftOptions().setNodeId(member.getNodeId()).setMembers(members),
+              new RaftOptions()
+                  .setBootstrap(Bootstrap.AUTO)
+                  .setNodeId(member.getNodeId())
+                  .setMembers(members),
               StateMachine.of(Command::payload),
               new MemoryStorage(),
               GrpcTransport.create(vertx, new GrpcTransportOptions()));

@@ -12,6 +12,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -51,7 +52,10 @@ class DeploymentTest {
   private final LocalNetwork network = new LocalNetwork();
   private final MemoryStorage storage = new MemoryStorage();
   private final RaftOptions options =
-      new RaftOptions().setNodeId("n1").setMembers(List.of(new Member("n1", "local", 1)));
+      new RaftOptions()
+          .setBootstrap(Bootstrap.AUTO)
+          .setNodeId("n1")
+          .setMembers(List.of(new Member("n1", "local", 1)));
 
   @AfterEach
   void close() throws Exception {

@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Codec;
 import io.vertxraft.CommandStream;
 import io.vertxraft.Consistency;
@@ -87,7 +88,10 @@ class EndedApiTest {
     root.addHandler(loud);
     RaftVerticle verticle =
         new RaftVerticle(
-            new RaftOptions().setNodeId("n1").setMembers(List.of(new Member("n1", "local", 1))),
+            new RaftOptions()
+                .setBootstrap(Bootstrap.AUTO)
+                .setNodeId("n1")
+                .setMembers(List.of(new Member("n1", "local", 1))),
             StateMachine.of(command -> command.payload()),
             new MemoryStorage(),
             new LocalNetwork().transport());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftClient;
@@ -40,6 +41,7 @@ class EventBusAddressTest {
     RaftVerticle member =
         new RaftVerticle(
             new RaftOptions()
+                .setBootstrap(Bootstrap.AUTO)
                 .setClusterId(CLUSTER)
                 .setGroupId(groupId)
                 .setNodeId(nodeId)

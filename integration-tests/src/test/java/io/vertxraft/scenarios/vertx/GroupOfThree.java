@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.ChangeBuffer;
 import io.vertxraft.Changes;
 import io.vertxraft.Command;
@@ -75,6 +76,7 @@ final class GroupOfThree {
     List<String> applied = new CopyOnWriteArrayList<>();
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setClusterId("c")
             .setGroupId("g")
             .setNodeId(address.getNodeId())

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -139,6 +140,7 @@ class MovingMembersTest {
       Transport transport = GrpcTransport.create(vertx);
       RaftOptions options =
           new RaftOptions()
+              .setBootstrap(Bootstrap.AUTO)
               .setNodeId(member.getNodeId())
               .setAddress(member.getHost() + ":" + member.getPort())
               .setMembers(listed)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
@@ -70,7 +71,10 @@ class PlainTransportTest {
 
   private RaftVerticle member(Member self, MemoryStorage storage) {
     return new RaftVerticle(
-        new RaftOptions().setNodeId(self.getNodeId()).setMembers(MEMBERS),
+        new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
+            .setNodeId(self.getNodeId())
+            .setMembers(MEMBERS),
         StateMachine.of(Command::payload),
         storage,
         new PlainTransport(network.transport()));

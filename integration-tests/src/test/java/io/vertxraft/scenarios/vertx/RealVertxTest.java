@@ -11,6 +11,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftEvent;
@@ -52,7 +53,7 @@ class RealVertxTest {
     for (int i = 1; i <= size; i++) {
       members.add(new Member("n" + i, "local", i));
     }
-    return new RaftOptions().setMembers(members);
+    return new RaftOptions().setBootstrap(Bootstrap.AUTO).setMembers(members);
   }
 
   private RaftVerticle verticle(RaftOptions options, String nodeId) {

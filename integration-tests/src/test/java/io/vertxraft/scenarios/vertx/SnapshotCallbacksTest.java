@@ -10,6 +10,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.WriteStream;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -37,7 +38,10 @@ class SnapshotCallbacksTest {
   private final Vertx vertx = Vertx.vertx().exceptionHandler(logged -> {});
   private final MemoryStorage storage = new MemoryStorage();
   private final RaftOptions options =
-      new RaftOptions().setNodeId("n1").setMembers(List.of(new Member("n1", "local", 1)));
+      new RaftOptions()
+          .setBootstrap(Bootstrap.AUTO)
+          .setNodeId("n1")
+          .setMembers(List.of(new Member("n1", "local", 1)));
 
   private Function<SnapshotWriter, Future<Void>> save = writer -> writer.write(STATE);
   private Function<SnapshotReader, Future<Void>> load;

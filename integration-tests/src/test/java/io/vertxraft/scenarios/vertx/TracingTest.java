@@ -20,6 +20,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.tracing.opentelemetry.OpenTelemetryTracingFactory;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.CommandStream;
 import io.vertxraft.Consistency;
@@ -110,7 +111,11 @@ class TracingTest {
   }
 
   private Future<RaftNode> startNode() {
-    RaftOptions options = new RaftOptions().setNodeId("n1").addMember(new Member("n1", "local", 1));
+    RaftOptions options =
+        new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
+            .setNodeId("n1")
+            .addMember(new Member("n1", "local", 1));
     RaftNode node =
         RaftNode.create(
             vertx,

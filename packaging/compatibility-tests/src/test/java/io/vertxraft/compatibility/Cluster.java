@@ -24,6 +24,7 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.SnapshotManifest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,12 +143,24 @@ abstract class Cluster {
     raft.getSnapshots().setRetainEntries(0).setRetainBytes(0).setIntervalMs(0);
   }
 
+  /** Uses the file, which earlier releases ignore. A recorded directory must start without it. */
+  static void requestBootstrapIfNew(Path data) {
+    try {
+      if (Files.notExists(data.resolve("identity.json"))) {
+        Files.writeString(Files.createDirectories(data).resolve("bootstrap"), "");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private Promise<PeerAddress> listening(String id) {
     return listening.computeIfAbsent(id, absent -> Promise.promise());
   }
 
   final void start(Path newDirectory, List<String> ids) throws Exception {
     directory = newDirectory;
+    requestBootstrapIfNew(data(ids.get(0)));
     for (String id : ids) {
       running.put(id, launch(id));
       announce(id);

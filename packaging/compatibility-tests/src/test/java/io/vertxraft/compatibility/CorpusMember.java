@@ -27,6 +27,7 @@ final class CorpusMember implements AutoCloseable {
             JsonObject.of("nodeId", "n1", "members", "n1=127.0.0.1:" + FreePorts.next())
                 .put("data", data.toString()));
     options.getRaft().getSnapshots().setRetainEntries(0).setRetainBytes(0);
+    Cluster.requestBootstrapIfNew(data);
     this.vertx = vertx;
     this.app = new RaftApp<>(model, options);
     this.deployment = result(vertx.deployVerticle(app));

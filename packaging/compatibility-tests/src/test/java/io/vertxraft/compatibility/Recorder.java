@@ -108,7 +108,9 @@ public final class Recorder {
       for (int i = 0; i < ids.size(); i++) {
         List<String> words = new ArrayList<>(List.of("java", "-XX:TieredStopAtLevel=1", "-cp"));
         words.addAll(List.of(System.getProperty("java.class.path"), KvMain.class.getName()));
-        words.addAll(List.of("--id", ids.get(i), "--members", String.join(",", members)));
+        words.addAll(
+            List.of(
+                "--bootstrap", "auto", "--id", ids.get(i), "--members", String.join(",", members)));
         words.addAll(List.of("--http", "127.0.0.1:" + ports.get(i).port(), "--data", ids.get(i)));
         processes.add(new ProcessBuilder(words).inheritIO().start());
       }

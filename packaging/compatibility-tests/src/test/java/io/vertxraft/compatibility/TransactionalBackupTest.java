@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Vertx;
 import io.vertx.core.file.OpenOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftApp;
@@ -80,6 +81,7 @@ class TransactionalBackupTest {
     options
         .getRaft()
         .setClusterId(clusterId)
+        .setBootstrap(Bootstrap.AUTO)
         .setNodeId("n1")
         .addMember(new Member("n1", "127.0.0.1", FreePorts.next()));
     RaftApp<State> app = new RaftApp<>(MODEL, options);

@@ -25,8 +25,7 @@ final class DirectoryBugs {
   private static final SourceEdit IGNORES_EXISTING_GROUP =
       consensus(
           "BootstrapGuard",
-          "(state.settings().mayBootstrap() || !permitted.isEmpty() || startIndex() > 0)\n"
-              + "        && !knowsOfGroup();",
+          "(!permitted.isEmpty() || startIndex() > 0) && !knowsOfGroup();",
           "true;");
 
   private static final SourceEdit NOTHING_COMPARED =

@@ -68,6 +68,7 @@ final class HandMovedMember implements NodeProbe {
             CACHE_BYTES);
     core =
         new RaftCore(settings(), Recovery.of(recovered.hardState(), log), bound -> 0, group.now());
+    core.bootstrap().allow(Map.of(nodeId, 0L));
     oracles().afterStep(this);
   }
 

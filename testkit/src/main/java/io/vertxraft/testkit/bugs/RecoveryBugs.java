@@ -20,7 +20,6 @@ import io.vertxraft.testkit.run.Trigger.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Bugs in disk loss, bootstrap, leases with unequal timeouts, and traffic from outside the group.
@@ -42,38 +41,18 @@ final class RecoveryBugs {
           RecoveryBugs::theLeaderIsCutOffDuringARefill,
           "I5");
 
-  private static final PlantedBug BOOTSTRAP_WITHOUT_LISTENING =
+  private static final PlantedBug BOOTSTRAP_BY_A_MAJORITY =
       new PlantedBug(
-          "bootstrap-without-listening",
+          "bootstrap-by-a-majority",
           SOURCE,
-          "A sole initial member that has lost its disk elects itself before its group"
-              + " can reach it.",
-          List.of(consensus("BootstrapGuard", "listens = true;", "")),
-          RecoveryBugs::theFounderOfAGrownGroupLosesItsDisk,
-          "I16");
-
-  private static final PlantedBug EXISTING_GROUP_FORGOTTEN =
-      new PlantedBug(
-          "existing-group-forgotten",
-          SOURCE,
-          "An empty node forgets after two election timeouts that its group exists.",
+          "A majority of empty nodes creates a group without the answer of the last initial member.",
           List.of(
-              consensus(
-                  "BootstrapGuard",
-                  "private boolean listens;",
-                  "private boolean listens;\n  private long heardAt;"),
-              consensus(
-                  "BootstrapGuard",
-                  "discovered(origin.groupId(), now);",
-                  "heardAt = now;\n      discovered(origin.groupId(), now);"),
-              consensus("RaftCore", " || state.bootstrap().knowsOfGroup()", ""),
-              DirectoryBugs.IGNORES_MARKS_OF_PEERS,
-              consensus(
-                  "BootstrapGuard",
-                  "return isWilling() && !isListening(now);",
-                  "if (heardAt != 0 && now - heardAt > 2 * state.settings().electionTimeoutNanos()) {\n"
-                      + "      existingGroup = 0;\n    }\n    return isWilling() && !isListening(now);")),
-          RecoveryBugs::emptyNodesLoseTheOnlyMember,
+              runtime("BootstrapCalls", "silent.isEmpty() ||", "true ||"),
+              runtime(
+                  "BootstrapCalls",
+                  "obstacle == null && directories.equals(previous)",
+                  "2 * directories.size() > answers.size()")),
+          RecoveryBugs::twoOfThreeLoseTheirDisksWhileTheThirdIsDown,
           "I16");
 
   private static final PlantedBug EXISTING_GROUP_NOT_RECORDED =
@@ -142,8 +121,7 @@ foreignGroups.heardForeign(from, sender, message);
   static List<PlantedBug> all() {
     return List.of(
         WIPED_VOTER_COUNTS_ITSELF,
-        BOOTSTRAP_WITHOUT_LISTENING,
-        EXISTING_GROUP_FORGOTTEN,
+        BOOTSTRAP_BY_A_MAJORITY,
         EXISTING_GROUP_NOT_RECORDED,
         LEASE_BY_OWN_TIMEOUT,
         PROMISE_SHORTENED_BY_A_RESTART,
@@ -163,42 +141,28 @@ foreignGroups.heardForeign(from, sender, message);
         duringRefill(FaultKind.RESTART, "n3"));
   }
 
-  private static void theFounderOfAGrownGroupLosesItsDisk() {
+  private static void twoOfThreeLoseTheirDisksWhileTheThirdIsDown() {
     play(
-        1,
-        at(1_000, FaultKind.RESIZE, 3, "n1"),
-        at(3_000, FaultKind.LOSE_DISK, 0, "n1"),
-        at(4_000, FaultKind.RESTART, 0, "n1"));
+        3,
+        at(2_000, FaultKind.CRASH, 0, "n1"),
+        at(2_000, FaultKind.LOSE_DISK, 1, "n2"),
+        at(2_000, FaultKind.LOSE_DISK, 1, "n3"),
+        at(2_100, FaultKind.RESTART, 0, "n2"),
+        at(2_100, FaultKind.RESTART, 0, "n3"));
   }
 
-  /** The others return empty and reach n1 after their startup handshake. Then n1 stops. */
-  private static void emptyNodesLoseTheOnlyMember() {
-    scaleDownAndEmpty(
-        at(2_600, FaultKind.PARTITION, 0, "n2"),
-        at(2_600, FaultKind.PARTITION, 0, "n3"),
-        at(3_000, FaultKind.HEAL, 0),
-        at(4_000, FaultKind.CRASH, 0, "n1"));
-  }
-
+  /** Both initial members lose their disks, and n1 hears the member that was added. */
   private static void emptyNodesRestartWithoutTheOnlyMember() {
-    scaleDownAndEmpty(
-        at(4_000, FaultKind.CRASH, 0, "n1"),
-        at(4_000, FaultKind.KILL, 0, "n2"),
-        at(4_000, FaultKind.KILL, 0, "n3"),
-        at(4_100, FaultKind.RESTART, 0, "n2"),
-        at(4_100, FaultKind.RESTART, 0, "n3"));
-  }
-
-  /** Scales a group of three down to n1, and restarts the others empty before further faults. */
-  private static void scaleDownAndEmpty(Fault... further) {
-    Stream<Fault> first =
-        Stream.of(
-            at(1_000, FaultKind.RESIZE, 1, Fault.LEADER),
-            at(2_500, FaultKind.LOSE_DISK, 0, "n2"),
-            at(2_500, FaultKind.LOSE_DISK, 0, "n3"),
-            at(2_600, FaultKind.RESTART, 0, "n2"),
-            at(2_600, FaultKind.RESTART, 0, "n3"));
-    play(3, Stream.concat(first, Stream.of(further)).toArray(Fault[]::new));
+    play(
+        2,
+        at(1_000, FaultKind.RESIZE, 3, Fault.LEADER),
+        at(2_500, FaultKind.LOSE_DISK, 1, "n1"),
+        at(2_500, FaultKind.LOSE_DISK, 1, "n2"),
+        at(2_600, FaultKind.RESTART, 0, "n1"),
+        at(5_000, FaultKind.CRASH, 0, "n3"),
+        at(5_000, FaultKind.KILL, 0, "n1"),
+        at(5_100, FaultKind.RESTART, 0, "n1"),
+        at(5_100, FaultKind.RESTART, 0, "n2"));
   }
 
   /**

@@ -38,8 +38,7 @@ final class Exchange {
   enum Outcome {
     REACHED,
     IMPOSSIBLE,
-    /** It is a second bootstrap that the mode AUTO cannot detect. */
-    EXCLUDED,
+
     VIOLATION
   }
 
@@ -190,8 +189,7 @@ final class Exchange {
       fail(scope.nodes().get(node) + ": " + step.failure());
     } else if (step.next() < 0) {
       outcome = Outcome.IMPOSSIBLE;
-    } else if (step.isUndetectable() && !scope.never()) {
-      outcome = Outcome.EXCLUDED;
+
     } else {
       next[node] = step.next();
       System.arraycopy(step.sent(), 0, queue, queued, step.sent().length);

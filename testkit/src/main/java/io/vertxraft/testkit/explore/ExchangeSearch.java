@@ -37,7 +37,7 @@ final class ExchangeSearch {
   private final int[] current;
   private final int[] afterRound;
   private long transitions;
-  private long excluded;
+
   private int depth;
   private String violation;
 
@@ -76,11 +76,6 @@ final class ExchangeSearch {
         nodes.stepsTaken(),
         nodes.marks(),
         violation);
-  }
-
-  /** Returns how many transitions were left out as bootstraps that AUTO cannot detect. */
-  long excluded() {
-    return excluded;
   }
 
   Set<Milestone> milestones() {
@@ -263,7 +258,7 @@ final class ExchangeSearch {
         transitions++;
         add(exchange.next(), waiting.number(), move.pack(), waiting.depth() + 1);
       }
-      case EXCLUDED -> excluded++;
+
       case VIOLATION -> violation = exchange.violation() + trace(move);
       case IMPOSSIBLE -> {}
     }

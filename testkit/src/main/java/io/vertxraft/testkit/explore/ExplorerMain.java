@@ -90,9 +90,7 @@ public final class ExplorerMain {
     out.printf(Locale.ROOT, "%s: %s%n", preset, scope);
     ExchangeSearch search = new ExchangeSearch(scope, progress);
     Result result = search.run();
-    if (scope.hosting() == Hosting.NONE) {
-      out.printf(Locale.ROOT, "%d undetectable bootstraps excluded%n", search.excluded());
-    } else {
+    if (scope.hosting() != Hosting.NONE) {
       out.printf(Locale.ROOT, "reached: %s%n", search.milestones());
     }
     return result;

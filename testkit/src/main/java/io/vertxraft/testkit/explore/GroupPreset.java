@@ -11,17 +11,14 @@ enum GroupPreset {
   /** A vote or an acknowledgement may arrive after its sender has lost its disk. */
   LATE_MESSAGE(established(), "values=1 diskLosses=1 timeouts=1 delays=1"),
 
-  /** Any number of three voters lose their disks and restart with the bootstrap mode NEVER. */
-  ALL_DISKS(established(), "diskLosses=3 timeouts=1 never=1"),
+  /** Any number of three voters lose their disks. */
+  ALL_DISKS(established(), "diskLosses=3 timeouts=1"),
 
   /** Three empty nodes bootstrap, with late initial members and competing first entries. */
   BOOTSTRAP(Scope.empty("abc", "abc"), "values=1 timeouts=2 cuts=1"),
 
   /** A node loses its disk at any time during the bootstrap. */
   BOOTSTRAP_DISK_LOSS(Scope.empty("abc", "abc"), "diskLosses=1 timeouts=2 cuts=1"),
-
-  /** The same, but the node that has lost its disk restarts with the bootstrap mode NEVER. */
-  BOOTSTRAP_NEVER(Scope.empty("abc", "abc"), "diskLosses=1 timeouts=2 cuts=1 never=1"),
 
   /** Two of three initial members lose their disks, and may learn that the group exists. */
   EMPTY_MAJORITY(established(), "diskLosses=2 restarts=1 timeouts=1"),
@@ -30,7 +27,7 @@ enum GroupPreset {
   LATE_HANDSHAKE(established(), "diskLosses=1 handshakes=1 timeouts=1 delays=1"),
 
   /** Three nodes start from a backup; the third is late, and any loses its disk. */
-  RESTORE(Scope.empty("abc", "abc").from(Start.IMPORTED), "diskLosses=1 timeouts=2 never=1"),
+  RESTORE(Scope.empty("abc", "abc").from(Start.IMPORTED), "diskLosses=1 timeouts=2"),
 
   /** Members whose logs differ as in figure 8 of the Raft paper restart and compare them. */
   DIVERGENT_LOGS(

@@ -29,10 +29,6 @@ import java.util.stream.Stream;
  *   <li><b>No healthy member is reported as foreign</b>, by the filter for other groups or by the
  *       startup handshake.
  * </ul>
- *
- * <p>With {@code never=0}, the search excludes the one transition that {@code AUTO} cannot prevent:
- * a majority of the initial members, all empty and without evidence of the first group, bootstraps
- * a second. The search records that evidence itself, so it catches a core that ignores it.
  */
 final class GroupRules {
   private record Commit(long term, int log) {}

@@ -265,6 +265,7 @@ final class LocalMachine {
     // Terms get the id 0: no disk is rolled back here, and ids would only multiply the states.
     RandomSource random = bound -> bound == Long.MAX_VALUE ? -1 : bound - 1;
     core = new RaftCore(settings, Recovery.of(hardState, log), random, now);
+    core.bootstrap().allow(Map.of(id, 0L));
   }
 
   private boolean propose(int value) {

@@ -10,7 +10,6 @@ import io.vertxraft.consensus.MembershipRequest;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.Recovery;
-import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Configuration;
@@ -28,9 +27,7 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.protocol.RaftMessage;
-import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
-import io.vertxraft.testkit.explore.NodeDisk.Awareness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,9 +72,6 @@ final class Node implements Probe {
   private final Set<Mark> marks;
   private final List<Transmission> sent = new ArrayList<>();
 
-  /** The initial members that voted for this candidate without knowing of a group. */
-  private final Map<String, Awareness> unawareVoters = new TreeMap<>();
-
   private NodeDisk disk;
   private RaftCore core;
 
@@ -89,7 +83,6 @@ final class Node implements Probe {
   private long groupOfLeader;
   private boolean heartbeatIsDue;
   private boolean isInRound;
-  private boolean isUndetectable;
 
   /** Starts a node from a disk, with the number of entries that its state machine has kept. */
   Node(Scope scope, String id, NodeDisk disk, int applied, Set<Mark> marks) {
@@ -128,6 +121,9 @@ final class Node implements Probe {
             0,
             new DurableFacts(disk.existingGroup(), 0, false));
     core = new RaftCore(settings(), recovery, this::random, now);
+    if (!hasLostDisk(disk) && disk.start() == 0 && !disk.tenancy().isJoiner()) {
+      core.bootstrap().allow(firstDirectories());
+    }
     if (Scope.isWitness(id)) {
       core.witnesses().runAsWitness();
     }
@@ -142,6 +138,17 @@ final class Node implements Probe {
     }
   }
 
+  /**
+   * The permit of the bootstrap may arrive at any time, so every first disk has it after a start.
+   */
+  private Map<String, Long> firstDirectories() {
+    Map<String, Long> directories = new TreeMap<>();
+    for (String member : scope.initial()) {
+      directories.put(member, firstDisk(scope, scope.nodes().indexOf(member)).incarnation());
+    }
+    return directories;
+  }
+
   private void offerSnapshot() {
     if (disk.start() > 0) {
       core.snapshots().available(disk.start(), NodeDisk.IMPORT_TERM);
@@ -149,7 +156,7 @@ final class Node implements Probe {
   }
 
   private CoreSettings settings() {
-    boolean isNewDeployment = !hasLostDisk(disk) && disk.start() == 0;
+
     boolean isJoiner = disk.tenancy().isJoiner();
     List<String> initial =
         scope.initial().stream().filter(member -> !isJoiner || !member.equals(id)).toList();
@@ -160,7 +167,6 @@ final class Node implements Probe {
         initial.stream()
             .map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1).asWitness(Scope.isWitness(m)))
             .toList(),
-        !isJoiner && (!scope.never() || isNewDeployment),
         Map.of(),
         new ElectionTimeout(ELECTION_TIMEOUT),
         0,
@@ -205,7 +211,7 @@ final class Node implements Probe {
    */
   boolean take(int code, Transmission arrival) {
     sent.clear();
-    Awareness own = arrival != null && arrival.provesGroup() ? Awareness.AWARE : disk.awareness();
+
     if (!isPossible(NodeEvent.of(code)) || !begin(code, arrival)) {
       return false;
     }
@@ -214,14 +220,6 @@ final class Node implements Probe {
     if (host == null && NodeEvent.of(code) != NodeEvent.HEARTBEATS) {
       // Heartbeats are an event of their own, so that they can take other routes than entries.
       sent.removeIf(transmission -> transmission.message() instanceof Heartbeat);
-    }
-    isUndetectable =
-        own != Awareness.AWARE
-            && core.isLeader()
-            && scope.isInitialMajority(1 + unawareVoters.size())
-            && (own == Awareness.FORGOT || unawareVoters.containsValue(Awareness.FORGOT));
-    if (core.roleKind() != RoleKind.CANDIDATE || NodeEvent.of(code) == NodeEvent.TIME_OUT) {
-      unawareVoters.clear();
     }
     isInRound =
         NodeEvent.of(code) == NodeEvent.HEARTBEATS
@@ -323,7 +321,7 @@ final class Node implements Probe {
     for (String peer : scope.nodes()) {
       HostCall call = peer.equals(id) ? null : callFor(peer, proof);
       if (call != null) {
-        sent.add(new Transmission(id, peer, origin(), null, call, null));
+        sent.add(new Transmission(id, peer, origin(), null, call));
       }
     }
     obey(proof, origin());
@@ -392,9 +390,7 @@ final class Node implements Probe {
         host == null
             ? Transmission.stamped(arrival.message(), now)
             : host.incoming(from, arrival.message());
-    if (arrival.provesGroup()) {
-      disk = disk.withEvidence();
-    }
+
     Origin sender = arrival.origin();
     if (origin().isForeignTo(sender) || core.isForeign(from, sender)) {
       ForeignRules.requireRival(core, disk, from, sender);
@@ -425,12 +421,6 @@ final class Node implements Probe {
     } else if (message instanceof PreVoteRequest || message instanceof VoteRequest) {
       // An earlier request would be refused, which has the effect of a lost one.
       now += hasRecentContact() ? LONG_TIME : 0;
-    } else if (message instanceof VoteReply vote
-        && vote.granted()
-        && arrival.voter() != Awareness.AWARE) {
-      if (vote.term() == core.term() && scope.initial().contains(arrival.from())) {
-        unawareVoters.put(arrival.from(), arrival.voter());
-      }
     }
     core.receive(arrival.from(), arrival.origin(), message, now);
   }
@@ -491,9 +481,9 @@ final class Node implements Probe {
   }
 
   private void send(String to, Message message) {
-    Awareness voter = message instanceof VoteReply ? disk.awareness() : null;
+
     Message stamped = host == null ? Transmission.stamped(message, 0) : host.outgoing(message);
-    sent.add(new Transmission(id, to, origin(), stamped, null, voter));
+    sent.add(new Transmission(id, to, origin(), stamped, null));
   }
 
   /** Returns whether the node refuses votes because it may have heard a leader recently. */
@@ -512,12 +502,9 @@ final class Node implements Probe {
             disk.start(),
             disk.groupId(),
             disk.existingGroup(),
-            disk.aware(),
-            disk.forgot(),
             disk.tenancy(),
             disk.groupId() == 0 ? groupOfLeader : 0,
-            hasRecentContact(),
-            unawareVoters);
+            hasRecentContact());
     return fingerprints.of(core, isInRound).of(everything, new int[0], now, newestSeq);
   }
 
@@ -536,14 +523,5 @@ final class Node implements Probe {
   /** Returns the messages that the last event sent. */
   List<Transmission> sent() {
     return sent;
-  }
-
-  /**
-   * Returns whether the last event completed a bootstrap that the mode AUTO cannot prevent: a
-   * majority of the initial members voted while empty and without evidence of a group, and one of
-   * them was empty because it had lost its disk.
-   */
-  boolean isUndetectable() {
-    return isUndetectable;
   }
 }

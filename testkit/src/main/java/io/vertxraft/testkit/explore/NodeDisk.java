@@ -21,10 +21,6 @@ import java.util.TreeMap;
  * @param start the index before the first entry: 0, or the last of the imported snapshot
  * @param groupId the stored group identity, or 0
  * @param existingGroup the group that the core has recorded as existing, or 0
- * @param aware whether a message has proved to this incarnation, while its log was empty, that a
- *     group exists; the search keeps this by itself, so that a core that forgets it is caught
- * @param forgot whether an earlier incarnation of the node took part in an election or a group;
- *     false once the log has entries
  * @param tenancy whether the node has a replica; plain nodes always have one
  */
 record NodeDisk(
@@ -34,8 +30,6 @@ record NodeDisk(
     List<LogEntry> entries,
     long groupId,
     long existingGroup,
-    boolean aware,
-    boolean forgot,
     Tenancy tenancy) {
 
   /** The last index of the imported snapshot. No duration or instant of a node comes near it. */
@@ -44,27 +38,15 @@ record NodeDisk(
   /** The term of the imported snapshot and of its last entry. */
   static final long IMPORT_TERM = 1;
 
-  /** A node's knowledge of a group when it votes. */
-  enum Awareness {
-    /** It has entries or a snapshot, or evidence that a group exists. */
-    AWARE,
-    /** It has neither, and has never lost anything. */
-    NEW,
-    /** It has neither, because it lost the disk with which it took part earlier. */
-    FORGOT
-  }
-
   static NodeDisk empty(long incarnation) {
-    return new NodeDisk(
-        incarnation, HardState.INITIAL, 0, List.of(), 0, 0, false, false, Tenancy.FOUNDER);
+    return new NodeDisk(incarnation, HardState.INITIAL, 0, List.of(), 0, 0, Tenancy.FOUNDER);
   }
 
   /** Returns a disk into which the backup has been imported. */
   static NodeDisk imported(int position) {
     long incarnation = MembershipEntry.Member.imported(IMPORT_INDEX, (position + 1L) << 32);
     HardState hardState = new HardState(IMPORT_TERM, null);
-    return new NodeDisk(
-        incarnation, hardState, IMPORT_INDEX, List.of(), 0, 0, false, false, Tenancy.FOUNDER);
+    return new NodeDisk(incarnation, hardState, IMPORT_INDEX, List.of(), 0, 0, Tenancy.FOUNDER);
   }
 
   /** Returns whether a number is a log index of a restored group. */
@@ -74,29 +56,20 @@ record NodeDisk(
 
   /** Returns the empty disk that replaces this one. */
   NodeDisk lost() {
-    boolean tookPart = forgot || hardState.term() > 0;
-    return new NodeDisk(
-        incarnation + 1, HardState.INITIAL, 0, List.of(), 0, 0, false, tookPart, tenancy);
+
+    return new NodeDisk(incarnation + 1, HardState.INITIAL, 0, List.of(), 0, 0, tenancy);
   }
 
   /** Returns the disk after the deletion of the replica. */
   NodeDisk vacated(Tenancy rest) {
-    return new NodeDisk(incarnation, HardState.INITIAL, 0, List.of(), 0, 0, false, false, rest);
+    return new NodeDisk(incarnation, HardState.INITIAL, 0, List.of(), 0, 0, rest);
   }
 
   /** Returns the disk with a new, empty replica of a group. */
   NodeDisk joined(long identity, long admission) {
     long drawn = incarnation + 1;
     return new NodeDisk(
-        drawn,
-        HardState.INITIAL,
-        0,
-        List.of(),
-        identity,
-        0,
-        false,
-        false,
-        tenancy.joined(admission));
+        drawn, HardState.INITIAL, 0, List.of(), identity, 0, tenancy.joined(admission));
   }
 
   NodeDisk with(Effects.Persist write) {
@@ -107,40 +80,16 @@ record NodeDisk(
     }
     log.addAll(write.entries());
     HardState state = write.hardState() == null ? hardState : write.hardState();
-    boolean isEmpty = newStart == 0 && log.isEmpty();
-    return new NodeDisk(
-        incarnation,
-        state,
-        newStart,
-        log,
-        groupId,
-        existingGroup,
-        aware && isEmpty,
-        forgot && isEmpty,
-        tenancy);
+
+    return new NodeDisk(incarnation, state, newStart, log, groupId, existingGroup, tenancy);
   }
 
   NodeDisk withGroup(long identity) {
-    return new NodeDisk(
-        incarnation, hardState, start, entries, identity, existingGroup, aware, forgot, tenancy);
+    return new NodeDisk(incarnation, hardState, start, entries, identity, existingGroup, tenancy);
   }
 
   NodeDisk withExistingGroup(long identity) {
-    return new NodeDisk(
-        incarnation, hardState, start, entries, groupId, identity, aware, forgot, tenancy);
-  }
-
-  NodeDisk withEvidence() {
-    return new NodeDisk(
-        incarnation,
-        hardState,
-        start,
-        entries,
-        groupId,
-        existingGroup,
-        lastIndex() == 0,
-        forgot,
-        tenancy);
+    return new NodeDisk(incarnation, hardState, start, entries, groupId, identity, tenancy);
   }
 
   long lastIndex() {
@@ -150,13 +99,6 @@ record NodeDisk(
   /** Returns the entries of a range, both ends included. */
   List<LogEntry> read(long fromIndex, long toIndex) {
     return entries.subList((int) (fromIndex - start) - 1, (int) (toIndex - start));
-  }
-
-  Awareness awareness() {
-    if (aware || lastIndex() > 0) {
-      return Awareness.AWARE;
-    }
-    return forgot ? Awareness.FORGOT : Awareness.NEW;
   }
 
   /** Returns the log as recovery presents it to a core. */

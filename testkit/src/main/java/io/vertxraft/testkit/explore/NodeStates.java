@@ -55,10 +55,9 @@ final class NodeStates {
    * @param next the state that it leads to, or -1 if the event is not possible
    * @param sent the numbers of the messages sent
    * @param isNews whether the log, the commit index or the leadership has changed
-   * @param isUndetectable see {@link Node#isUndetectable}
    * @param failure the exception of the core, or null
    */
-  record Step(int next, int[] sent, boolean isNews, boolean isUndetectable, String failure) {}
+  record Step(int next, int[] sent, boolean isNews, String failure) {}
 
   private static final int[] NOTHING = {};
 
@@ -111,12 +110,12 @@ final class NodeStates {
     Node node = restore(number);
     try {
       if (!node.take(event, arrival(event))) {
-        return new Step(-1, NOTHING, false, false, null);
+        return new Step(-1, NOTHING, false, null);
       }
     } catch (IdleHost.UnconfirmedRead | ForeignRules.FalseReport e) {
-      return new Step(number, NOTHING, false, false, e.getMessage());
+      return new Step(number, NOTHING, false, e.getMessage());
     } catch (RuntimeException | AssertionError e) {
-      return new Step(number, NOTHING, false, false, "the core failed: " + e);
+      return new Step(number, NOTHING, false, "the core failed: " + e);
     }
     int next = number(node, before.node(), NodeEvent.of(event).isRestart() ? -1 : number, event);
     State after = states.get(next);
@@ -126,7 +125,7 @@ final class NodeStates {
             || after.committed() != before.committed()
             || after.isLeader() != before.isLeader();
     int[] sent = node.sent().stream().mapToInt(this::number).toArray();
-    return new Step(next, sent, isNews, node.isUndetectable(), null);
+    return new Step(next, sent, isNews, null);
   }
 
   private Transmission arrival(int event) {

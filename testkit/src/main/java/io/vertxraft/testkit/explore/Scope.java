@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  * @param start the state in which the search starts
  * @param setup membership requests that an established group completes before the search
  * @param requests membership requests that the search may submit to any leader
- * @param never whether a node that has lost its disk restarts with bootstrap mode NEVER
  * @param budgets the packed {@link Limit}s
  * @param states the number of states at which the search stops
  */
@@ -27,7 +26,6 @@ record Scope(
     Start start,
     List<Change> setup,
     List<Change> requests,
-    boolean never,
     long budgets,
     int states) {
 
@@ -42,7 +40,6 @@ record Scope(
         Start.EMPTY,
         List.of(),
         List.of(),
-        false,
         0,
         STATES_DEFAULT);
   }
@@ -59,22 +56,22 @@ record Scope(
   /** Returns this scope with a group that has bootstrapped and completed the given requests. */
   Scope establishedWith(String... changes) {
     return new Scope(
-        nodes, initial, hosting, Start.IDLE, parse(changes), requests, never, budgets, states);
+        nodes, initial, hosting, Start.IDLE, parse(changes), requests, budgets, states);
   }
 
   /** Returns this scope with another start state. */
   Scope from(Start other) {
-    return new Scope(nodes, initial, hosting, other, setup, requests, never, budgets, states);
+    return new Scope(nodes, initial, hosting, other, setup, requests, budgets, states);
   }
 
   /** Returns this scope with the requests that the search may submit. */
   Scope requesting(String... changes) {
-    return new Scope(nodes, initial, hosting, start, setup, parse(changes), never, budgets, states);
+    return new Scope(nodes, initial, hosting, start, setup, parse(changes), budgets, states);
   }
 
   /** Returns this scope with members that are replicas of hosts. */
   Scope hosted(Hosting part) {
-    return new Scope(nodes, initial, part, start, setup, requests, true, budgets, states);
+    return new Scope(nodes, initial, part, start, setup, requests, budgets, states);
   }
 
   private static List<Change> parse(String... changes) {
@@ -96,24 +93,20 @@ record Scope(
   }
 
   private Scope with(String name, int value) {
-    if (name.equals("never")) {
-      return new Scope(
-          nodes, initial, hosting, start, setup, requests, value != 0, budgets, states);
-    }
     if (name.equals("states")) {
       Bounds.check(name, value, 1, VisitedStates.MAX);
-      return new Scope(nodes, initial, hosting, start, setup, requests, never, budgets, value);
+      return new Scope(nodes, initial, hosting, start, setup, requests, budgets, value);
     }
     for (Limit limit : limits()) {
       if (limit.key().equals(name)) {
         Bounds.check(name, value, 0, max(limit));
         long changed = limit.add(budgets, value - limit.left(budgets));
-        return new Scope(nodes, initial, hosting, start, setup, requests, never, changed, states);
+        return new Scope(nodes, initial, hosting, start, setup, requests, changed, states);
       }
     }
     throw new IllegalArgumentException(
         format(
-            "unknown bound %s; use one of %s, never or states",
+            "unknown bound %s; use one of %s, or states",
             name, limits().stream().map(Limit::key).toList()));
   }
 
@@ -143,7 +136,7 @@ record Scope(
   @Override
   public String toString() {
     return format(
-        "nodes %s, initial members %s, %s, requests %s, %s never=%d states=%d",
+        "nodes %s, initial members %s, %s, requests %s, %s states=%d",
         nodes,
         initial,
         start == Start.IDLE ? start.text() + " " + setup : start.text(),
@@ -151,7 +144,6 @@ record Scope(
         limits().stream()
             .map(limit -> limit.key() + "=" + limit.left(budgets))
             .collect(Collectors.joining(" ")),
-        never ? 1 : 0,
         states);
   }
 }

@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
-import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 
@@ -13,20 +12,8 @@ import io.vertxraft.protocol.Origin;
  *
  * @param message the message for the replica, or null
  * @param call the message for the host, or null
- * @param voter what the sender of a vote knew, otherwise null; only the search reads this
  */
-record Transmission(
-    String from,
-    String to,
-    Origin origin,
-    Message message,
-    HostCall call,
-    NodeDisk.Awareness voter) {
-
-  /** Returns whether the message proves to its receiver that a group exists. */
-  boolean provesGroup() {
-    return origin.groupId() != 0 || (message instanceof IntroductionReply reply && reply.founded());
-  }
+record Transmission(String from, String to, Origin origin, Message message, HostCall call) {
 
   /** Returns the message with all its clock readings set to {@code instant}. */
   static Message stamped(Message message, long instant) {

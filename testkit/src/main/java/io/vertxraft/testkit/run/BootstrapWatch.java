@@ -18,9 +18,9 @@ import java.util.Objects;
  * reports a second group as soon as empty nodes have elected its leader, which is before its first
  * write.
  *
- * <p>One case is exempt, because bootstrap AUTO cannot detect it: a majority of the initial members
- * is empty, and hears no node of the existing group for the transport's redial interval. Then the
- * documented remedy is applied: these nodes restart empty with bootstrap NEVER.
+ * <p>One case is exempt, because it is what a request means: all initial members were empty at the
+ * same time, one of them had bootstrap AUTO, and none of the voters had heard of the existing
+ * group. Then the documented remedy is applied: these nodes restart empty, without a request.
  */
 final class BootstrapWatch {
   /** A node with a working disk has recorded what it heard after this time. */
@@ -31,12 +31,12 @@ final class BootstrapWatch {
   private final List<SimNode> founders;
   private final Map<String, Contact> contacts = new HashMap<>();
 
+  /** Whether a request has met initial members that were all empty, after the first commit. */
+  private boolean isRequestedAgain;
+
   /** A node's contact with its group since it got its current disk. */
   private static final class Contact {
     private int disk;
-
-    /** By the node's own clock. */
-    private long startedAt;
 
     /** Time of the first message of the group in this life; -1 before it. */
     private long heardAt = -1;
@@ -68,7 +68,7 @@ final class BootstrapWatch {
     Contact contact = contacts.get(node.nodeId());
     contact.isRecorded &= contact.disk == node.disks();
     contact.disk = node.disks();
-    contact.startedAt = node.machine().clock().nanoTime();
+
     contact.heardAt = -1;
     contact.checkedTerm = 0;
     HardState stored = node.disk().hardState();
@@ -80,6 +80,9 @@ final class BootstrapWatch {
     if (cluster.ledger().lastIndex() == 0 || node.log().lastIndex() > 0) {
       return;
     }
+    isRequestedAgain |=
+        founders.stream().allMatch(founder -> founder.log().lastIndex() == 0)
+            && founders.stream().anyMatch(BootstrapWatch::isEmptyInAuto);
     if (!isEmptyInAuto(node)) {
       loop().reached(WorldMark.EMPTY_START_WITH_NEVER);
     } else if (isMajority(founders.stream().filter(BootstrapWatch::isEmptyInAuto).count())) {
@@ -150,7 +153,8 @@ final class BootstrapWatch {
               "%s leads a second group while the first has committed %d entries, although %s",
               leader.nodeId(), cluster.ledger().lastIndex(), String.join(" and ", objections)));
     }
-    loop().reached(WorldMark.UNDETECTABLE_BOOTSTRAP);
+    loop().reached(WorldMark.SECOND_BOOTSTRAP_REQUESTED);
+    isRequestedAgain = false;
     voters.forEach(SimNode::takeOut);
     voters.forEach(this::rejoin);
   }
@@ -168,14 +172,9 @@ final class BootstrapWatch {
     if (contact.isRecorded || contact.heardAt >= 0) {
       return node.nodeId() + " has heard from that group";
     }
-    if (node.options().getBootstrap() == Bootstrap.NEVER) {
-      return node.nodeId() + " has bootstrap NEVER";
-    }
-    long listenedNanos = node.machine().clock().nanoTime() - contact.startedAt;
-    // The simulated transport redials at once, so only the leader's next heartbeat is awaited.
-    return listenedNanos < node.options().getHeartbeatIntervalMs() * 1_000_000
-        ? format("%s has listened for only %d ms", node.nodeId(), listenedNanos / 1_000_000)
-        : null;
+    return isRequestedAgain
+        ? null
+        : node.nodeId() + " has had no request to which all initial members were empty";
   }
 
   private void rejoin(SimNode node) {

@@ -132,24 +132,14 @@ final class LivenessPhase {
 
   /**
    * Returns whether the planned core can work without the others. It cannot if too few of its
-   * voters count, or if only an outsider holds a bootstrap in progress.
+   * voters count, or before the first commit, because a bootstrap needs all initial members.
    */
   private boolean coreSuffices() {
     List<String> ids = plan.ending().core();
     Set<String> fragile = plan.fragile();
     Predicate<SimNode> isSolid =
         node -> ids.contains(node.nodeId()) && !fragile.contains(node.nodeId());
-    if (cluster.ledger().lastIndex() == 0
-        && cluster.nodes().stream().anyMatch(n -> n.disks() > 1 || n.hasLostEntries())) {
-      return false;
-    }
-    boolean outsiderBootstraps =
-        cluster.ledger().lastIndex() == 0
-            && cluster.nodes().stream().anyMatch(node -> node.log().lastIndex() > 0)
-            && cluster.nodes().stream()
-                .filter(isSolid)
-                .allMatch(node -> node.log().lastIndex() == 0);
-    return !outsiderBootstraps && run.history().isCountingQuorum(isSolid);
+    return cluster.ledger().lastIndex() > 0 && run.history().isCountingQuorum(isSolid);
   }
 
   /**
@@ -205,13 +195,11 @@ final class LivenessPhase {
       return cluster.nodes().stream().limit(plan.members()).noneMatch(run.origin()::hasLostItsDisk);
     }
     Set<String> fragile = plan.fragile();
-    long mayBootstrap =
-        cluster.nodes().stream()
-            .limit(plan.members())
-            .filter(node -> node.options().getBootstrap() == Bootstrap.AUTO)
-            .filter(node -> !waitsForLostBootstrap(node))
-            .count();
-    return (cluster.ledger().lastIndex() > 0 || mayBootstrap > plan.members() / 2)
+    List<SimNode> founders = cluster.nodes().subList(0, plan.members());
+    boolean mayBootstrap =
+        founders.stream().anyMatch(node -> node.options().getBootstrap() == Bootstrap.AUTO)
+            && founders.stream().noneMatch(this::waitsForLostBootstrap);
+    return (cluster.ledger().lastIndex() > 0 || mayBootstrap)
         && run.history()
             .isCountingQuorum(node -> !fragile.contains(node.nodeId()) || !node.hasLostEntries());
   }

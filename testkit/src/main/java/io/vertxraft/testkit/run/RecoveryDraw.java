@@ -143,7 +143,7 @@ final class RecoveryDraw {
     add(1 + draw.below(ms), FaultKind.FORWARD_AS_NON_MEMBER, draw.below(SEEDS), Fault.LEADER);
   }
 
-  /** One initial member misses the bootstrap, or one loses its disk in the middle of it. */
+  /** One initial member delays the bootstrap, or one loses its disk in the middle of it. */
   private void disturbBootstrap() {
     if (draw.chance(0.5)) {
       add(0, FaultKind.PARTITION, 0, anyVoter());

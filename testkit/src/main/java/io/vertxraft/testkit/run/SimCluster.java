@@ -2,6 +2,7 @@ package io.vertxraft.testkit.run;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -55,7 +56,7 @@ public final class SimCluster {
   private Consumer<SimNode> bootListener = node -> {};
 
   /**
-   * Creates a cluster whose nodes are all down.
+   * Creates a cluster whose nodes are all down. They start with {@link Bootstrap#AUTO}.
    *
    * @param seed seed of everything random
    * @param size number of members, named n1, n2, …
@@ -103,7 +104,8 @@ public final class SimCluster {
       Function<String, String> hosts) {
     int size = priorities.size();
     List<String> ids = new ArrayList<>();
-    RaftOptions shared = new RaftOptions(options).setMembers(List.of());
+    RaftOptions shared =
+        new RaftOptions(options).setMembers(List.of()).setBootstrap(Bootstrap.AUTO);
     for (int i = 1; i <= size; i++) {
       ids.add("n" + i);
       if (i <= founders) {
@@ -122,6 +124,12 @@ public final class SimCluster {
     world.loop().onStep(this::afterStep);
     world.network().onSend(this::sent);
     clients = new SimClients(world, CLIENTS, this::target).onAcknowledged(this::acknowledged);
+  }
+
+  /** Lets no node request the bootstrap in its next lives. */
+  public SimCluster withoutBootstrap() {
+    nodes.forEach(node -> node.nextOptions().setBootstrap(Bootstrap.NEVER));
+    return this;
   }
 
   private void acknowledged(long index, long payloadHash) {

@@ -48,6 +48,9 @@ public final class Simulation {
                 plan.members(),
                 plan.options())
             .witnesses(plan.witnesses());
+    if (origin != null) {
+      cluster.withoutBootstrap();
+    }
     this.history = new MembershipHistory(cluster);
     this.foreign = new ForeignTraffic(cluster, history, plan.options());
     SimLoop loop = cluster.world().loop();

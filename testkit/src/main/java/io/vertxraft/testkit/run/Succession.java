@@ -89,7 +89,7 @@ final class Succession implements Oracle {
     this.startMs = NodeClock.WALL_START_MS + generation * IMPORTS_WITHIN_MS;
     List<Fault> later =
         run.plan().faults().stream().dropWhile(each -> each != fault).skip(1).toList();
-    RaftOptions options = new RaftOptions(run.plan().options()).setBootstrap(Bootstrap.NEVER);
+    RaftOptions options = new RaftOptions(run.plan().options());
     if (archive != null) {
       options.setClusterId("restored-" + run.plan().seed() + "-" + generation);
     }

@@ -107,8 +107,8 @@ public enum WorldMark {
   EMPTY_START_WITH_NEVER,
   /** A majority of the initial members was empty, in AUTO, while their group existed. */
   EMPTY_MAJORITY_IN_AUTO,
-  /** Empty nodes in AUTO heard no member of their group, and began a second bootstrap. */
-  UNDETECTABLE_BOOTSTRAP,
+  /** All initial members were empty, and one with AUTO began a second bootstrap. */
+  SECOND_BOOTSTRAP_REQUESTED,
   /** Liveness was not demanded, because less than a majority of the voters still counted. */
   QUORUM_LOST_FOR_GOOD,
   /** A node started with another election timeout than a running node. */

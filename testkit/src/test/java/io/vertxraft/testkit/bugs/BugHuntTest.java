@@ -60,9 +60,7 @@ class BugHuntTest {
   private static final List<Arguments> LONG_SEARCHES =
       List.of(
           arguments("wiped-voter-counts-itself", 318, "I5"),
-          arguments("bootstrap-without-listening", 216, "I16"),
-          arguments("existing-group-forgotten", 257, "I16"),
-          arguments("existing-group-not-recorded", 684, "I16"),
+          arguments("bootstrap-by-a-majority", 216, "I16"),
           arguments("lease-by-own-timeout", 89, "I10"),
           arguments("promise-shortened-by-a-restart", 606, "I10"),
           arguments("foreign-leader-stops-a-member", 3, "I17"),

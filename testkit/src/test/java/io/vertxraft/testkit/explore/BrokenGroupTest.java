@@ -36,24 +36,13 @@ class BrokenGroupTest {
     MutantCore mutant = MutantCore.of(directory, Mutation.EMPTY_MEMBER_ALWAYS_BOOTSTRAPS);
 
     assertThat(mutant.explore("growth")).contains("second group: a commits [");
-    assertThat(mutant.explore("growth", "never=1")).contains("second group: a commits [");
   }
 
   @Test
-  void an_empty_node_that_forgets_the_group_in_a_restart_creates_a_second_group() {
-    MutantCore mutant = MutantCore.of(directory, Mutation.GROUP_FORGOTTEN_IN_A_RESTART);
+  void empty_nodes_that_bootstrap_without_a_permit_create_a_second_group() {
+    MutantCore mutant = MutantCore.of(directory, Mutation.PERMIT_NOT_NEEDED);
 
-    assertThat(mutant.explore("empty-majority"))
-        .contains("second group")
-        .containsPattern("\\d\\. [abc]: restart\\R");
-  }
-
-  @Test
-  void an_empty_node_that_forgets_the_group_after_a_timeout_creates_a_second_group() {
-    MutantCore mutant = MutantCore.of(directory, Mutation.GROUP_FORGOTTEN_AFTER_A_TIMEOUT);
-
-    assertThat(mutant.explore("empty-majority", "handshakes=1", "restarts=0"))
-        .contains("second group");
+    assertThat(mutant.explore("empty-majority")).contains("second group");
   }
 
   @Test

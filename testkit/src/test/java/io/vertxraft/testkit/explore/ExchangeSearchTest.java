@@ -97,19 +97,6 @@ class ExchangeSearchTest {
   }
 
   @Test
-  void bootstraps_are_excluded_only_in_the_mode_auto_and_with_an_empty_majority() {
-    assertThat(excluded("diskLosses=2")).isPositive();
-    assertThat(excluded("diskLosses=2 never=1")).isZero();
-    assertThat(excluded("diskLosses=1")).isZero();
-  }
-
-  private static long excluded(String bounds) {
-    ExchangeSearch search = search(GroupPreset.EMPTY_MAJORITY, "restarts=0 states=3000 " + bounds);
-    assertThat(search.run().violation()).isNull();
-    return search.excluded();
-  }
-
-  @Test
   void the_same_scope_gives_the_same_result_and_stops_at_its_number_of_states() {
     Result result = search(GroupPreset.LATE_HANDSHAKE, "states=2000").run();
 

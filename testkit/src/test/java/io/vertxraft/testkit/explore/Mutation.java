@@ -52,14 +52,9 @@ enum Mutation {
           "if (state.voters().counts(id, incarnation))",
           "if (id.equals(state.nodeId()) || state.voters().counts(id, incarnation))")),
   EMPTY_MEMBER_ALWAYS_BOOTSTRAPS(
-      consensus("MemberState.java", "&& bootstrap.mayBootstrap(now);", ";")),
-  GROUP_FORGOTTEN_IN_A_RESTART(
-      consensus("BootstrapGuard.java", "state.effects().discovered(group);", "")),
-  GROUP_FORGOTTEN_AFTER_A_TIMEOUT(
-      consensus(
-          "BootstrapGuard.java",
-          "return isWilling() && !isListening(now);",
-          "return isWilling() || state.handshake().isOver(now);")),
+      consensus("MemberState.java", "&& bootstrap.mayBootstrap();", ";")),
+  PERMIT_NOT_NEEDED(
+      consensus("BootstrapGuard.java", "(!permitted.isEmpty() || startIndex() > 0) && ", "")),
   RESTORED_WITHOUT_IDENTITY(
       consensus("BootstrapGuard.java", "log.lastIndex() < IndexGap.INDEXES_MIN ||", "true ||")),
   FIGURE_8_TAKEN_FOR_ANOTHER_HISTORY(

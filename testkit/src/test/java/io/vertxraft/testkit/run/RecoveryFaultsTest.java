@@ -68,7 +68,7 @@ class RecoveryFaultsTest {
   }
 
   @Test
-  void anEmptyMajorityThatHearsNoPeerIsExemptAndRejoinsWithNever() {
+  void anEmptyMajorityThatHearsNoPeerCreatesNoSecondGroupEvenWithAuto() {
     SimulationResult result =
         run(
             at(3_000, FaultKind.RESIZE, 1, Fault.LEADER),
@@ -78,8 +78,8 @@ class RecoveryFaultsTest {
             at(6_100, FaultKind.RESTART, 0, "n2"),
             at(6_100, FaultKind.RESTART, 0, "n3"));
 
-    assertThat(count(result, WorldMark.UNDETECTABLE_BOOTSTRAP)).isEqualTo(1);
-    assertThat(count(result, WorldMark.EMPTY_START_WITH_NEVER)).isEqualTo(2);
+    assertThat(count(result, WorldMark.SECOND_BOOTSTRAP_REQUESTED)).isZero();
+    assertThat(count(result, WorldMark.EMPTY_MAJORITY_IN_AUTO)).isPositive();
     assertThat(count(result, WorldMark.QUORUM_LOST_FOR_GOOD)).isZero();
   }
 }

@@ -45,6 +45,10 @@ class VoteAnswersTest {
           bound -> 0,
           1);
 
+  VoteAnswersTest() {
+    voter.bootstrap().allow(Map.of("n1", 0L));
+  }
+
   private void receives(String from) {
     voter.receive(from, REQUEST, 2);
     rule.stepped(Probe.Step.RECEIVE, from, REQUEST, voter);

@@ -22,7 +22,7 @@ class ProtocolTraceTest {
   void throughFaultsEveryEventContinuesTheOneBeforeAndWhatArrivesWasSent() {
     int truncations = 0;
     int replacements = 0;
-    for (long seed = 1; seed <= 12; seed++) {
+    for (long seed = 1; seed <= 16; seed++) {
       TraceReader reader = new TraceReader();
       TracedGroup group =
           new TracedGroup(seed, 3, drawOptions(seed), TraceJson.lines(reader::read));

@@ -2,6 +2,7 @@ package io.vertxraft.testkit.trace;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
@@ -30,7 +31,11 @@ final class TracedGroup {
 
   TracedGroup(long seed, int size, RaftOptions options, Consumer<TraceEvent> sink) {
     List<String> ids = new ArrayList<>();
-    this.options = new RaftOptions(options).setGroupId(GROUP).setMembers(List.of());
+    this.options =
+        new RaftOptions(options)
+            .setGroupId(GROUP)
+            .setMembers(List.of())
+            .setBootstrap(Bootstrap.AUTO);
     for (int i = 1; i <= size; i++) {
       ids.add("n" + i);
       this.options.addMember(new Member("n" + i, "sim", i));

@@ -18,7 +18,7 @@ export const FORMS = {
   'member:add': {
     action: 'members',
     title: 'Add member',
-    description: 'Start the new node first, with an empty data directory and bootstrap set to never. It catches up as a learner '
+    description: 'Start the new node first, with an empty data directory. It catches up as a learner '
       + 'before it votes.',
     parameters: [NEW_ID, NEW_ADDRESS, {
       name: 'role', title: 'Role', type: 'choice', required: true, choices: ['voter', 'learner'], default: 'voter',
@@ -29,7 +29,7 @@ export const FORMS = {
     action: 'members',
     title: 'Replace member',
     description: 'Adds a new voter and removes a member in one change. The old member may be down. Start the new node first, with '
-      + 'an empty data directory and bootstrap set to never.',
+      + 'an empty data directory.',
     parameters: [member('Member to replace'), { ...NEW_ID, title: 'New node id' }, { ...NEW_ADDRESS, title: 'New address' }],
     request: (values) => ({ remove: values.member, add: `${values.id}=${values.address}` }),
   },

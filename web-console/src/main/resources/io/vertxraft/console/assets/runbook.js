@@ -13,7 +13,7 @@ const TOPICS = {
       'Read the cause in the banner. “Connection refused” means that the process is not running. A timeout points to the '
         + 'machine, the network or a long pause.',
       'If the disk is intact, start the node with the same id and data directory. It catches up by itself.',
-      'If the disk is lost, start the node with the same id, an empty directory and bootstrap set to never. Never restore an '
+      'If the disk is lost, start the node with the same id and an empty directory. Never restore an '
         + 'old copy of its directory.',
       ['If the machine is lost, start a node with a new id, and select Replace in the row menu, or run:',
         'raftctl members replace OLD NEW=HOST:PORT'],
@@ -37,7 +37,6 @@ const TOPICS = {
     manual: 'Troubleshooting, “Leadership and connectivity”',
     steps: [
       'Wait for a few election timeouts. An election normally ends without help.',
-      'A new group with bootstrap set to never waits for you: start all initial members, and bootstrap it in the Admin tab.',
       'Otherwise, read the alerts. They name candidates whose log is too old, and one-way network partitions.',
       'If leaders change often, read the Incidents tab, and look for GC pauses, CPU starvation and slow disk syncs in Metrics.',
       'Remove the cause. If that is not possible, raise electionTimeoutMs in the Admin tab and in the configuration.',
@@ -79,7 +78,7 @@ const TOPICS = {
     steps: [
       'Check that its address does not lead to another deployment.',
       ['Compare the group identities. A volume from another environment or another backup has its own:', 'raftctl storage info DIR'],
-      'Mount the right volume. Or move the wrong directory away, keep it, and start the node with bootstrap set to never.',
+      'Mount the right volume. Or move the wrong directory away, keep it, and start the node with an empty one.',
     ],
   },
   'not-member': {
@@ -87,6 +86,7 @@ const TOPICS = {
     manual: 'Membership changes',
     steps: [
       'This console does not know the state of the group. Use the console of a member.',
+      'A new group waits for your request: start all initial members, and create the file bootstrap in one data directory.',
       'A removed node can be shut down, and its data directory can be deleted.',
       ['A new node waits until it is added. Select Add in the Admin tab of a member, or run:', 'raftctl members add ID=HOST:PORT'],
     ],

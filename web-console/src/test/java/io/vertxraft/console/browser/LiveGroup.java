@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -99,6 +100,7 @@ final class LiveGroup implements AutoCloseable {
   private synchronized Future<RaftNode> start(String id, MemoryStorage storage) {
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setClusterId("shop")
             .setGroupId("orders")
             .setNodeId(id)

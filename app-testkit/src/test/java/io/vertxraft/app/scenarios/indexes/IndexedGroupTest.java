@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.Query;
@@ -101,7 +103,10 @@ class IndexedGroupTest {
     RaftHost host =
         RaftHost.create(
             cluster.vertx(),
-            new RaftHostOptions().setNodeId("h1").addNode(new Member("h1", "127.0.0.1", 1)),
+            new RaftHostOptions()
+                .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+                .setNodeId("h1")
+                .addNode(new Member("h1", "127.0.0.1", 1)),
             new MemoryStorage(),
             new LocalNetwork().transport(),
             AppGroups.stateMachines(cluster.vertx(), INDEXED));

@@ -7,11 +7,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.AppGroups;
@@ -55,7 +57,10 @@ class AppGroupsTest {
 
   private RaftHost start(int port, Transport transport) throws Exception {
     RaftHostOptions options =
-        new RaftHostOptions().setNodeId("n1").addNode(new Member("n1", "127.0.0.1", port));
+        new RaftHostOptions()
+            .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+            .setNodeId("n1")
+            .addNode(new Member("n1", "127.0.0.1", port));
     RaftHost host =
         RaftHost.create(
             vertx,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.app.AppConsoleOptions;
@@ -173,7 +174,7 @@ class ConsoleRowsTest {
 
   private RaftApp<?> deploy(RaftModel<?> model, String id, AppConsoleOptions console) {
     RaftAppOptions options = new RaftAppOptions().setConsole(console);
-    options.getRaft().setNodeId(id).setMembers(members);
+    options.getRaft().setNodeId(id).setMembers(members).setBootstrap(Bootstrap.AUTO);
     options.getRaft().setElectionTimeoutMs(300).setHeartbeatIntervalMs(30);
     RaftApp<?> app = new RaftApp<>(model, options, new MemoryStorage(), network.transport());
     vertx.deployVerticle(app).await();
@@ -615,6 +616,8 @@ class ConsoleRowsTest {
   void eachHostedGroupHasItsOwnRows(@TempDir Path home) {
     JsonObject config =
         JsonObject.of(
+            "bootstrap",
+            "auto",
             "nodeId",
             "n1",
             "members",

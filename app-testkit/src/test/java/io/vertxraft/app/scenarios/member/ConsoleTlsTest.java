@@ -98,7 +98,8 @@ class ConsoleTlsTest {
     install("old");
     Files.writeString(directory.resolve("credentials"), "ops monitor certificate");
     JsonObject config =
-        JsonObject.of("nodeId", "n1", "members", "n1=127.0.0.1:" + FreePorts.next())
+        JsonObject.of(
+                "bootstrap", "auto", "nodeId", "n1", "members", "n1=127.0.0.1:" + FreePorts.next())
             .put("data", file("n1"))
             .put("console.credentials", file("credentials"))
             .put("console.tlsCert", file("https.crt"))
@@ -125,7 +126,8 @@ class ConsoleTlsTest {
     Path users = Files.copy(directory.resolve("ops.crt"), directory.resolve("users.crt"));
     Files.writeString(directory.resolve("credentials"), "ops monitor certificate");
     JsonObject config =
-        JsonObject.of("nodeId", "n1", "members", "n1=127.0.0.1:" + FreePorts.next())
+        JsonObject.of(
+                "bootstrap", "auto", "nodeId", "n1", "members", "n1=127.0.0.1:" + FreePorts.next())
             .put("data", file("data"))
             .put("transport.serveClients", true)
             .put("transport.keyCertOptions.certPath", file("n1.crt"))

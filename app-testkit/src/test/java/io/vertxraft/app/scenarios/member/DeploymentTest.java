@@ -65,6 +65,7 @@ class DeploymentTest {
   private JsonObject config() {
     return new JsonObject()
         .put("nodeId", "n1")
+        .put("bootstrap", "auto")
         .put("members", members)
         .put("data", directory.resolve("n1").toString());
   }
@@ -82,12 +83,20 @@ class DeploymentTest {
   }
 
   @Test
-  void withoutConfigurationOneMemberRunsInATemporaryDirectoryWithOneWarning() {
+  void withoutConfigurationTheDeploymentFailsAndNamesBothRemedies() {
+    assertThatThrownBy(() -> vertx.deployVerticle(app).await())
+        .hasMessageContainingAll("RAFT_MEMBERS", "temporary=true");
+  }
+
+  @Test
+  void aTemporaryMemberRunsInADirectoryThatItDeletesWithOneWarning() {
+    DeploymentOptions temporary =
+        new DeploymentOptions().setConfig(JsonObject.of("temporary", true));
     try (Warnings warnings = new Warnings()) {
-      String id = vertx.deployVerticle(app).await();
+      String id = vertx.deployVerticle(app, temporary).await();
       assertThat(app.apply(new Add("a", 5)).await()).isEqualTo(5);
       assertThat(app.consoleUrl()).isNull();
-      String warning = warnings.containing("no configuration").get(0);
+      String warning = warnings.containing("is temporary").get(0);
       Path data = Path.of(warning.replaceAll(".* data in (.*) is deleted.*", "$1"));
       assertThat(data).isNotEmptyDirectory();
 

@@ -61,6 +61,8 @@ class StartAndStopTest {
   private final Map<String, RaftApp<Shop>> apps = new TreeMap<>();
   private final JsonObject shared =
       JsonObject.of(
+          "bootstrap",
+          "auto",
           "members",
           IDS.stream()
               .map(id -> id + "=127.0.0.1:" + FreePorts.next())

@@ -66,6 +66,8 @@ class VertxMetricsTest {
     int console = FreePorts.next();
     JsonObject config =
         JsonObject.of(
+            "bootstrap",
+            "auto",
             "nodeId",
             "n1",
             "members",

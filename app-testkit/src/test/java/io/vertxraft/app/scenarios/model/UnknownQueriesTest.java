@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.Query;
@@ -93,7 +95,10 @@ class UnknownQueriesTest {
     RaftHost host =
         RaftHost.create(
             vertx,
-            new RaftHostOptions().setNodeId("n1").addNode(new Member("n1", "127.0.0.1", 1)),
+            new RaftHostOptions()
+                .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+                .setNodeId("n1")
+                .addNode(new Member("n1", "127.0.0.1", 1)),
             new MemoryStorage(),
             new LocalNetwork().transport(),
             AppGroups.stateMachines(vertx, OLDER));

@@ -14,6 +14,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertxraft.ApplyOptions;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.Consistency;
 import io.vertxraft.GroupOptions;
@@ -22,6 +23,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.RaftApp;
@@ -355,7 +357,10 @@ class LocalReadsTest {
   void aHostReadsItsOwnReplicasAndCountsEachRead() {
     RaftModel<?> model = counters.transactional();
     RaftHostOptions options =
-        new RaftHostOptions().setNodeId("n1").addNode(new Member("n1", "127.0.0.1", 1));
+        new RaftHostOptions()
+            .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
+            .setNodeId("n1")
+            .addNode(new Member("n1", "127.0.0.1", 1));
     RaftHost host =
         RaftHost.create(
             vertx,

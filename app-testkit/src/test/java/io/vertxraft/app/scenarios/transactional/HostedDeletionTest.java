@@ -82,7 +82,8 @@ class HostedDeletionTest {
         hosts.get(id).close().await();
       }
       String data = directory.resolve(id).toString();
-      JsonObject config = JsonObject.of("nodeId", id, "members", members, "data", data);
+      JsonObject config =
+          JsonObject.of("bootstrap", "auto", "nodeId", id, "members", members, "data", data);
       starts.put(id, AppGroups.start(vertx, release, config));
     }
     starts.forEach((id, start) -> hosts.put(id, start.await()));

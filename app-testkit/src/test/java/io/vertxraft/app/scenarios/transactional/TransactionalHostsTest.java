@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.LogRecord;
 import io.vertxraft.Member;
@@ -53,6 +54,7 @@ class TransactionalHostsTest {
     List<RaftHost> hosts = new ArrayList<>();
     for (int own = 1; own <= 3; own++) {
       RaftHostOptions options = new RaftHostOptions().setNodeId("n" + own);
+      options.getGroupDefaults().setBootstrap(Bootstrap.AUTO);
       for (int node = 1; node <= 3; node++) {
         options.addNode(new Member("n" + node, "127.0.0.1", node));
       }

@@ -4,6 +4,7 @@ import static io.vertxraft.app.scenarios.transactional.Vouchers.HOUR_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.StateMachine;
@@ -44,6 +45,7 @@ class TransactionalMemberTest {
         .getRaft()
         .setNodeId(nodeId)
         .setMembers(members)
+        .setBootstrap(Bootstrap.AUTO)
         .setElectionTimeoutMs(300)
         .setHeartbeatIntervalMs(30);
     options.getClient().setRetryDelayMaxMs(100).setAttemptTimeoutMs(1_000);

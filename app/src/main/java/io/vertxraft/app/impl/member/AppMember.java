@@ -7,12 +7,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.micrometer.backends.BackendRegistries;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
@@ -52,12 +54,6 @@ import java.util.function.Supplier;
  * verticle's context.
  */
 public final class AppMember {
-  /**
-   * The key of a deployment's configuration with which a framework selects a temporary member,
-   * whatever the environment says. Its value is the name of the framework's setting.
-   */
-  public static final String TEMPORARY = AppMember.class.getName() + ".temporary";
-
   private static final Logger LOG = Logs.of(RaftApp.class);
   private static final AtomicLong WORKERS = new AtomicLong();
 
@@ -80,12 +76,17 @@ public final class AppMember {
     this.model = model;
   }
 
+  /** Returns a copy of the options for the only member of a temporary group. */
+  public static RaftOptions alone(RaftOptions options) {
+    return new RaftOptions(options)
+        .setNodeId("n1")
+        .addMember(new Member("n1", "localhost", 1))
+        .setBootstrap(Bootstrap.AUTO);
+  }
+
   /** Starts the only member of a group, without a port, in a directory that it deletes again. */
-  public Future<Void> startTemporary() {
-    RaftAppOptions temporary = new RaftAppOptions();
-    temporary.getRaft().setNodeId("n1").addMember(new Member("n1", "localhost", 1));
-    configure(temporary);
-    String setting = context.config() == null ? null : context.config().getString(TEMPORARY);
+  private Future<Void> startTemporary(RaftAppOptions given) {
+    configure(new RaftAppOptions(given).setRaft(alone(given.getRaft())));
     return vertx
         .executeBlocking(() -> Files.createTempDirectory("vertx-raft-").toString(), false)
         .compose(
@@ -93,13 +94,12 @@ public final class AppMember {
               member.add("its directory", () -> vertx.fileSystem().deleteRecursive(directory));
               LOG.log(
                   Logger.Level.WARNING,
-                  "RaftApp has {0}, so it runs one member whose data in {1} is"
-                      + " deleted when it stops: {2} to keep it",
-                  setting == null ? "no configuration" : "the setting " + setting,
-                  directory,
-                  setting == null ? "set nodeId, members and data" : "remove the setting");
+                  "RaftApp is temporary, so it runs one member whose data in {0} is deleted when it"
+                      + " stops: set nodeId, members and data instead to keep it",
+                  directory);
               RaftStorage storage =
-                  LevelDbStorage.create(new LevelDbOptions().setDirectory(directory));
+                  LevelDbStorage.create(
+                      new LevelDbOptions(given.getStorage()).setDirectory(directory));
               member.add("the storage", storage::close);
               member.use(storage, new InMemoryNetwork().transport());
               return startNode();
@@ -116,6 +116,9 @@ public final class AppMember {
       throw new IllegalArgumentException(
           "multiRaft is set, but a RaftApp runs one group: remove it, or use AppGroups.start");
     }
+    if (given.isTemporary()) {
+      return startTemporary(given);
+    }
     configure(given);
     if (storage == null) {
       return open().compose(opened -> startNode());
@@ -126,6 +129,10 @@ public final class AppMember {
 
   /** Starts a host whose groups all run the model. */
   public Future<Void> startHost(RaftAppOptions given) {
+    if (given.isTemporary()) {
+      throw new IllegalArgumentException(
+          "temporary is true, but only a RaftApp has that mode: set nodeId, members and data");
+    }
     configure(given);
     RaftHostOptions limits =
         Objects.requireNonNullElseGet(options.getMultiRaft(), RaftHostOptions::new);

@@ -8,16 +8,12 @@ import io.vertxraft.options.OptionLoader.Strictness;
 import io.vertxraft.options.OptionSchema;
 import io.vertxraft.server.impl.config.OptionKeys;
 import java.lang.System.Logger.Level;
-import java.util.List;
 import java.util.Map;
 
 /** Reads the sources of {@link RaftAppOptions}. */
 public final class AppOptionSources {
   private static final String PREFIX = "RAFT_";
   private static final String FILE_VARIABLE = PREFIX + "CONFIG";
-
-  /** The prefix of the key-value server's variables. */
-  private static final String FOREIGN_PREFIX = "RAFT_KV_";
 
   private AppOptionSources() {}
 
@@ -33,17 +29,6 @@ public final class AppOptionSources {
         PREFIX,
         Strictness.STRICT,
         warning -> Logs.of(RaftAppOptions.class).log(Level.WARNING, warning));
-  }
-
-  /** Returns the names of the variables that concern an application, in order. */
-  public static List<String> variables(Map<String, String> environment) {
-    return environment.keySet().stream()
-        .filter(
-            name ->
-                name.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
-                    && !name.startsWith(FOREIGN_PREFIX))
-        .sorted()
-        .toList();
   }
 
   /** Adds the file that {@code RAFT_CONFIG} names, and then the variables. Blocks. */

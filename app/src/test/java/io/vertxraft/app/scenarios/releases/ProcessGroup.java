@@ -2,6 +2,7 @@ package io.vertxraft.app.scenarios.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
@@ -172,6 +173,7 @@ final class ProcessGroup implements AutoCloseable {
         .getRaft()
         .setNodeId(id)
         .setMembers(members)
+        .setBootstrap(Bootstrap.AUTO)
         .setElectionTimeoutMs(ELECTION_TIMEOUT_MS)
         .setHeartbeatIntervalMs(ELECTION_TIMEOUT_MS / 5)
         .getSnapshots()

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "bootstrap",
     description = {
-      "Creates a new group, or a new cluster of hosts, whose nodes have --bootstrap never.",
+      "Creates a new group, or a new cluster of hosts, like a file named bootstrap in --data.",
       "All initial members must be running and empty. If the group exists, nothing changes.",
       "Run it once, and not at every start: it cannot tell a first start from the loss of all disks."
     },

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
       "Without --confirm it changes nothing and prints the member's last log entry. Run it on each",
       "surviving member, and choose the one with the highest term, then the highest index.",
       "Writes acknowledged after that entry are lost. Start all other members with empty",
-      "directories and --bootstrap never, then add them."
+      "directories, then add them."
     },
     mixinStandardHelpOptions = true)
 final class ForceMembersCommand extends DirectoryCommand {
@@ -215,13 +215,11 @@ final class ForceMembersCommand extends DirectoryCommand {
     out.printf(
         Locale.ROOT,
         "%1$s is now the only member of group %2$s (epoch %3$d, identity %4$s).%n"
-            + "1. Set --bootstrap never (RaftOptions: bootstrap NEVER) on every node. Without it,"
-            + " empty nodes can create a second group.%n"
-            + "2. Start %1$s.%n"
-            + "3. Start the other nodes with empty directories. Keep their old ones, which may"
-            + " hold the only copy of later writes.%n"
-            + "4. Add each of them: raftctl members add ID=HOST:PORT%n"
-            + "On hosts, skip steps 1 and 3, because their directories hold other groups too:"
+            + "1. Start %1$s.%n"
+            + "2. Start the other nodes with empty directories, and request no bootstrap. Keep their"
+            + " old directories, which may hold the only copy of later writes.%n"
+            + "3. Add each of them: raftctl members add ID=HOST:PORT%n"
+            + "On hosts, skip step 2, because their directories hold other groups too:"
             + " stop each remaining replica of this group before you add its node.%n",
         node,
         survivor.owner().groupId(),

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
     name = "restore",
     description = {
       "Initializes an empty directory from a backup, as a member of a new group or cluster.",
-      "Run it for each member with the same FILE, cluster, group and members. Then start them with"
-          + " --bootstrap never. The cluster id must differ from the backup's, so that the old group,"
+      "Run it for each member with the same FILE, cluster, group and members. Then start them,"
+          + " without a bootstrap request. The cluster id must differ from the backup's, so that the old group,"
           + " which may keep running, cannot interfere.",
       "For the backup of a cluster of hosts, the members are all new nodes. Their ids and their"
           + " number may differ from the original's."
@@ -141,8 +141,6 @@ public final class RestoreCommand extends SnapshotImportCommand {
             PlainText.text(source.program()),
             source.shards() == 0
                 ? "the cluster id " + request.clusterId()
-                : format(
-                    "--cluster-id %s --shards %d --bootstrap never",
-                    request.clusterId(), source.shards())));
+                : format("--cluster-id %s --shards %d", request.clusterId(), source.shards())));
   }
 }

@@ -34,8 +34,8 @@ import picocli.CommandLine.Spec;
     name = "import",
     description = {
       "Initializes an empty directory from an exported snapshot, as a member of a new group.",
-      "Run it for each member with the same FILE, cluster, group and members. Then start them with",
-      "--bootstrap never. Use a new cluster id, so that members of the old group cannot connect."
+      "Run it for each member with the same FILE, cluster, group and members. Then start them.",
+      "Use a new cluster id, so that members of the old group cannot connect."
     },
     mixinStandardHelpOptions = true)
 public class SnapshotImportCommand implements Callable<Integer> {
@@ -171,9 +171,8 @@ public class SnapshotImportCommand implements Callable<Integer> {
       out.println(format("%s, and the first term is %d.", age(clock), manifest.term()));
       out.printf(
           Locale.ROOT,
-          "Import the same file for every member. Then start them with --cluster-id %s and"
-              + " --bootstrap never (RaftOptions: bootstrap NEVER), so that nodes with empty"
-              + " directories cannot create a second group.%n",
+          "Import the same file for every member. Then start them with --cluster-id %s. They"
+              + " need no bootstrap request.%n",
           clusterId);
     }
     if (!owner.groupId().equals(source.groupId())) {

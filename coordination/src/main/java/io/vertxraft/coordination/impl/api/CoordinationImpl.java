@@ -98,7 +98,7 @@ public final class CoordinationImpl implements Coordination {
     }
   }
 
-  /** Creates and starts an instance; {@code options} is null for development mode. */
+  /** Creates and starts an instance. */
   public static Coordination create(Vertx vertx, CoordinationOptions options) {
     return owning(requireNonNull(vertx, "vertx"), CoordinationHost.create(options, false));
   }

@@ -86,16 +86,11 @@ public final class CoordinationHost {
   /**
    * Creates a host with a new node id, which must be {@linkplain #close() closed}.
    *
-   * @param options null if there are none, which means development mode unless a cluster seems
-   *     intended
    * @param clustered whether the node is a member of a Vert.x cluster
    * @throws IllegalArgumentException if the options are invalid
    */
   public static CoordinationHost create(CoordinationOptions options, boolean clustered) {
-    if (options == null) {
-      Surroundings.current().requireNoSignOfCluster();
-      return development(new CoordinationOptions(), clustered);
-    } else if (options.getMode() == CoordinationMode.DEVELOPMENT) {
+    if (options.getMode() == CoordinationMode.DEVELOPMENT) {
       return development(options, clustered);
     }
     GrpcClientChannelOptions channel = Voter.channelOptions(options);

@@ -3,6 +3,7 @@ package io.vertxraft.coordination.impl.host;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
@@ -32,7 +33,7 @@ final class DevelopmentGroup {
           .log(
               System.Logger.Level.WARNING,
               "development mode: state is in memory and not shared with other processes; set"
-                  + " members and VERTX_RAFT_MODE=production to form a cluster");
+                  + " members instead of this mode to form a cluster");
       Vertx vertx = PrivateVertx.acquire();
       Promise<RaftNode> started = Promise.promise();
       Contexts.newEventLoop(vertx)
@@ -44,7 +45,11 @@ final class DevelopmentGroup {
 
   private static Future<RaftNode> start(Vertx vertx) {
     RaftOptions options =
-        Voter.raftOptions(new RaftOptions().setNodeId(MEMBER.getNodeId()).addMember(MEMBER));
+        Voter.raftOptions(
+            new RaftOptions()
+                .setNodeId(MEMBER.getNodeId())
+                .setBootstrap(Bootstrap.AUTO)
+                .addMember(MEMBER));
     options.getSnapshots().setLogBytes(LOG_BYTES);
     RaftNode created =
         RaftNode.create(

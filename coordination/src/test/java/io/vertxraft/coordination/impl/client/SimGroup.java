@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Consistency;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.Member;
@@ -53,7 +54,7 @@ final class SimGroup {
   private static final long PATIENCE_MS = 120_000;
   private static final long LATENCY_NANOS = 500_000;
 
-  final RaftOptions raft = Voter.raftOptions(new RaftOptions());
+  final RaftOptions raft = Voter.raftOptions(new RaftOptions().setBootstrap(Bootstrap.AUTO));
   final CoordinationOptions options = new CoordinationOptions();
   int formatVersion = Capability.FORMAT_VERSION;
   long eventBytesMax = 8L * 1024 * 1024;

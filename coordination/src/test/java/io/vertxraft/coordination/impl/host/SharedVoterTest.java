@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.testkit.FreePorts;
@@ -23,6 +24,7 @@ class SharedVoterTest {
             .setVoterId("n1")
             .setDirectory(directory.toString());
     options.getStorage().setFreeSpaceBytesMin(0);
+    options.getRaft().setBootstrap(Bootstrap.AUTO);
     SharedVoter first = SharedVoter.acquire(this, options);
     first.started().await(1, MINUTES);
 

@@ -109,6 +109,7 @@ public final class GroupLifecycle {
       }
     }
     tickLater();
+    founding.start();
     return dormant.open(stored.stream().filter(replica -> !replica.isPrepared()).toList());
   }
 
@@ -127,6 +128,7 @@ public final class GroupLifecycle {
 
   /** Closes all replicas; leaders transfer their leadership first. */
   public Future<Void> close() {
+    founding.stop();
     calls.close();
     return replicas.closeAll();
   }

@@ -8,6 +8,7 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.GroupCharter;
@@ -39,9 +40,9 @@ import java.util.stream.Stream;
  * decide only when to try. Confined to the host's context.
  *
  * <p>Invariant: while no node has a roster, a restored directory or a replica of an earlier
- * release, a registry is proposed only by {@link #bootstrap}, or by a node whose listed nodes have
- * all answered that they do not have {@link Bootstrap#NEVER}. The call leaves no permission behind;
- * its only trace is the roster.
+ * release, a registry is proposed only by {@link #bootstrap}, or after a listed node has answered
+ * that it has {@link Bootstrap#AUTO}. The call leaves no permission behind; its only trace is the
+ * roster.
  */
 public final class RegistryFounding {
   private static final Logger LOG = Logs.of(RegistryFounding.class);
@@ -125,8 +126,9 @@ public final class RegistryFounding {
   private final LifecycleCalls calls;
   private final Registry registry;
   private final GroupLaunch launch;
+  private final BootstrapRequest request;
   private final long startedAt;
-  private boolean hasWarned;
+
   private Future<?> building = Future.succeededFuture();
   private Future<Survey> sharedSurvey = Future.succeededFuture();
 
@@ -145,7 +147,22 @@ public final class RegistryFounding {
     this.registry = registry;
     this.launch = launch;
     this.startedAt = parts.scheduler().nanoTime();
+    this.request =
+        new BootstrapRequest(
+            parts.nodeId(), "cluster", parts.catalog().bootstrapFile(), parts.scheduler());
     parts.liveness().onChange(peer -> tick());
+  }
+
+  /** Watches for the bootstrap file. The surveys carry {@link Bootstrap#AUTO} instead. */
+  void start() {
+    request.start(
+        Bootstrap.NEVER,
+        () -> parts.roster().cluster() != 0 || parts.cluster().isRestored() || awaitsFinalization(),
+        () -> bootstrap(List.of()));
+  }
+
+  void stop() {
+    request.stop();
   }
 
   /**
@@ -159,8 +176,8 @@ public final class RegistryFounding {
   }
 
   /** Never fails with the exception by which an earlier release refuses the request. */
-  public Future<SurveyAnswer> accept(RosterNews request) {
-    return GuardedCalls.guarded(() -> parts.cluster().adopt(request.roster()))
+  public Future<SurveyAnswer> accept(RosterNews news) {
+    return GuardedCalls.guarded(() -> parts.cluster().adopt(news.roster()))
         .compose(stored -> registry.removeFormerRegistry())
         .map(removed -> answer())
         .recover(
@@ -219,25 +236,16 @@ public final class RegistryFounding {
     return parts.options().getGroupDefaults().getBootstrap() == Bootstrap.NEVER;
   }
 
-  /**
-   * Returns whether the nodes that have answered are empty, and may not found a cluster unasked.
-   */
+  /** Returns whether the nodes that have answered are empty, and none requests a cluster. */
   private boolean needsBootstrap(Survey found) {
     return !hasCluster(found)
-        && (isNever()
-            || parts.options().getNodes().stream()
-                .map(node -> found.answers().get(node.getNodeId()))
-                .anyMatch(answer -> answer != null && answer.isNever()));
+        && parts.options().getNodes().stream()
+            .map(node -> found.answers().get(node.getNodeId()))
+            .allMatch(answer -> answer == null || answer.isNever());
   }
 
   private boolean hasCluster(Survey found) {
     return parts.roster().exists() || parts.cluster().isRestored() || found.showsData();
-  }
-
-  private String waitsForBootstrap() {
-    return format(
-        "the storage of %s is empty and a listed node has bootstrap set to never, so it waits for an existing cluster: start the nodes that have data, or create a new cluster with `raftctl bootstrap`",
-        parts.nodeId());
   }
 
   /** See {@link io.vertxraft.RaftHost#bootstrap(List)}. */
@@ -331,17 +339,6 @@ public final class RegistryFounding {
    * been contacted yet.
    */
   void tick() {
-    if (!hasWarned
-        && parts.options().getNodes().size() == 1
-        && !parts.liveness().peers().isEmpty()) {
-      hasWarned = true;
-      LOG.log(
-          Logger.Level.WARNING,
-          () ->
-              format(
-                  "host '%s' lists only itself in nodes, so with an empty disk it could found a second cluster: add the other nodes",
-                  parts.nodeId()));
-    }
     if (isNever()
         && !parts.roster().exists()
         && !parts.cluster().isRestored()
@@ -359,7 +356,7 @@ public final class RegistryFounding {
   }
 
   private void reportWait(Survey found) {
-    registry.obstacle(needsBootstrap(found) ? waitsForBootstrap() : found.missingRestore());
+    registry.obstacle(needsBootstrap(found) ? request.advice() : found.missingRestore());
   }
 
   private boolean finalizesItself() {
@@ -441,7 +438,7 @@ public final class RegistryFounding {
                 found -> {
                   if (needsBootstrap(found)) {
                     throw LifecycleErrors.rejected(
-                        Rejected.Reason.MEMBERSHIP_REFUSED, waitsForBootstrap());
+                        Rejected.Reason.MEMBERSHIP_REFUSED, request.advice());
                   }
                   if (!found.any(SurveyAnswer::leads)) {
                     return build(found, lost);
@@ -470,7 +467,7 @@ public final class RegistryFounding {
 
   /** Exchanges rosters with all nodes. */
   private Future<Survey> survey(List<String> lost) {
-    RosterNews request = new RosterNews(parts.roster());
+    RosterNews news = new RosterNews(parts.roster());
     Survey found = new Survey(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
     List<Future<?>> asked = new ArrayList<>();
     for (Member node : parts.nodes().all()) {
@@ -480,7 +477,7 @@ public final class RegistryFounding {
       } else if (parts.liveness().isUp(id)) {
         asked.add(
             calls
-                .whileUp(id, HostProtocol.SURVEY, request)
+                .whileUp(id, HostProtocol.SURVEY, news)
                 .andThen(
                     done -> {
                       if (done.cause() instanceof IllegalStateException) {

@@ -38,12 +38,11 @@
  *       release, and only such proof lets a host create groups without a registry.
  *   <li><b>Limits.</b> Nodes that are declared lost, or were decommissioned, are not waited for. If
  *       they return with a group whose id has been reused, both groups are registered and raise an
- *       alarm. Empty nodes that list only each other cannot be told from a new cluster, so with
- *       {@code bootstrap} set to {@code NEVER} only an operator founds one. A node that only
- *       emptied nodes knew is not waited for either. A rebuild forgets a forced destruction that no
- *       replica has learned of. A forced recovery passes the id to the new group; the former one is
- *       registered again once it has a quorum. Identities of destroyed groups are kept, like
- *       tombstones.
+ *       alarm. Empty nodes that list only each other cannot be told from a new cluster, so only a
+ *       request founds one. A node that only emptied nodes knew is not waited for either. A rebuild
+ *       forgets a forced destruction that no replica has learned of. A forced recovery passes the
+ *       id to the new group; the former one is registered again once it has a quorum. Identities of
+ *       destroyed groups are kept, like tombstones.
  * </ul>
  */
 package io.vertxraft.runtime.host.registry;

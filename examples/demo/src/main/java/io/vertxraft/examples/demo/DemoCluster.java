@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
@@ -83,6 +84,7 @@ final class DemoCluster {
         member -> {
           RaftOptions options =
               new RaftOptions()
+                  .setBootstrap(Bootstrap.AUTO)
                   .setClusterId("demo")
                   .setGroupId("demo")
                   .setNodeId(member.getNodeId())

@@ -2,6 +2,7 @@ package io.vertxraft.examples.demo;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
@@ -79,6 +80,7 @@ final class DemoHosts {
   private Future<Void> start(String id) {
     RaftOptions defaults =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setElectionTimeoutMs(options.electionTimeoutMs())
             .setHeartbeatIntervalMs(Math.max(10, options.electionTimeoutMs() / 10))
             .setSnapshots(options.snapshots());

@@ -6,6 +6,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
@@ -43,7 +44,10 @@ abstract class HttpStory {
   void serve() throws IOException {
     vertx = Vertx.vertx();
     RaftOptions raft =
-        new RaftOptions().setNodeId("n1").addMember(new Member("n1", "127.0.0.1", 1));
+        new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
+            .setNodeId("n1")
+            .addMember(new Member("n1", "127.0.0.1", 1));
     KvServerOptions options =
         new KvServerOptions(
             raft,

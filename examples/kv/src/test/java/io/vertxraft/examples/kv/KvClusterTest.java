@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
@@ -182,7 +183,11 @@ class KvClusterTest {
 
   private KvServerOptions options(String id, Path data) {
     RaftOptions raft =
-        new RaftOptions().setNodeId(id).setMembers(members).setApplyTimeoutMs(30_000);
+        new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
+            .setNodeId(id)
+            .setMembers(members)
+            .setApplyTimeoutMs(30_000);
     return KvServerOptions.of(raft, data, "127.0.0.1", 0);
   }
 

@@ -135,7 +135,7 @@ class KvMainTest {
   @CsvSource({"never, NEVER", "NEVER, NEVER", "' Never ', NEVER", "auto, AUTO"})
   void bootstrap_is_read_from_a_flag_or_a_variable(String typed, Bootstrap expected) {
     assertThat(run(Map.of())).isEqualTo(ServerMain.STOPPED);
-    assertThat(started.get().raft().getBootstrap()).isEqualTo(Bootstrap.AUTO);
+    assertThat(started.get().raft().getBootstrap()).isEqualTo(Bootstrap.NEVER);
 
     assertThat(run(Map.of("--bootstrap", typed))).isEqualTo(ServerMain.STOPPED);
     assertThat(started.get().raft().getBootstrap()).isEqualTo(expected);
@@ -152,7 +152,7 @@ class KvMainTest {
 
     assertThat(run(Map.of())).isEqualTo(ServerMain.USAGE);
     assertThat(text(err))
-        .contains("--bootstrap is '" + typed + "'; expected auto", "never", "RAFT_KV_BOOTSTRAP");
+        .contains("--bootstrap is '" + typed + "'; expected never", "auto", "RAFT_KV_BOOTSTRAP");
   }
 
   @Test

@@ -81,9 +81,9 @@ class LostMajorityIT extends ProcessStory {
     assertThat(wrong.text()).contains(seen.getString("sentence"));
     Done forced = force("n1", "--confirm", seen.getString("sentence"));
     assertThat(forced.code()).as(forced.text()).isZero();
-    assertThat(forced.text()).contains("n1 is now the only member", "epoch 1", "--bootstrap never");
+    assertThat(forced.text())
+        .contains("n1 is now the only member", "epoch 1", "request no bootstrap");
 
-    addArguments("--bootstrap", "never");
     start("n1");
     running.get("n1").awaitHealthy();
     holds("n1", KEYS);

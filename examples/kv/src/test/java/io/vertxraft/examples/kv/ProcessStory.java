@@ -61,6 +61,8 @@ abstract class ProcessStory {
       arguments.put(
           id,
           new String[] {
+            "--bootstrap",
+            "auto",
             "--id",
             id,
             "--members",

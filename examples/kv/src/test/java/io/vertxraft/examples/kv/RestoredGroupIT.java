@@ -79,7 +79,7 @@ class RestoredGroupIT extends ProcessStory {
 
   private void restore(String backup) throws Exception {
     describe("n1", "n2", "n3");
-    addArguments("--cluster-id", "restored", "--bootstrap", "never");
+    addArguments("--cluster-id", "restored");
     for (String id : arguments.keySet()) {
       Done done =
           raftctl(

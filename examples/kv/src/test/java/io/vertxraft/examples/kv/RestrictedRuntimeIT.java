@@ -36,6 +36,7 @@ class RestrictedRuntimeIT {
                 "-Duser.country=EG",
                 "-Djava.io.tmpdir=" + Files.createFile(directory.resolve("not-a-directory"))),
             "--id=n1",
+            "--bootstrap=auto",
             "--members=n1=127.0.0.1:" + FreePorts.next(),
             "--http=127.0.0.1:" + port,
             "--data=" + data,

@@ -44,7 +44,8 @@ class ServerLifeTest {
   }
 
   private void create(String id, String flags) {
-    List<String> words = new ArrayList<>(List.of("--id", id, "--members", members));
+    List<String> words =
+        new ArrayList<>(List.of("--id", id, "--members", members, "--bootstrap", "auto"));
     words.addAll(List.of("--http", "127.0.0.1:" + FreePorts.next()));
     words.addAll(List.of("--data", directory.resolve(id).toString()));
     words.addAll(List.of(flags.strip().split(" ")));

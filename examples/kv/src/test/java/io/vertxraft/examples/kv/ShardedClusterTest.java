@@ -203,6 +203,9 @@ class ShardedClusterTest {
 
   private void start(String id, String flags) throws IOException {
     List<String> words = new ArrayList<>(List.of(flags.split(" ")));
+    if (!words.contains("--bootstrap")) {
+      words.addAll(List.of("--bootstrap", "auto"));
+    }
     words.addAll(List.of("--id", id, "--members", members, "--address", address(id)));
     words.addAll(List.of("--http", "127.0.0.1:" + FreePorts.next(), "--stop-delay-ms", "0"));
     words.addAll(List.of("--data", directory.resolve(id).toString()));

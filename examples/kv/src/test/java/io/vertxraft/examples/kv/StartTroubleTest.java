@@ -3,9 +3,12 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.server.impl.RaftServer;
 import io.vertxraft.server.impl.StartTrouble;
+import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -99,14 +102,16 @@ class StartTroubleTest {
   }
 
   private String trouble(KvServerOptions options) {
+    ServerOptions trusting = options.shared();
+    trusting.transport().setUnprotected(true);
     Throwable cause =
-        KvServer.create(options)
+        RaftServer.create(trusting, options.application())
             .start()
             .<Throwable>map(started -> null)
             .recover(Future::succeededFuture)
             .await();
     assertThat(cause).as("trouble").isNotNull();
-    return StartTrouble.describe(cause, options.shared());
+    return StartTrouble.describe(cause, trusting);
   }
 
   private Path data() {
@@ -120,7 +125,10 @@ class StartTroubleTest {
   private static KvServerOptions options(
       String id, String peerHost, int peerPort, String httpHost, Path data) {
     RaftOptions raft =
-        new RaftOptions().setNodeId(id).addMember(new Member(id, peerHost, peerPort));
+        new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
+            .setNodeId(id)
+            .addMember(new Member(id, peerHost, peerPort));
     return KvServerOptions.of(raft, data, httpHost, 0);
   }
 }

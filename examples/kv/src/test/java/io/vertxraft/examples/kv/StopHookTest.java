@@ -44,6 +44,7 @@ class StopHookTest {
   private Future<?> start(String id, String flag) {
     String[] words = {
       "--id=" + id,
+      "--bootstrap=auto",
       "--members=" + members,
       "--http=127.0.0.1:" + FreePorts.next(),
       "--data=" + directory.resolve(id),

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.app.AppConsoleOptions;
 import io.vertxraft.app.Index;
@@ -304,7 +305,11 @@ class RowsBrowserTest {
 
   private void open(AppConsoleOptions console) {
     RaftAppOptions options = new RaftAppOptions().setConsole(console);
-    options.getRaft().setNodeId("n1").addMember(new Member("n1", "localhost", 1));
+    options
+        .getRaft()
+        .setNodeId("n1")
+        .setBootstrap(Bootstrap.AUTO)
+        .addMember(new Member("n1", "localhost", 1));
     app = new RaftApp<>(MODEL, options, new MemoryStorage(), new LocalNetwork().transport());
     vertx.deployVerticle(app).await();
     app.apply(new Fill()).await();

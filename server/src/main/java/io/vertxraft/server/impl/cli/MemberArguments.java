@@ -134,7 +134,7 @@ final class MemberArguments {
         given,
         BOOTSTRAP,
         RaftOptions.DEFAULT_BOOTSTRAP,
-        "auto to let empty nodes create a group, or never to leave that to 'raftctl bootstrap'");
+        "never to create a group only on request, or auto to request one at every start");
   }
 
   /**

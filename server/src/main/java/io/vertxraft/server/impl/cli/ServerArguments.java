@@ -93,9 +93,9 @@ public final class ServerArguments {
         MemberArguments.BOOTSTRAP,
         "<auto|never>",
         false,
-        "Whether this node may create a new group by itself while --data is empty. Use never in"
-            + " production: an empty node then waits for the existing group, or for 'raftctl"
-            + " bootstrap'. Default: auto. Allowed: auto, never.");
+        "With auto, this node requests a new group at every start with an empty --data, which suits"
+            + " only tests. With never, it waits for the existing group, for a file named bootstrap"
+            + " in --data, or for 'raftctl bootstrap'. Default: never. Allowed: auto, never.");
     add(
         spec,
         MemberArguments.RESTART_CHECK,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
@@ -29,7 +30,10 @@ class MemberAssemblyTest {
       new MemberAssembly(
               vertx.getOrCreateContext(),
               MemberKind.APPLICATION,
-              new RaftOptions().setNodeId("n1").addMember(Member.parse("n1=127.0.0.1:1")),
+              new RaftOptions()
+                  .setBootstrap(Bootstrap.AUTO)
+                  .setNodeId("n1")
+                  .addMember(Member.parse("n1=127.0.0.1:1")),
               new GrpcTransportOptions())
           .use(new InMemoryStorage(), new InMemoryNetwork().transport());
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Consistency;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
@@ -65,6 +66,7 @@ public final class SimHosts {
    */
   public SimHosts(long seed, int size, RaftHostOptions options) {
     RaftHostOptions shared = new RaftHostOptions(options).setNodes(List.of());
+    shared.getGroupDefaults().setBootstrap(Bootstrap.AUTO);
     if (shared.getEventLoops() == 0) {
       shared.setEventLoops(2);
     }

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,13 @@ public final class LocalCluster implements AutoCloseable {
   private final Function<String, List<String>> arguments;
   private final Consumer<String> output;
   private final Map<String, ManagedProcess> running = new TreeMap<>();
+  private boolean isRequested;
 
   /**
    * Describes a cluster, without starting it.
    *
-   * @param directory the working directory of the nodes
+   * @param directory the working directory of the nodes, in which each has the data directory
+   *     {@code ID}
    * @param main the main class of a node, which should call {@link #exitWithParent}
    * @param arguments gives the arguments of the node with an id
    * @param output receives the nodes' lines, on several threads
@@ -81,8 +84,12 @@ public final class LocalCluster implements AutoCloseable {
     return this;
   }
 
-  /** Starts a node, unless it is running. */
+  /** Starts a node, unless it is running. The very first start also requests the bootstrap. */
   public synchronized void start(String id) throws IOException {
+    if (!isRequested) {
+      isRequested = true;
+      Files.writeString(Files.createDirectories(directory.resolve(id)).resolve("bootstrap"), "");
+    }
     if (running.containsKey(id) && running.get(id).isAlive()) {
       return;
     }

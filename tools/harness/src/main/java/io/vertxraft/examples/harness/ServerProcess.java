@@ -85,6 +85,11 @@ public final class ServerProcess {
     return this;
   }
 
+  /** Asks this initial member to create the group. */
+  public void requestBootstrap() throws IOException {
+    Files.writeString(Files.createDirectories(data()).resolve("bootstrap"), "");
+  }
+
   /** Sets an environment variable from the next start on. */
   public void setVariable(String name, String value) {
     environment.put(name, value);

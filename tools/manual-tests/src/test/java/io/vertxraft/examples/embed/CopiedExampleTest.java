@@ -89,9 +89,14 @@ class CopiedExampleTest {
             .arguments(String.valueOf(port))
             .environment(
                 Map.of(
-                    "RAFT_NODE_ID", "n1",
-                    "RAFT_MEMBERS", "n1=127.0.0.1:" + FreePorts.next(),
-                    "RAFT_DATA", "data"))
+                    "RAFT_NODE_ID",
+                    "n1",
+                    "RAFT_MEMBERS",
+                    "n1=127.0.0.1:" + FreePorts.next(),
+                    "RAFT_BOOTSTRAP",
+                    "auto",
+                    "RAFT_DATA",
+                    "data"))
             .directory(bank)
             .start(bank.resolve("n1.log"))) {
       assertThat(answer(member, port + "/ada/5", "")).isEqualTo(5);
@@ -167,6 +172,8 @@ class CopiedExampleTest {
     }
     options.getJsonObject("raft").put("members", members.toString());
     options.put("data", directory.resolve("data-" + ports.get(0)).toString());
+    Path first = Files.createDirectories(Path.of(options.getString("data"), "n1"));
+    Files.createFile(first.resolve("bootstrap"));
     Files.writeString(file, options.encodePrettily());
     List<ManagedProcess> servers = new ArrayList<>();
     try {

@@ -70,6 +70,10 @@ class ReadmeTest {
     throw new AssertionError(page + " shows no " + words);
   }
 
+  private void requestBootstrap(String data) throws IOException {
+    Files.createFile(Files.createDirectories(directory.resolve(data)).resolve("bootstrap"));
+  }
+
   private void compile(String header, String... options) throws IOException {
     Path source = directory.resolve("Bank.java");
     Files.writeString(source, header + Files.readString(BANK));
@@ -96,6 +100,8 @@ class ReadmeTest {
     List<String> lines = withFreePorts(shown("README.md", "RAFT_MEMBERS")).lines().toList();
     List<Launcher> members = new ArrayList<>();
     String shared = lines.stream().filter(line -> line.startsWith("export")).findFirst().get();
+    String touch = lines.stream().filter(line -> line.contains("touch")).findFirst().get();
+    requestBootstrap(touch.replaceAll(".*touch (.*)/bootstrap", "$1"));
     for (String line : lines.stream().filter(each -> each.contains("bank.jar")).toList()) {
       String port = line.replaceAll(".*bank.jar (\\d+).*", "$1");
       members.add(
@@ -131,6 +137,7 @@ class ReadmeTest {
   @Tag("long")
   void theTutorialGrowsItFromOneMemberToThree() throws Exception {
     compile("", "-cp", CLASS_PATH);
+    requestBootstrap("data/n1");
     String shared = "";
     for (String line :
         withFreePorts(shown("docs/guide/tutorial.md", "bank.jar")).lines().toList()) {
@@ -178,6 +185,7 @@ class ReadmeTest {
 
     Path flags = directory.resolve("flags");
     Files.writeString(flags, opens ? shown("docs/guide/embedding.md", "--add-opens") : "");
+    requestBootstrap("n1");
     String main = "com.example.bank/com.example.bank.Bank";
     Map<String, String> variables =
         variables(

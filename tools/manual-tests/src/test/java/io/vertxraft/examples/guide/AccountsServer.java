@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Codec;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -44,6 +45,7 @@ final class AccountsServer<C> {
   public static void main(String[] args) {
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setNodeId(args[1])
             .setMembers(Stream.of(args[2].split(",")).map(Member::parse).toList())
             .setReplicaCheckIntervalMs(500)

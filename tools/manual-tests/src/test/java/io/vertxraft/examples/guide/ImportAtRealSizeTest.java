@@ -133,6 +133,8 @@ class ImportAtRealSizeTest {
           java(Member.class.getName())
               .environment(
                   Map.of(
+                      "RAFT_BOOTSTRAP",
+                      "auto",
                       "RAFT_NODE_ID",
                       id,
                       "RAFT_MEMBERS",

@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
@@ -27,7 +28,10 @@ class OrderServiceTest {
     OrderService service =
         new OrderService(
             new HttpServerOptions().setHost("127.0.0.1").setPort(port),
-            new RaftOptions().setNodeId("n1").addMember(new Member("n1", "-", 1)),
+            new RaftOptions()
+                .setBootstrap(Bootstrap.AUTO)
+                .setNodeId("n1")
+                .addMember(new Member("n1", "-", 1)),
             StateMachine.of(Command::payload),
             new MemoryStorage(),
             new LocalNetwork().transport());

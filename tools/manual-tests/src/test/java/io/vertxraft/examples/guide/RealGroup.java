@@ -2,6 +2,7 @@ package io.vertxraft.examples.guide;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -125,6 +126,7 @@ final class RealGroup implements AutoCloseable {
   /** Snapshots so often that who is away for a third of a story comes back by one. */
   private RaftOptions options(String id) {
     return new RaftOptions()
+        .setBootstrap(Bootstrap.AUTO)
         .setNodeId(id)
         .setMembers(members)
         .setStorageStallMs(60_000)

@@ -153,6 +153,8 @@ class RollingRestartTest {
                 Map.of(
                     "RAFT_MEMBERS",
                     members,
+                    "RAFT_BOOTSTRAP",
+                    "auto",
                     "RAFT_NODE_ID",
                     id,
                     "RAFT_DATA",

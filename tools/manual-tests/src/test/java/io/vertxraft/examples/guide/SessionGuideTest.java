@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftCommands;
@@ -36,6 +37,7 @@ class SessionGuideTest {
   void start() throws Exception {
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setClusterId("shop")
             .setGroupId("locks")
             .setNodeId("n1")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Codec;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -145,6 +146,7 @@ class SnapshotGuideTest {
   private RaftNode start(StateMachine stateMachine) throws Exception {
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setNodeId("n1")
             .addMember(new Member("n1", "127.0.0.1", FreePorts.next()))
             .setSnapshots(new SnapshotOptions().setEntries(0).setIntervalMs(0).setLogBytes(0));

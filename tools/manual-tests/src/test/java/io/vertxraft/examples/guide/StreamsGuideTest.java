@@ -17,6 +17,7 @@ import io.vertx.core.file.OpenOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.parsetools.RecordParser;
 import io.vertx.core.streams.WriteStream;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Codec;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
@@ -233,6 +234,7 @@ class StreamsGuideTest {
   private RaftNode start(StateMachine stateMachine) throws Exception {
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setNodeId("n1")
             .addMember(new Member("n1", "127.0.0.1", FreePorts.next()))
             .setSnapshots(

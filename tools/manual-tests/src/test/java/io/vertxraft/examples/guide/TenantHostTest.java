@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.FreePorts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class TenantHostTest {
                     .put("nodeId", "n1")
                     .put("nodes", "n1=127.0.0.1:" + FreePorts.next())
                     .put("data", data.toString()));
+    Files.createFile(data.resolve("bootstrap"));
     TenantHost first = new TenantHost();
     String deployment = vertx.deployVerticle(first, options).await();
     first.addTenant("a").await();

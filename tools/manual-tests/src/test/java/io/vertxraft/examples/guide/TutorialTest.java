@@ -123,6 +123,7 @@ class TutorialTest {
   /** Starts in the middle of the upgrade, so that one restart also completes it. */
   @Test
   void theLeasesSurviveACrashAndAnUpgrade() throws Exception {
+    Files.createFile(Files.createDirectories(project.resolve("data/n1")).resolve("bootstrap"));
     start("n1", "v0");
     start("n2", "v1");
     start("n3", "v1");

@@ -34,7 +34,9 @@ public final class Banner {
     this.verdict = verdict;
     this.explanation = explanation;
     // Findings such as a slow disk degrade a group whose quorum is in order.
-    this.state = explanation.health() == ClusterHealth.DEGRADED ? State.DEGRADED : verdict.state();
+    State judged =
+        explanation.health() == ClusterHealth.DEGRADED ? State.DEGRADED : verdict.state();
+    this.state = Explainer.bootstrapAdvice(view).isPresent() ? State.WAITING : judged;
   }
 
   private Optional<Sentence> worst() {
@@ -113,11 +115,11 @@ public final class Banner {
       case HEALTHY ->
           verdict.writes() == QuorumVerdict.Writes.READ_ONLY ? BannerText.END_READ_ONLY : null;
       case REMOVED -> "Shut it down, and use the console of a current member.";
-      case WAITING -> "Add it with 'raftctl members add', run against a member of the group.";
-      case ELECTING ->
-          view.fresh().stream().allMatch(member -> member.status().getLastIndex() == 0)
-              ? "The members are empty. Start those that have data, or create a new group with 'raftctl bootstrap'."
-              : BannerText.AWAIT_ELECTION;
+      case WAITING ->
+          Explainer.bootstrapAdvice(view)
+              .map(advice -> "N" + advice.substring(1) + ".")
+              .orElse("Add it with 'raftctl members add', run against a member of the group.");
+      case ELECTING -> BannerText.AWAIT_ELECTION;
       case UNKNOWN ->
           compareDirectories()
               .orElse(format("Check %s and its network, and ask another member.", view.seenFrom()));

@@ -15,6 +15,7 @@ import io.vertxraft.console.Sentence.Evidence;
 import io.vertxraft.console.Sentence.Severity;
 import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
@@ -42,7 +43,18 @@ public final class Explainer {
     return new Explainer(view).explain();
   }
 
+  /** Returns what the console's own node advises while it awaits the creation of its group. */
+  static Optional<String> bootstrapAdvice(ClusterView view) {
+    return view.own()
+        .map(MemberReport::status)
+        .map(status -> status.getAttributes().get(Observation.AWAITS_BOOTSTRAP));
+  }
+
   private Explanation explain() {
+    if (bootstrapAdvice(view).isPresent()) {
+      add(Severity.WARNING, "No group has been created", fact(view.own().orElseThrow(), "empty"));
+      return done(ClusterHealth.NO_LEADER, "Waiting: no group has been created", null, List.of());
+    }
     List<Sentence> disagreements = Disagreements.of(view);
     Optional<MemberReport> leader = verdict.leader().flatMap(s -> view.member(s.getNodeId()));
     return switch (verdict.state()) {

@@ -3,6 +3,7 @@ package io.vertxraft.examples.demo.benchmark;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -48,7 +49,11 @@ final class BenchmarkGroup {
     }
     List<RaftNode> nodes = new ArrayList<>();
     for (Member member : all) {
-      RaftOptions options = new RaftOptions().setNodeId(member.getNodeId()).setMembers(all);
+      RaftOptions options =
+          new RaftOptions()
+              .setBootstrap(Bootstrap.AUTO)
+              .setNodeId(member.getNodeId())
+              .setMembers(all);
       LevelDbStorage storage =
           LevelDbStorage.create(
               new LevelDbOptions().setDirectory(directory.resolve(member.getNodeId()).toString()));

@@ -3,6 +3,7 @@ package io.vertxraft.examples.demo.benchmark;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
@@ -50,7 +51,10 @@ final class ConsoleBenchmarkMember {
     }
     RaftVerticle verticle =
         new RaftVerticle(
-            new RaftOptions().setNodeId("n" + number).setMembers(members),
+            new RaftOptions()
+                .setBootstrap(Bootstrap.AUTO)
+                .setNodeId("n" + number)
+                .setMembers(members),
             new BenchmarkGroup.Nothing(),
             LevelDbStorage.create(new LevelDbOptions().setDirectory(directory)),
             GrpcTransport.create(vertx));

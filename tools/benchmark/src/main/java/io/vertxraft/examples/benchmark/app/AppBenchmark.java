@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -113,7 +114,12 @@ public final class AppBenchmark {
       members.add(new Member("n" + i, "127.0.0.1", FreePorts.next()));
     }
     return members.stream()
-        .map(member -> new RaftOptions().setNodeId(member.getNodeId()).setMembers(members))
+        .map(
+            member ->
+                new RaftOptions()
+                    .setBootstrap(Bootstrap.AUTO)
+                    .setNodeId(member.getNodeId())
+                    .setMembers(members))
         .toList();
   }
 

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.app.RaftApp;
@@ -150,6 +151,7 @@ public final class BankMember {
 
   private void start(RaftOptions raft) {
     raft.setNodeId("n1")
+        .setBootstrap(Bootstrap.AUTO)
         .setMembers(List.of(new Member("n1", "127.0.0.1", figures.getInteger("port"))));
     String data = directory.resolve("data").toString();
     app = new RaftApp<>(bank.model(), new RaftAppOptions().setRaft(raft).setData(data));

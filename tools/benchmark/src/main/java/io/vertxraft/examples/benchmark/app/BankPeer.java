@@ -3,6 +3,7 @@ package io.vertxraft.examples.benchmark.app;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.LogRecord;
 import io.vertxraft.Member;
 import io.vertxraft.RaftRole;
@@ -48,6 +49,7 @@ public abstract class BankPeer implements RaftMember {
     options
         .getRaft()
         .setNodeId("n" + setup.self())
+        .setBootstrap(Bootstrap.AUTO)
         .setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS);
     for (int place = 0; place < setup.ports().size(); place++) {
       options

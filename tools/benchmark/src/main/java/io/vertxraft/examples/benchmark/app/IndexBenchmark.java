@@ -2,6 +2,7 @@ package io.vertxraft.examples.benchmark.app;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.app.RaftApp;
@@ -135,6 +136,7 @@ public final class IndexBenchmark implements AutoCloseable {
     private void start(UserTable release) {
       RaftOptions raft =
           new RaftOptions()
+              .setBootstrap(Bootstrap.AUTO)
               .setNodeId("n1")
               .setMembers(List.of(new Member("n1", "127.0.0.1", port)));
       String data = directory.resolve(kind.name()).toString();

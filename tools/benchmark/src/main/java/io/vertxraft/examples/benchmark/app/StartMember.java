@@ -19,6 +19,7 @@ public final class StartMember {
     JsonObject config =
         new JsonObject()
             .put("nodeId", "n1")
+            .put("bootstrap", "auto")
             .put("members", "n1=127.0.0.1:" + args[2])
             .put("data", args[1])
             .put("console", "127.0.0.1:" + args[3]);

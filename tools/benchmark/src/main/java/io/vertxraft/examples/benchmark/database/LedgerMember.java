@@ -55,7 +55,7 @@ public final class LedgerMember implements RaftMember {
               .await();
     } else {
       JsonObject options =
-          JsonObject.of("nodeId", id, "members", members, "data", directory)
+          JsonObject.of("bootstrap", "auto", "nodeId", id, "members", members, "data", directory)
               .put("transport", JsonObject.of("serveClients", true));
       RaftApp<Ledger> app = new RaftApp<>(Ledger.MODEL, new RaftAppOptions(options));
       vertx.deployVerticle(app).await();

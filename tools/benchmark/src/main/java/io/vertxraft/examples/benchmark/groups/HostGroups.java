@@ -6,6 +6,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
@@ -66,6 +67,7 @@ final class HostGroups implements GroupsNode {
         new RaftHostOptions()
             .setGroupDefaults(
                 new RaftOptions()
+                    .setBootstrap(Bootstrap.AUTO)
                     .setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS)
                     .setSnapshots(CountingStateMachine.options(setup.snapshots())))
             .setGroupsMax(Math.max(RaftHostOptions.DEFAULT_GROUPS_MAX, setup.groups()));

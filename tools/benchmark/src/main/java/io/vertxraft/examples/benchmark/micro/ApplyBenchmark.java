@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -75,7 +76,10 @@ public class ApplyBenchmark {
     vertx = Vertx.vertx();
     caller = vertx.getOrCreateContext();
     RaftOptions options =
-        new RaftOptions().setNodeId("n1").setMembers(List.of(new Member("n1", "localhost", 1)));
+        new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
+            .setNodeId("n1")
+            .setMembers(List.of(new Member("n1", "localhost", 1)));
     RaftVerticle verticle =
         new RaftVerticle(
             options, new Answering(), new MemoryStorage(), new LocalNetwork().transport());

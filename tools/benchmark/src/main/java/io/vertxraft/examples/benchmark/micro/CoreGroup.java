@@ -34,6 +34,7 @@ final class CoreGroup {
       cores.put(
           name,
           new RaftCore(settings(name), Recovery.of(new HardState(0, null), log), bound -> 0, now));
+      cores.get(name).bootstrap().allow(Map.of(name, 0L));
     }
     leader = cores.get("n1");
     now = leader.deadline();

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -101,6 +102,7 @@ public final class VertxRaftMember implements RaftMember {
     }
     RaftOptions options =
         new RaftOptions()
+            .setBootstrap(Bootstrap.AUTO)
             .setNodeId(members.get(setup.self()).getNodeId())
             .setMembers(members)
             .setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS);

@@ -34,7 +34,8 @@ public final class AccountsMember implements Reader {
 
   /** Arguments: the id, the members, the data directory, the rows, and the declaration. */
   public static void main(String[] args) {
-    JsonObject options = JsonObject.of("nodeId", args[0], "members", args[1], "data", args[2]);
+    JsonObject options =
+        JsonObject.of("bootstrap", "auto", "nodeId", args[0], "members", args[1], "data", args[2]);
     MemberMain.serve(
         members ->
             members.add(

@@ -58,6 +58,7 @@ final class BigGroup implements AutoCloseable {
       servers.put(
           id,
           new ServerProcess(id, directory, server, jvmOptions)
+              .set("--bootstrap", "auto")
               .set("--members", String.join(",", members))
               .set("--election-timeout-ms", "5000")
               .set("--store-bytes-max", Long.toString(1L << 40))

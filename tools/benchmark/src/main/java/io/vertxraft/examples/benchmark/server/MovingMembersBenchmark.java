@@ -175,7 +175,7 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
 
   private void start(String id, Path directory, Path jar) throws IOException {
     ServerProcess member = new ServerProcess(id, directory, jar, JVM_OPTIONS);
-    member.set("--members", addresses(FIRST));
+    member.set("--members", addresses(FIRST)).set("--bootstrap", "auto");
     if (!FIRST.contains(id)) {
       member.set("--address", "127.0.0.1:" + peerPorts.get(id));
     }

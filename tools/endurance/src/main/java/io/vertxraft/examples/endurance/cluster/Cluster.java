@@ -81,9 +81,9 @@ final class Cluster implements AutoCloseable {
     launch(node, NODES, ports, options);
   }
 
-  /** Starts node 0 alone, with no options at all. */
-  void launchUnconfigured() throws IOException {
-    launch(0, 1, List.of(), List.of());
+  /** Starts node 0 alone, with no option but the mode. */
+  void launchInDevelopmentMode() throws IOException {
+    launch(0, 1, List.of(), List.of("-Dvertx.raft.mode=development"));
   }
 
   private void launch(int node, int count, List<Integer> ports, List<String> options)

@@ -33,7 +33,7 @@ final class RaftScenarios extends Scenarios {
     all.put("kill-holder", this::killHolder);
     all.put("kill-leader", this::killLeader);
     all.put("replace-voters", this::replaceVoters);
-    all.put("no-configuration", this::noConfiguration);
+    all.put("development-mode", this::developmentMode);
     all.put("pause-holder", this::pauseHolder);
     all.put("pause-voters", this::pauseVoters);
     all.put("pause-lone-voter", this::pauseLoneVoter);
@@ -153,10 +153,10 @@ final class RaftScenarios extends Scenarios {
         e -> e.type() == Event.Type.GRANT && e.name().startsWith(CoordinationLoad.SESSION_LOCK));
   }
 
-  private void noConfiguration() throws IOException, InterruptedException {
-    try (Cluster alone = new Cluster(settings, cluster.directory().resolve("unconfigured"))) {
+  private void developmentMode() throws IOException, InterruptedException {
+    try (Cluster alone = new Cluster(settings, cluster.directory().resolve("development"))) {
       long from = now();
-      alone.launchUnconfigured();
+      alone.launchInDevelopmentMode();
       alone.awaitReady(0);
       report.time("launch until ready", now() - from);
       Map<String, Predicate<Event>> features = new TreeMap<>();

@@ -47,6 +47,7 @@ final class Voters implements AutoCloseable {
   void bootstrap() throws IOException, InterruptedException {
     Stream.generate(this::newVoter).limit(3).forEach(members::add);
     founders = seeds();
+    members.get(0).server().requestBootstrap();
     for (Voter voter : members) {
       launch(voter);
     }
@@ -74,10 +75,8 @@ final class Voters implements AutoCloseable {
   }
 
   void start(Voter voter) throws IOException {
-    voter
-        .server()
-        .set("--bootstrap", "never")
-        .set("--address", Links.PUBLIC_HOST + ":" + voter.port());
+    voter.server().set("--address", Links.PUBLIC_HOST + ":" + voter.port());
+
     launch(voter);
   }
 

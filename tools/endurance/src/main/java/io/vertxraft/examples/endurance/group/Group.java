@@ -172,7 +172,7 @@ public final class Group {
     }
   }
 
-  /** Disables bootstrap from the next start on, with a variable that earlier releases ignore. */
+  /** Keeps an earlier release, whose default is auto, from a bootstrap at its next starts. */
   public static void neverBootstrap(ServerProcess member) {
     member.setVariable("RAFT_KV_BOOTSTRAP", "never");
   }

@@ -193,6 +193,7 @@ public final class Site {
 
   /** Creates the group, starts the load, and waits until every member is ready. */
   public void start() throws IOException, InterruptedException {
+    group.members().get(0).requestBootstrap();
     if (plot.layout().isSharded()) {
       List<ServerProcess> founders = group.members().subList(0, initialNodes());
       group.start(founders);

@@ -164,10 +164,7 @@ final class Deployment {
     for (String id : List.of("w1", "w2")) {
       ServerProcess witness = site.newWitness(id, witnessJar);
       String address = relayPeerPort(witness);
-      witness
-          .set("--members", initialMembers)
-          .set("--cluster-id", StoreMain.CLUSTER_ID)
-          .set("--bootstrap", "never");
+      witness.set("--members", initialMembers).set("--cluster-id", StoreMain.CLUSTER_ID);
       group.start(List.of(witness));
       raftctl("members", "add", "--witness", id + "=" + address);
       group.awaitCounted(witness);

@@ -76,10 +76,7 @@ public final class StoreMain {
   }
 
   private static Future<Store> start(Map<String, String> flags) {
-    JsonObject raft =
-        JsonObject.of(
-            "clusterId", flags.getOrDefault("--cluster-id", CLUSTER_ID),
-            "bootstrap", System.getenv().getOrDefault("RAFT_KV_BOOTSTRAP", "auto"));
+    JsonObject raft = JsonObject.of("clusterId", flags.getOrDefault("--cluster-id", CLUSTER_ID));
     if ("strict".equals(flags.get("--restart-check"))) {
       raft.put("restartCheck", "STRICT");
     }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
@@ -25,6 +26,7 @@ final class RaftManagers {
 
   static ClusterManager create(NodeSetup setup) {
     CoordinationOptions options = clientOptions(setup);
+    options.getRaft().setBootstrap(Bootstrap.AUTO);
     if (options.getMembers().stream().anyMatch(member -> member.getNodeId().equals(setup.name()))) {
       if (setup.manager() == Manager.RAFT_DISK) {
         options.setVoterId(setup.name()).setDirectory(setup.directory().resolve("data").toString());
