@@ -36,7 +36,7 @@ public class SessionTableOptions {
   @NumericOption(max = 24L * 1024 * 1024)
   private long replyBytesMax = DEFAULT_REPLY_BYTES_MAX;
 
-  private OverflowPolicy overflowPolicy = OverflowPolicy.EVICT;
+  private OverflowPolicy overflowPolicy = OverflowPolicy.REJECT;
 
   /** Creates default options. */
   public SessionTableOptions() {}
@@ -91,7 +91,7 @@ public class SessionTableOptions {
   }
 
   /**
-   * Returns the response to a new session when the table is full; {@code EVICT} by default. The
+   * Returns the response to a new session when the table is full; {@code REJECT} by default. The
    * leader's setting applies, so use the same on all voters.
    */
   public OverflowPolicy getOverflowPolicy() {

@@ -140,7 +140,7 @@ class RaftOptionsTest {
       case "List" -> List.of(new Member("n9", "other", 9));
       case "PeerResolver" -> (PeerResolver) nodeId -> null;
       case "SessionTableOptions" ->
-          new SessionTableOptions().setOverflowPolicy(OverflowPolicy.REJECT);
+          new SessionTableOptions().setOverflowPolicy(OverflowPolicy.EVICT);
       case "SnapshotOptions" -> new SnapshotOptions().setEntries(12_345);
       default -> throw new AssertionError("no other value is known for " + type);
     };

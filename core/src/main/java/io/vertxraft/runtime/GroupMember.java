@@ -324,7 +324,7 @@ final class GroupMember {
             proposals,
             entry -> order.admits(entry, core.term(), applier.sessions(), applied.index()),
             versions,
-            new AppendPolicy(parts, applied),
+            new AppendPolicy(parts, applied, logTime),
             logTime,
             logWriter::writesInFlight);
     if (evaluating != null && evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {

@@ -34,6 +34,7 @@ public final class AppendPolicy {
   private final RaftOptions options;
   private final RaftCore core;
   private final AppliedState applied;
+  private final LogTime time;
 
   /** The term in which this member last led. The fields below belong to it. */
   private long term;
@@ -50,7 +51,8 @@ public final class AppendPolicy {
   private final ArrayDeque<Long> opening = new ArrayDeque<>();
 
   /** Creates the policy of one member. */
-  public AppendPolicy(MemberContext parts, AppliedState applied) {
+  public AppendPolicy(MemberContext parts, AppliedState applied, LogTime time) {
+    this.time = time;
     this.parts = parts;
     this.options = parts.options();
     this.core = parts.core();
@@ -170,11 +172,12 @@ public final class AppendPolicy {
     long waiting = opening.stream().filter(id -> id > applied.newestSessionId()).count();
     int limit = request.terms().sessionsMax();
     if (applied.sessions() + waiting >= limit) {
+      time.sessionRefused(limit);
       return new Rejected(
           Rejected.Reason.SESSIONS_FULL,
           format(
-              "the group serves sessions.countMax = %d sessions, and no more can be opened: close"
-                  + " sessions, or raise the limit",
+              "the group serves sessions.countMax = %d sessions, and no more can be opened: retry"
+                  + " after one has expired, close sessions, or raise the limit",
               limit),
           null);
     }

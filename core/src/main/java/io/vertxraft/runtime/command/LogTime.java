@@ -44,6 +44,9 @@ public final class LogTime {
   private long timerMs;
   private Runnable onWakeUp = () -> {};
 
+  /** The limit at which a session was last refused, which is that of the member that asked. */
+  private int refusedAt = Integer.MAX_VALUE;
+
   /** Creates the log time of one member. */
   public LogTime(MemberContext parts, AppliedState applied) {
     this.parts = parts;
@@ -56,6 +59,11 @@ public final class LogTime {
   /** Sets what runs before this leader appends a wake-up. */
   void onWakeUp(Runnable action) {
     onWakeUp = action;
+  }
+
+  /** Notes that the session table is full for a member with the given limit. */
+  void sessionRefused(int limit) {
+    refusedAt = limit;
   }
 
   /** Continues from the last applied log time. */
@@ -142,7 +150,8 @@ public final class LogTime {
     // A full table that refuses sessions needs its expired ones removed.
     boolean expiryMatters =
         applied.reportsSessionEnds()
-            || options.getSessions().getOverflowPolicy() == OverflowPolicy.REJECT;
+            || (options.getSessions().getOverflowPolicy() == OverflowPolicy.REJECT
+                && applied.sessions() >= Math.min(options.getSessions().getCountMax(), refusedAt));
     return Math.min(
         stepTowards(applied.wakeAtMs(), WAKE_UP_STEPS),
         expiryMatters ? stepTowards(applied.nextExpiryMs(), EXPIRY_STEPS) : Long.MAX_VALUE);

@@ -155,7 +155,7 @@ class AppendPolicyTest {
 
   @Test
   void aFullTableRefusesNewSessionsAndKeepsTheOthers() {
-    group.options.getSessions().setCountMax(3).setOverflowPolicy(OverflowPolicy.REJECT);
+    group.options.getSessions().setCountMax(3);
     group.startAll(id -> new Counter());
     List<Future<RaftSession>> opened = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -175,12 +175,52 @@ class AppendPolicyTest {
 
   @Test
   void aTableFullOfDeadSessionsEmptiesByItself() {
-    group.options.getSessions().setCountMax(1).setOverflowPolicy(OverflowPolicy.REJECT);
+    group.options.getSessions().setCountMax(1);
     group.startAll(id -> new Counter());
     group.await(group.node("n3").session(new SessionOptions().setKeptMs(4_000)));
     group.crash("n3");
     assertRejected(group.node("n1").session(), Rejected.Reason.SESSIONS_FULL);
     group.run(4_500);
     group.await(group.node("n1").session());
+  }
+
+  @Test
+  void aTableThatIsFullOnlyForTheCallersMemberEmptiesToo() {
+    group.startAll(id -> new Counter());
+    group.options.getSessions().setCountMax(1);
+    group.restart("n2", new Counter());
+    group.await(group.node("n1").session(new SessionOptions().setKeptMs(4_000)));
+    group.lead("n3");
+    group.crash("n1");
+    assertRejected(group.node("n2").session(), Rejected.Reason.SESSIONS_FULL);
+    group.run(4_500);
+    group.await(group.node("n2").session());
+  }
+
+  @Test
+  void aDeadSessionCausesNoEntriesWhileTheTableHasRoom() {
+    group.startAll(id -> new Counter());
+    group.await(group.node("n3").session(new SessionOptions().setKeptMs(4_000)));
+    group.crash("n3");
+    long index = group.status("n1").getCommitIndex();
+    group.run(4_500);
+    assertThat(group.status("n1").getCommitIndex()).isEqualTo(index);
+  }
+
+  @Test
+  void onlyTheLeadersPolicyCountsAndEveryMemberReplaysItsDecision() {
+    group.options.getSessions().setCountMax(1).setOverflowPolicy(OverflowPolicy.EVICT);
+    group.startAll(id -> new Counter());
+    group.options.getSessions().setOverflowPolicy(OverflowPolicy.REJECT);
+    group.restart("n2", new Counter());
+    RaftSession evicted = group.await(group.node("n3").session());
+    RaftSession kept = group.await(group.node("n3").session());
+
+    group.restart("n2", new Counter());
+    group.run(1_000);
+    group.lead("n2");
+    assertRejected(evicted.apply(ONE), Rejected.Reason.SESSION_EXPIRED);
+    assertRejected(group.node("n3").session(), Rejected.Reason.SESSIONS_FULL);
+    group.await(kept.apply(ONE));
   }
 }

@@ -6,9 +6,9 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.Consistency;
-import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.WatchUpdate;
 import io.vertxraft.scenarios.ApplicationGroup;
@@ -100,13 +100,17 @@ class LocalClientTest {
 
   @Test
   void aFullSessionTableFailsTheCallWithoutRetries() {
-    group.options.getSessions().setCountMax(1).setOverflowPolicy(OverflowPolicy.REJECT);
+    group.options.getSessions().setCountMax(1);
     group.startAll(id -> new Topics(1_000));
-    group.await(group.node("n1").session());
-    Future<Buffer> reply = group.node("n2").client(new SessionOptions()).apply(Buffer.buffer("a"));
+    RaftSession other = group.await(group.node("n1").session());
+    RaftClient client = group.node("n2").client(new SessionOptions());
+    Future<Buffer> reply = client.apply(Buffer.buffer("a"));
     group.run(200);
     assertThat(reply.cause())
         .isInstanceOfSatisfying(
             Rejected.class, e -> assertThat(e.reason()).isEqualTo(Rejected.Reason.SESSIONS_FULL));
+
+    group.await(other.close());
+    group.await(client.apply(Buffer.buffer("a")));
   }
 }
