@@ -292,12 +292,6 @@ public class RaftOptions {
     if (bootstrap == null) {
       throw new IllegalArgumentException("bootstrap is null: use AUTO or NEVER");
     }
-    // An existing group may have gained members that can lead.
-    if (bootstrap == Bootstrap.AUTO
-        && members.stream().allMatch(member -> member.getPriority() == 0)) {
-      throw new IllegalArgumentException(
-          "every member has priority 0, so none can become leader: give one a higher priority");
-    }
     TABLE.validate(this);
     if (restartCheck == null) {
       throw new IllegalArgumentException("restartCheck is null: use BEST_EFFORT or STRICT");

@@ -23,8 +23,7 @@ public final class Attributes {
           Observation.RECOVERING,
           Observation.UNRECOVERED,
           Observation.RELOCATED,
-          Observation.DISCARDS,
-          Observation.NOTICE);
+          Observation.DISCARDS);
 
   private volatile Map<String, String> all = Map.of();
 

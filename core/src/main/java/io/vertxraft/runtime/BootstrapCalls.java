@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Executes {@link io.vertxraft.RaftNode#bootstrap}: polls all initial members in rounds, and sends
@@ -56,6 +57,10 @@ final class BootstrapCalls {
   private Promise<Boolean> call;
 
   private Future<Void> started = Future.succeededFuture();
+
+  /** Whether a caller of the call in progress still wants the group. */
+  private BooleanSupplier isWanted;
+
   private long startedAt;
   private RaftScheduler.Timer timer;
 
@@ -97,7 +102,7 @@ final class BootstrapCalls {
             .filter(id -> !id.equals(core.nodeId()) && !core.handshake().hasAnswered(id))
             .toList();
     return silent.isEmpty() || core.handshake().incarnation() == 0
-        ? run()
+        ? run(parts.bootstrap()::isPending)
         : Future.failedFuture(
             new Rejected(
                 Rejected.Reason.NODE_UNAVAILABLE,
@@ -107,6 +112,10 @@ final class BootstrapCalls {
 
   /** Starts a call, or joins the one in progress. */
   Future<Boolean> run() {
+    return run(() -> true);
+  }
+
+  private Future<Boolean> run(BooleanSupplier isRequested) {
     if (exists(parts)) {
       return Future.succeededFuture(false);
     }
@@ -117,9 +126,16 @@ final class BootstrapCalls {
                   "%s is not one of the initial members %s: bootstrap the group through one of them",
                   core.nodeId(), initialMembers(parts))));
     }
+    if (parts.options().getMembers().stream().allMatch(member -> member.getPriority() == 0)) {
+      return Future.failedFuture(
+          refused("every member has priority 0, so none can lead: give one a higher priority"));
+    }
     if (call != null) {
+      BooleanSupplier earlier = isWanted;
+      isWanted = () -> earlier.getAsBoolean() || isRequested.getAsBoolean();
       return call.future();
     }
+    isWanted = isRequested;
     call = Promise.promise();
     Future<Boolean> outcome = call.future();
     startedAt = parts.scheduler().nanoTime();
@@ -159,6 +175,10 @@ final class BootstrapCalls {
   private void poll() {
     if (exists(parts)) {
       end().complete(permit != null);
+      return;
+    }
+    if (!isWanted.getAsBoolean()) {
+      fail(parts.bootstrap().withdrawn(), Unknown.Reason.DEADLINE);
       return;
     }
     List<String> members = initialMembers(parts);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.RaftStatus;
-import io.vertxraft.impl.quorum.Observation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -30,13 +29,5 @@ class AttributesTest {
     assertThatThrownBy(() -> attributes.put("more", "x")).hasMessageContaining("limit of 32");
     assertThatThrownBy(() -> attributes.put("a0", "x".repeat(2_000))).hasMessageContaining("2002");
     assertThat(attributes.all()).hasSize(32).containsEntry("a0", "x");
-  }
-
-  @Test
-  void theNoticeOfAStateMachineFollowsThatOfTheNode() {
-    Map<String, String> own = Map.of(Observation.NOTICE, "Set bootstrap.");
-
-    assertThat(Observation.withNotice(own, "values remain"))
-        .containsEntry(Observation.NOTICE, "Set bootstrap. Also, values remain");
   }
 }

@@ -8,9 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Accesses the bootstrap file of a storage directory, on the storage's reader thread. */
-record LevelDbBootstrapFile(LevelDbStorage storage, Executor context) implements BootstrapFile {
+/**
+ * Accesses the bootstrap file of a storage directory, on the storage's reader thread.
+ *
+ * @param isServed whether a group of this storage has deleted the file. The request holds for its
+ *     other groups until the storage is closed
+ */
+record LevelDbBootstrapFile(LevelDbStorage storage, AtomicBoolean isServed, Executor context)
+    implements BootstrapFile {
   @Override
   public Path path() {
     return storage.home().resolve(NAME);
@@ -19,12 +26,20 @@ record LevelDbBootstrapFile(LevelDbStorage storage, Executor context) implements
   /** A directory of that name is no request: Docker creates one for a missing bind mount. */
   @Override
   public Future<Boolean> exists() {
-    return onReader(() -> Files.isRegularFile(path()));
+    return onReader(() -> isServed.get() || Files.isRegularFile(path()));
   }
 
   @Override
   public Future<Void> delete() {
-    return onReader(() -> Files.isRegularFile(path()) && Files.deleteIfExists(path())).mapEmpty();
+    return onReader(
+            () -> {
+              if (Files.isRegularFile(path())) {
+                Files.delete(path());
+                isServed.set(true);
+              }
+              return isServed.get();
+            })
+        .mapEmpty();
   }
 
   private Future<Boolean> onReader(Callable<Boolean> access) {

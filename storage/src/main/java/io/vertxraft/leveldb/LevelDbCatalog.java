@@ -65,7 +65,7 @@ final class LevelDbCatalog implements GroupCatalog {
 
   @Override
   public Optional<BootstrapFile> bootstrapFile() {
-    return Optional.of(new LevelDbBootstrapFile(storage, context));
+    return Optional.of(storage.bootstrapFile(context));
   }
 
   @Override

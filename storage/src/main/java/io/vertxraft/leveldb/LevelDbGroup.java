@@ -402,7 +402,7 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
 
   @Override
   public Optional<BootstrapFile> bootstrapFile() {
-    return Optional.of(new LevelDbBootstrapFile(storage, context));
+    return Optional.of(storage.bootstrapFile(context));
   }
 
   /** Returns a write that changes only the meta record. */

@@ -26,6 +26,7 @@ import io.vertxraft.leveldb.impl.snapshot.SnapshotSpaceGuard;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.ConfiguredPath;
+import io.vertxraft.spi.BootstrapFile;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
@@ -43,6 +44,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -87,6 +89,7 @@ public final class LevelDbStorage implements RaftStorage {
   private final EventFiles events;
   private final CommitMarks commitMarks;
   private final SnapshotSizes snapshotSizes = new SnapshotSizes();
+  private final AtomicBoolean isBootstrapServed = new AtomicBoolean();
   private volatile boolean closing;
 
   private volatile Room room = Room.UNLIMITED;
@@ -222,6 +225,10 @@ public final class LevelDbStorage implements RaftStorage {
         },
         (catalog, failure) -> Threads.post(context, () -> promise.complete(catalog, failure)));
     return promise.future();
+  }
+
+  BootstrapFile bootstrapFile(Executor context) {
+    return new LevelDbBootstrapFile(this, isBootstrapServed, context);
   }
 
   Deletions deletions() {

@@ -93,6 +93,10 @@ class BootstrapFileTest {
     return Files.createFile(Files.createDirectories(directory.resolve(data)).resolve("bootstrap"));
   }
 
+  private static String alarms(RaftHost host) {
+    return host.status().await().alarms().toString();
+  }
+
   private static String alarms(RaftNode node) {
     return node.status().await().getAlarms().stream().map(RaftAlarm::getText).toList().toString();
   }
@@ -102,7 +106,7 @@ class BootstrapFileTest {
     RaftNode n1 = start("n1", "n1", MEMBERS);
     start("n2", "n2", MEMBERS);
     String advice =
-        "no group has been created: n1 has found no data in '%s'. If n1 belongs to an existing group"
+        "no group has been created: n1 has found no data for it in '%s'. If n1 belongs to an existing group"
             .formatted(directory.resolve("n1"));
     String command = "touch '%s'".formatted(directory.resolve("n1").resolve("bootstrap"));
 
@@ -162,13 +166,54 @@ class BootstrapFileTest {
   }
 
   @Test
+  void oneFileServesAllGroupsOfAStorage() throws IOException {
+    request("n1");
+    LevelDbStorage storage = storage("n1");
+    for (String groupId : List.of("a", "b")) {
+      RaftOptions options = timing().setGroupId(groupId).setNodeId("n1").addMember(MEMBERS.get(0));
+      RaftNode node =
+          RaftNode.create(
+              vertx, options, StateMachine.of(Command::payload), storage, network.transport());
+      running.put(groupId, node::close);
+      node.start().await();
+
+      assertThat(node.apply(COMMAND).await()).isEqualTo(COMMAND);
+    }
+    running.put("storage", storage::close);
+  }
+
+  @Test
+  void membersThatCannotLeadAreRefusedAtOnce() throws IOException {
+    request("n1");
+
+    RaftNode node = start("n1", "n1", List.of(MEMBERS.get(0).withPriority(0)));
+
+    assertThatThrownBy(() -> node.apply(COMMAND).await()).hasMessageContaining("priority 0");
+  }
+
+  @Test
+  void theDeletionOfTheFileWithdrawsTheRequestOfAHost() throws IOException {
+    Path file = request("n1");
+    RaftHost n1 = startHost("n1");
+    Await.until("the request", () -> alarms(n1).contains("has a request"));
+
+    Files.delete(file);
+    Await.until("its withdrawal", () -> alarms(n1).contains("has found no data"));
+    startHost("n2");
+    RaftHost n3 = startHost("n3");
+
+    Await.until("the others wait", () -> alarms(n3).contains("has found no data"));
+    assertThat(n1.bootstrap().await()).as("it is created only now").isTrue();
+  }
+
+  @Test
   void theFileCreatesAClusterOfHosts() throws IOException {
     RaftHost n1 = startHost("n1");
     startHost("n2");
     startHost("n3");
     Future<Void> creation = n1.createGroup("g", new GroupOptions());
     String command = "touch '%s'".formatted(directory.resolve("n1").resolve("bootstrap"));
-    Await.until("the alarm", () -> n1.status().await().alarms().toString().contains(command));
+    Await.until("the alarm", () -> alarms(n1).contains(command));
     assertThat(creation.isComplete()).isFalse();
 
     Path file = request("n2");

@@ -66,13 +66,14 @@ public record Observation(
     return isRunning() && status.getRole() == RaftRole.LEADER;
   }
 
-  /** Returns attributes whose notice ends with that of a state machine, which may be null. */
-  public static Map<String, String> withNotice(Map<String, String> attributes, String notice) {
-    if (notice == null) {
+  /** Returns the attributes with a further one, unless its value is null. */
+  public static Map<String, String> with(
+      Map<String, String> attributes, String name, String value) {
+    if (value == null) {
       return attributes;
     }
     Map<String, String> extended = new TreeMap<>(attributes);
-    extended.merge(NOTICE, notice, (own, added) -> own + " Also, " + added);
+    extended.put(name, value);
     return extended;
   }
 }

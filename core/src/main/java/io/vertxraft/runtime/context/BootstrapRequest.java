@@ -3,7 +3,9 @@ package io.vertxraft.runtime.context;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.Bootstrap;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.BootstrapFile;
 import io.vertxraft.spi.RaftScheduler;
@@ -26,8 +28,10 @@ public final class BootstrapRequest {
   private final String subject;
   private final Optional<BootstrapFile> file;
   private final RaftScheduler scheduler;
+  private final Promise<Void> firstAttempt = Promise.promise();
 
   private boolean isAutomatic;
+  private Future<Boolean> attempt = Future.succeededFuture();
   private BooleanSupplier exists;
   private Supplier<Future<Boolean>> call;
   private RaftScheduler.Timer timer;
@@ -53,7 +57,8 @@ public final class BootstrapRequest {
    *
    * @param mode with {@code AUTO}, the request needs no file
    * @param isKnown returns whether the node knows that its group exists
-   * @param bootstrap makes the call once
+   * @param bootstrap makes the call once, and ends it when the request is no longer {@link
+   *     #isPending}
    * @return completes when the first call has ended, or none was due; never fails
    */
   public Future<Void> start(
@@ -61,12 +66,23 @@ public final class BootstrapRequest {
     isAutomatic = mode == Bootstrap.AUTO;
     exists = isKnown;
     call = bootstrap;
-    return isAutomatic || file.isPresent() ? check() : Future.succeededFuture();
+    if (isAutomatic || file.isPresent()) {
+      check();
+    } else {
+      stop();
+    }
+    return firstAttempt.future();
   }
 
   /** Stops watching. The file stays, so the next start continues the request. */
   public void stop() {
+    halt();
+    firstAttempt.tryComplete();
+  }
+
+  private void halt() {
     isStopped = true;
+    isPending = false;
     if (timer != null) {
       timer.cancel();
     }
@@ -77,41 +93,42 @@ public final class BootstrapRequest {
     return isPending;
   }
 
-  private Future<Void> check() {
+  private void check() {
     if (exists.getAsBoolean()) {
-      return finish();
+      finish();
+      return;
     }
     Future<Boolean> isRequested =
         isAutomatic ? Future.succeededFuture(true) : file.orElseThrow().exists().otherwise(false);
-    return isRequested.compose(
-        requested -> {
-          isPending = requested;
-          return requested && !isStopped ? attempt() : checkLater();
-        });
+    isRequested.onSuccess(this::serve);
   }
 
-  private Future<Void> attempt() {
-    return GuardedCalls.guarded(call)
-        .transform(
-            outcome -> {
-              if (outcome.succeeded()) {
-                return finish();
-              }
-              progress = outcome.cause().getMessage();
-              return checkLater();
-            });
-  }
-
-  private Future<Void> checkLater() {
-    if (!isStopped) {
-      timer = scheduler.schedule(PAUSE_NANOS, this::check);
+  /** Keeps watching during a call, so that the deletion of the file withdraws the request. */
+  private void serve(boolean isRequested) {
+    if (isStopped) {
+      return;
     }
-    return Future.succeededFuture();
+    isPending = isRequested;
+    timer = scheduler.schedule(PAUSE_NANOS, this::check);
+    if (!isRequested) {
+      firstAttempt.tryComplete();
+    } else if (attempt.isComplete()) {
+      attempt = GuardedCalls.guarded(call).onSuccess(isNew -> finish()).onFailure(this::failed);
+    }
   }
 
-  private Future<Void> finish() {
-    isPending = false;
-    return file.map(this::delete).orElseGet(Future::succeededFuture);
+  private void failed(Throwable cause) {
+    progress = cause.getMessage();
+    firstAttempt.tryComplete();
+  }
+
+  private void finish() {
+    if (!isStopped) {
+      halt();
+      file.map(this::delete)
+          .orElseGet(Future::succeededFuture)
+          .onComplete(done -> firstAttempt.tryComplete());
+    }
   }
 
   private Future<Void> delete(BootstrapFile used) {
@@ -119,12 +136,16 @@ public final class BootstrapRequest {
         .onFailure(
             cause ->
                 LOG.log(
-                    isStopped ? Logger.Level.DEBUG : Logger.Level.WARNING,
+                    Logger.Level.WARNING,
                     () ->
                         format(
                             "node '%s': the %s exists, but '%s' cannot be deleted (%s): delete it",
-                            nodeId, subject, used.path(), cause)))
-        .otherwiseEmpty();
+                            nodeId, subject, used.path(), cause)));
+  }
+
+  /** Returns the failure of a call whose request has ended. */
+  public Rejected withdrawn() {
+    return new Rejected(Rejected.Reason.NODE_UNAVAILABLE, "the request was withdrawn", null);
   }
 
   /** Returns why an empty node that knows of no group waits, and what the operator can do. */
@@ -135,7 +156,7 @@ public final class BootstrapRequest {
           subject, nodeId, progress);
     }
     return format(
-        "no %1$s has been created: %2$s has found no data in %3$s. If %2$s belongs to an existing"
+        "no %1$s has been created: %2$s has found no data for it in %3$s. If %2$s belongs to an existing"
             + " %1$s, do not create another: look for its data, or start the nodes that have theirs."
             + " To create a new %1$s, start all initial members and %4$s",
         subject,

@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -270,14 +269,13 @@ final class MemberMonitor {
     if (!containers.isEmpty()) {
       target.setContainers(JsonLists.array(containers, ObservedState.Container::toJson));
     }
-    target.setAttributes(Observation.withNotice(target.getAttributes(), observed.notice()));
-    if (awaitsBootstrap()
-        && !hasEnded
-        && CurrentMembers.state(options, core) == NodeState.RUNNING) {
-      Map<String, String> attributes = new TreeMap<>(target.getAttributes());
-      attributes.put(Observation.AWAITS_BOOTSTRAP, bootstrap.advice());
-      target.setAttributes(attributes);
-    }
+    boolean waits =
+        awaitsBootstrap() && !hasEnded && CurrentMembers.state(options, core) == NodeState.RUNNING;
+    Map<String, String> attributes =
+        Observation.with(target.getAttributes(), Observation.NOTICE, observed.notice());
+    target.setAttributes(
+        Observation.with(
+            attributes, Observation.AWAITS_BOOTSTRAP, waits ? bootstrap.advice() : null));
   }
 
   /** Drops all alarms, because the member has stopped. */

@@ -227,7 +227,7 @@ public final class HostOperations {
         each ->
             each.isRecovering() && (isEarly || each.view().replaying().contains(parts.nodeId())));
     count(Observation.UNRECOVERED, Replica::hasFailedToRecover);
-    return Observation.withNotice(attributes.all(), firstNotice());
+    return Observation.with(attributes.all(), Observation.NOTICE, firstNotice());
   }
 
   /** Returns the notice of one group, or null. All of them would not fit into a status. */

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -158,7 +159,7 @@ public final class RegistryFounding {
     request.start(
         Bootstrap.NEVER,
         () -> parts.roster().cluster() != 0 || parts.cluster().isRestored() || awaitsFinalization(),
-        () -> bootstrap(List.of()));
+        () -> bootstrap(List.of(), request::isPending));
   }
 
   void stop() {
@@ -250,6 +251,10 @@ public final class RegistryFounding {
 
   /** See {@link io.vertxraft.RaftHost#bootstrap(List)}. */
   Future<Boolean> bootstrap(List<String> without) {
+    return bootstrap(without, () -> true);
+  }
+
+  private Future<Boolean> bootstrap(List<String> without, BooleanSupplier isWanted) {
     if (parts.roster().cluster() != 0) {
       return Future.succeededFuture(false);
     }
@@ -258,6 +263,9 @@ public final class RegistryFounding {
     return calls
         .repeat(
             () -> {
+              if (!isWanted.getAsBoolean()) {
+                return Future.failedFuture(request.withdrawn());
+              }
               if (isListening() || !building.isComplete()) {
                 return Future.succeededFuture();
               }

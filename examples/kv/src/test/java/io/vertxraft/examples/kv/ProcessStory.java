@@ -61,8 +61,6 @@ abstract class ProcessStory {
       arguments.put(
           id,
           new String[] {
-            "--bootstrap",
-            "auto",
             "--id",
             id,
             "--members",
@@ -72,7 +70,9 @@ abstract class ProcessStory {
             "--data",
             data(id),
             "--apply-timeout-ms",
-            Long.toString(applyTimeoutMs)
+            Long.toString(applyTimeoutMs),
+            "--bootstrap",
+            "auto"
           });
     }
   }

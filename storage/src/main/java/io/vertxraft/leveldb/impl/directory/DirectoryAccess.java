@@ -29,7 +29,8 @@ public final class DirectoryAccess {
   private static final int STICKY = 1 << 9;
 
   /** The entries of a data directory that can contain an application's data. */
-  private static final String DATA = "{db,db.*,aside-*,snapshots,events,importing}";
+  private static final String DATA =
+      "{db,db.damaged,db.rebuilt,db.scratch,aside-*,snapshots,events,importing,audit.jsonl*}";
 
   private DirectoryAccess() {}
 
