@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb;
 
+import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,9 +107,10 @@ class BootstrapFileTest {
     RaftNode n1 = start("n1", "n1", MEMBERS);
     start("n2", "n2", MEMBERS);
     String advice =
-        "no group has been created: n1 has found no data for it in '%s'. If n1 belongs to an existing group"
-            .formatted(directory.resolve("n1"));
-    String command = "touch '%s'".formatted(directory.resolve("n1").resolve("bootstrap"));
+        format(
+            "no group has been created: n1 has found no data for it in '%s'. If n1 belongs to an existing group",
+            directory.resolve("n1"));
+    String command = format("touch '%s'", directory.resolve("n1").resolve("bootstrap"));
 
     assertThatThrownBy(() -> n1.apply(COMMAND).await()).hasMessageContainingAll(advice, command);
     assertThatThrownBy(() -> n1.read(Consistency.LOCAL, COMMAND).await())
@@ -212,7 +214,7 @@ class BootstrapFileTest {
     startHost("n2");
     startHost("n3");
     Future<Void> creation = n1.createGroup("g", new GroupOptions());
-    String command = "touch '%s'".formatted(directory.resolve("n1").resolve("bootstrap"));
+    String command = format("touch '%s'", directory.resolve("n1").resolve("bootstrap"));
     Await.until("the alarm", () -> alarms(n1).contains(command));
     assertThat(creation.isComplete()).isFalse();
 

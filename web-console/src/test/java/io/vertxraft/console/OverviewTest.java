@@ -56,7 +56,7 @@ class OverviewTest {
     JsonObject banner = frame(Views.of(empty)).toJson().getJsonObject("banner");
 
     assertThat(banner.getString("title")).isEqualTo("Waiting");
-    assertThat(banner.getString("cause")).isEqualTo("No group has been created");
+    assertThat(banner.getString("cause")).isEqualTo("No group has been created.");
     assertThat(banner.getString("nextStep")).isEqualTo("No group: run `touch`.");
   }
 

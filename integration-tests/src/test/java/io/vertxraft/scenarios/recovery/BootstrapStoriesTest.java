@@ -131,10 +131,13 @@ class BootstrapStoriesTest {
     cluster.world().loop().onStep(owner -> {});
     List.of(nodes).forEach(this::wipe);
     cluster.network().partition(Set.copyOf(List.of(nodes).stream().map(SimNode::nodeId).toList()));
+    // Messages that are still in flight would reveal the group.
+    cluster.run(10);
     List.of(nodes).forEach(cluster::boot);
-    until(
-        () -> List.of(nodes).stream().allMatch(BootstrapStoriesTest::hasCommitted),
-        "they bootstrap");
+    if (nodes[0].nextOptions().getMembers().size() > nodes.length) {
+      bootstrapByAMajority(nodes);
+    }
+    until(() -> Stream.of(nodes).allMatch(BootstrapStoriesTest::hasCommitted), "they bootstrap");
     cluster.run(4 * T);
     assertThat(status(nodes[0]).getGroupIdentity()).isNotEqualTo(status(n(3)).getGroupIdentity());
   }
@@ -417,7 +420,7 @@ class BootstrapStoriesTest {
 
   @Test
   void aSecondGroupDoesNotStopTheOnlyMemberWithData() {
-    begin(3, 2);
+    begin(3, 3);
     secondGroupOf(n(1), n(2));
     cluster.restart(n(3));
 
