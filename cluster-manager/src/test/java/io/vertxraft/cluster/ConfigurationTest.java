@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.PfxOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationMode;
 import io.vertxraft.coordination.CoordinationOptions;
@@ -170,6 +171,7 @@ class ConfigurationTest extends ClusterTestBase {
     stranger.getClient().setKeyCertOptions(key("stranger"));
     CoordinationOptions voter =
         new CoordinationOptions(options).setVoterId("n1").setDirectory(directory.toString());
+    voter.getRaft().setBootstrap(Bootstrap.AUTO);
     voter.getTransport().setKeyCertOptions(key("n1")).setTrustOptions(trust());
 
     await(

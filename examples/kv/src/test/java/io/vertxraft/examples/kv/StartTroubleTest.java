@@ -103,7 +103,7 @@ class StartTroubleTest {
 
   private String trouble(KvServerOptions options) {
     ServerOptions trusting = options.shared();
-    trusting.transport().setUnprotected(true);
+    trusting.peers().setUnprotected(true);
     Throwable cause =
         RaftServer.create(trusting, options.application())
             .start()

@@ -11,6 +11,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -41,7 +42,10 @@ class FailedDeploymentTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final RaftOptions options =
-      new RaftOptions().setNodeId("n1").addMember(new Member("n1", HOST, FreePorts.next()));
+      new RaftOptions()
+          .setBootstrap(Bootstrap.AUTO)
+          .setNodeId("n1")
+          .addMember(new Member("n1", HOST, FreePorts.next()));
   private final HttpServerOptions consoleAddress =
       new HttpServerOptions().setHost(HOST).setPort(FreePorts.next());
   private volatile RaftStorage storage;
