@@ -160,7 +160,7 @@ abstract class Cluster {
 
   final void start(Path newDirectory, List<String> ids) throws Exception {
     directory = newDirectory;
-    requestBootstrapIfNew(data(ids.get(0)));
+    ids.stream().findFirst().map(this::data).ifPresent(Cluster::requestBootstrapIfNew);
     for (String id : ids) {
       running.put(id, launch(id));
       announce(id);

@@ -91,11 +91,11 @@ public final class ServerArguments {
     add(
         spec,
         MemberArguments.BOOTSTRAP,
-        "<auto|never>",
+        "<never|auto>",
         false,
         "With auto, this node requests a new group at every start with an empty --data, which suits"
             + " only tests. With never, it waits for the existing group, for a file named bootstrap"
-            + " in --data, or for 'raftctl bootstrap'. Default: never. Allowed: auto, never.");
+            + " in --data, or for 'raftctl bootstrap'. Default: never. Allowed: never, auto.");
     add(
         spec,
         MemberArguments.RESTART_CHECK,
