@@ -112,7 +112,10 @@ final class HostOracles {
     if (known.isEmpty()) {
       return LogChain.unknownChain(index, term);
     }
-    GroupHistory history = probe == null ? known.get(known.size() - 1) : probe.group();
+    // A replica that is still recovering may belong to a group whose id has been reused since.
+    GroupHistory own =
+        probe == null ? history(replica.groupId(), replica.identity()) : probe.group();
+    GroupHistory history = own == null ? known.get(known.size() - 1) : own;
     return history.oracles().ledger().chainOfSnapshot(index, term);
   }
 

@@ -215,7 +215,9 @@ public final class SimHost {
 
   void opened(String groupId, long incarnation) {
     left(groupId);
-    runs.put(groupId, new SimReplica(this, groupId, incarnation));
+    SimReplica last = runs.get(groupId);
+    long identity = last != null && last.incarnation() == incarnation ? last.identity() : 0;
+    runs.put(groupId, new SimReplica(this, groupId, incarnation, identity));
   }
 
   void announced(String groupId, long incarnation) {

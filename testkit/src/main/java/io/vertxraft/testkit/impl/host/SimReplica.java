@@ -17,6 +17,10 @@ public final class SimReplica {
   final DiskImage disk;
   final LogChain log;
   final SnapshotShelf snapshots;
+
+  /** The group that this incarnation knew in its previous run, or 0. */
+  private final long earlierIdentity;
+
   private RaftCore core;
   private boolean stopped;
   private Consumer<ReplicaProbe> pendingReport = any -> {};
@@ -27,7 +31,8 @@ public final class SimReplica {
   /** Whether the oracles have yet to see the latest step. */
   boolean unchecked;
 
-  SimReplica(SimHost host, String groupId, long incarnation) {
+  SimReplica(SimHost host, String groupId, long incarnation, long earlierIdentity) {
+    this.earlierIdentity = earlierIdentity;
     this.host = host;
     this.groupId = groupId;
     this.incarnation = incarnation;
@@ -74,7 +79,7 @@ public final class SimReplica {
 
   /** Returns the group's identity, or 0 if the replica does not know it yet. */
   long identity() {
-    return core == null ? 0 : core.groupId();
+    return core == null ? earlierIdentity : core.groupId();
   }
 
   void started(RaftCore startedCore) {
