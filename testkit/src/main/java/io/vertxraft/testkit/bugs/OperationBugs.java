@@ -16,6 +16,7 @@ import io.vertxraft.testkit.run.SimulationPlan.Saving;
 import io.vertxraft.testkit.run.SimulationResult;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Bugs that show only during administrative operations, or under steady load. */
@@ -139,7 +140,10 @@ final class OperationBugs {
           SOURCE,
           "A leader takes a follower that has the log for one that can serve.",
           List.of(consensus("LeadershipTransfer", "if (follower.isReplaying()) {", "if (false) {")),
-          () -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, 50, "n1")),
+          // The bug shows only if the leader would not have chosen the other follower anyway.
+          () ->
+              LongStream.of(50, 60, 70, 80)
+                  .forEach(load -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, load, "n1"))),
           "I36");
 
   private OperationBugs() {}

@@ -265,10 +265,15 @@ final class LivenessPhase {
     for (List<String> cut : ending.cuts()) {
       cluster.network().cutOneWay(cut.get(0), cut.get(1));
     }
+    // The cuts deny an outsider a quorum of all initial members, but not the smaller one that
+    // remains while a voter is demoted.
+    boolean isQuorumSmaller =
+        run.history().newest().isKnown()
+            && run.history().newest().configuration().voters().size() < plan.members();
     for (SimNode node : cluster.nodes()) {
       // A stalled node outside the core stays stalled. If it woke later and read old replies, it
       // would legitimately start another election.
-      boolean stays = ending.down().contains(node.nodeId()) || isStuck(node);
+      boolean stays = ending.down().contains(node.nodeId()) || isStuck(node) || isQuorumSmaller;
       if (stays && !core.contains(node) && node.machine().isUp()) {
         node.machine().crash();
       }

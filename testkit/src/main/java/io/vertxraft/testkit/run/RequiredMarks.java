@@ -5,12 +5,13 @@ import java.util.List;
 
 /**
  * Lists the coverage marks that a batch of each profile must reach. Scripted scenarios cover the
- * four that no profile requires:
+ * five that no profile requires:
  *
  * <ul>
  *   <li>{@code SNAPSHOT_OF_LATER_TERM}: less than once in a thousand runs. The receiver must miss
  *       the new term, yet fetch from a member that has saved a snapshot in it.
  *   <li>{@code SNAPSHOT_OVER_CONFLICT}: two or three times in a thousand.
+ *   <li>{@code SECOND_FOUNDING_REFUSED}: the candidate must have kept the permit of a bootstrap.
  *   <li>{@code OLD_GROUP_IDENTIFIED}: every run bootstraps a new group.
  *   <li>{@code TERM_OF_LEARNER_TAKEN_OVER}: the non-voter must have lost an election before its
  *       removal.
@@ -88,7 +89,7 @@ final class RequiredMarks {
       """;
 
   /** Two or three of a thousand runs of the profile {@code snapshots} have these elections. */
-  private static final String RARE_ELECTIONS = "SECOND_FOUNDING_REFUSED LEARNER_CAMPAIGNED";
+  private static final String RARE_ELECTIONS = "LEARNER_CAMPAIGNED";
 
   /** Needs long runs with snapshots, which are rare in the default profile. */
   private static final String LATE_INSTALL = "SNAPSHOT_TOO_OLD_WHEN_INSTALLED";
@@ -107,8 +108,7 @@ final class RequiredMarks {
           list(BASIC, SNAPSHOTS, MEMBERSHIP, RARE_ELECTIONS, LATE_INSTALL, "STREAM_ANSWERED");
       case MEMBERS -> list(BASIC, SNAPSHOTS, MEMBERSHIP, RARE_ELECTIONS, LATE_INSTALL);
       case RECOVERY -> list(BASIC, SNAPSHOTS, MEMBERSHIP, RARE_ELECTIONS, LATE_INSTALL, RECOVERIES);
-      case NETWORK, DISK, DIRECTORIES, CLOCK, CALM ->
-          list(BASIC, OTHER_HISTORY, "SECOND_FOUNDING_REFUSED");
+      case NETWORK, DISK, DIRECTORIES, CLOCK, CALM -> list(BASIC, OTHER_HISTORY);
       case OPERATIONS -> list(OPERATIONS, String.join(" ", Coverage.ENTRY_MARKS));
       case ROLLBACKS -> list(OTHER_HISTORY);
       case WITNESSES -> list("WITNESS_HANDED_OVER WITNESS_START_OFFERED WITNESS_RESERVE_USED");

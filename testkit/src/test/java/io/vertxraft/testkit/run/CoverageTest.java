@@ -12,7 +12,7 @@ class CoverageTest {
 
   @Test
   void rareElectionsAreRequiredOfTheDefaultProfileButNotOfSnapshots() {
-    String[] marks = {"SECOND_FOUNDING_REFUSED", "LEARNER_CAMPAIGNED"};
+    String[] marks = {"LEARNER_CAMPAIGNED"};
 
     assertThat(nothingReached.missed(Profile.DEFAULT)).contains(marks);
     assertThat(nothingReached.missed(Profile.SNAPSHOTS)).doesNotContain(marks);
@@ -58,6 +58,7 @@ class CoverageTest {
         .as("the marks that RequiredMarks lists for no profile of CI")
         .containsExactlyInAnyOrder(
             "OLD_GROUP_IDENTIFIED",
+            "SECOND_FOUNDING_REFUSED",
             "SNAPSHOT_OF_LATER_TERM",
             "SNAPSHOT_OVER_CONFLICT",
             "TERM_OF_LEARNER_TAKEN_OVER");
