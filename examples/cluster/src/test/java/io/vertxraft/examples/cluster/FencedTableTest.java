@@ -18,6 +18,7 @@ import io.vertxraft.examples.harness.ManagedProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +54,7 @@ class FencedTableTest {
   @Test
   void theLateWriteOfAPausedHolderIsRefused(@TempDir Path directory) throws Exception {
     String voter = "n1=127.0.0.1:" + FreePorts.next();
+    Files.createFile(Files.createDirectory(directory.resolve("n1")).resolve("bootstrap"));
     Coordination coordination =
         Coordination.create(
             vertx,
