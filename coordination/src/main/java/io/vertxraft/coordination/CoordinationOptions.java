@@ -178,15 +178,14 @@ public class CoordinationOptions {
   static Optional<CoordinationOptions> load(Surroundings process) {
     Map<String, String> environment = process.environment();
     Map<String, String> properties = process.properties();
-    List<String> unused = new ArrayList<>();
-    OptionLoader given = loader(unused::add);
+    OptionLoader given = loader(CoordinationOptions::warn);
     String file = properties.getOrDefault(CONFIG_PROPERTY, "").strip();
     file = file.isEmpty() ? environment.getOrDefault(CONFIG_VARIABLE, "").strip() : file;
     if (file.isEmpty()) {
       Path misplaced = process.directory().resolve(CONFIG_RESOURCE).toAbsolutePath();
       if (!addResource(given, CONFIG_RESOURCE, process) && Files.exists(misplaced)) {
         // Reading it could move an upgraded node into another namespace than its peers.
-        unused.add(
+        warn(
             format(
                 "'%s' is not on the class path, and therefore unused: name it in %s",
                 misplaced, CONFIG_VARIABLE));
@@ -201,7 +200,7 @@ public class CoordinationOptions {
               file, CONFIG_PROPERTY, CONFIG_VARIABLE));
     }
     given.addEnvironment(environment, CONFIG_VARIABLE).addProperties(properties, CONFIG_PROPERTY);
-    unused.forEach(CoordinationOptions::warn);
+
     return given.sources().isEmpty() ? Optional.empty() : Optional.of(of(given));
   }
 
