@@ -167,6 +167,8 @@ public final class BootstrapRequest {
 
   private static String commands(BootstrapFile file) {
     String quoted = file.path().toString().replace("'", "'\\''");
-    return format("run `touch '%s'` on this node, or `raftctl bootstrap`", quoted);
+    return format(
+        "run `touch '%s'` on this node, or `raftctl bootstrap` against a console with actions",
+        quoted);
   }
 }

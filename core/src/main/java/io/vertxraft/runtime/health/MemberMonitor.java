@@ -355,7 +355,8 @@ final class MemberMonitor {
     if (core.handshake().isNew() && core.bootstrap().knowsOfGroup()) {
       return format(
           "the storage of %s is empty, and it has learned that its group exists, so it waits for that"
-              + " group's leader: start the members that have data, and add %1$s if it was removed. To create a"
+              + " group's leader: start the members that have data, and add %1$s if it was removed. If they are"
+              + " no quorum, recover from one of them with `raftctl storage force-members`. To discard all data and create a"
               + " new group instead, stop all initial members and move their directories away",
           core.nodeId());
     }

@@ -31,6 +31,9 @@ import javax.net.ssl.X509TrustManager;
  * is a warning if the options state that the network is trusted.
  */
 public final class Exposure {
+  private static final String CREDENTIALS_FILE =
+      "to a file with lines such as 'ops admin token:SECRET'";
+
   private final List<String> warnings = new ArrayList<>();
   private final Vertx vertx;
   private final MemberKind kind;
@@ -105,8 +108,11 @@ public final class Exposure {
           port,
           hasData ? "read and change all data" : "read the console and the metrics",
           http.tls() != null || peers.getCerts() != null
-              ? named("Set %s.", "--credentials")
-              : named("Set %s, and %s for HTTPS.", "--credentials", "--certs"));
+              ? named("Set %s " + CREDENTIALS_FILE + ".", "--credentials")
+              : named(
+                  "Set %s " + CREDENTIALS_FILE + ", and %s for HTTPS.",
+                  "--credentials",
+                  "--certs"));
     }
     return http.tls() != null || !http.access().getTrustedProxies().isEmpty()
         ? null

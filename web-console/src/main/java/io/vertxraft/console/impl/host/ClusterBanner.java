@@ -22,6 +22,7 @@ import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -54,6 +55,14 @@ final class ClusterBanner {
     this.lacksRegistry = hasAlarm(RaftAlarm.REGISTRY_UNAVAILABLE);
     this.state =
         totals.state() == State.HEALTHY && !problems().isEmpty() ? State.DEGRADED : totals.state();
+  }
+
+  /** Returns why this node has no registry, which in a new cluster is the missing bootstrap. */
+  private Optional<String> registryObstacle() {
+    return picture.own().alarms().stream()
+        .filter(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()))
+        .map(alarm -> format("The registry is unavailable: %s.", alarm.getText()))
+        .findFirst();
   }
 
   private boolean hasAlarm(String code) {
@@ -234,7 +243,9 @@ final class ClusterBanner {
     } else if (missing > 0 && missing == totals.count(Writes.UNAVAILABLE)) {
       return namesMissingShards()
           ? GapText.remedy(gaps.get(0))
-          : "Wait until a new store has its shards. Otherwise restore the missing ones with 'raftctl groups restore'.";
+          : registryObstacle()
+              .orElse(
+                  "Wait until a new store has its shards. Otherwise restore the missing ones with 'raftctl groups restore'.");
     } else if (!down.isEmpty()) {
       return afterNodeFailure();
     } else if (!unlisted.isEmpty()) {
