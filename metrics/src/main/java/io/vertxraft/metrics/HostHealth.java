@@ -10,6 +10,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.impl.quorum.Observation;
+import java.util.List;
 import java.util.Map;
 
 /** Judges the liveness, readiness and service of a host. */
@@ -63,9 +64,10 @@ final class HostHealth {
     if (status.state() != NodeState.RUNNING) {
       return "is starting";
     }
-    String refilling = status.attributes().get(Observation.REFILLING);
-    if (refilling != null) {
-      return "is not ready: " + refilling;
+    for (String lack : List.of(Observation.AWAITS_BOOTSTRAP, Observation.REFILLING)) {
+      if (status.attributes().containsKey(lack)) {
+        return "is not ready: " + status.attributes().get(lack);
+      }
     }
     Map<GroupState, Integer> replicas = status.replicas();
     int failed = replicas.get(GroupState.FAILED);

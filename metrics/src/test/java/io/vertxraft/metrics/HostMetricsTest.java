@@ -237,10 +237,11 @@ class HostMetricsTest {
     assertThat(Future.future(RaftHealth.serving(host.host())).await().isOk()).isFalse();
   }
 
-  @Test
-  void a_host_that_is_being_refilled_is_alive_but_not_ready() {
+  @ParameterizedTest
+  @ValueSource(strings = {Observation.AWAITS_BOOTSTRAP, Observation.REFILLING})
+  void a_host_that_waits_for_its_data_is_alive_but_not_ready(String attribute) {
     ScriptedHost host = new ScriptedHost(0);
-    host.attributes.put(Observation.REFILLING, "it has started empty");
+    host.attributes.put(attribute, "it has started empty");
 
     Status readiness = Future.future(RaftHealth.readiness(host.host())).await();
     assertThat(Future.future(RaftHealth.liveness(host.host())).await().isOk()).isTrue();

@@ -8,15 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Accesses the bootstrap file of a storage directory, on the storage's reader thread.
  *
- * @param isServed whether a group of this storage has deleted the file. The request holds for its
- *     other groups until the storage is closed
+ * @param deletions how often a group of this storage has deleted the file. Its request still holds
+ *     for the other groups that were open then, but not for later ones
+ * @param earlierDeletions that count when this group was opened
  */
-record LevelDbBootstrapFile(LevelDbStorage storage, AtomicBoolean isServed, Executor context)
+record LevelDbBootstrapFile(
+    LevelDbStorage storage, AtomicLong deletions, long earlierDeletions, Executor context)
     implements BootstrapFile {
   @Override
   public Path path() {
@@ -26,18 +28,18 @@ record LevelDbBootstrapFile(LevelDbStorage storage, AtomicBoolean isServed, Exec
   /** A directory of that name is no request: Docker creates one for a missing bind mount. */
   @Override
   public Future<Boolean> exists() {
-    return onReader(() -> isServed.get() || Files.isRegularFile(path()));
+    return onReader(() -> deletions.get() > earlierDeletions || Files.isRegularFile(path()));
   }
 
   @Override
   public Future<Void> delete() {
     return onReader(
             () -> {
-              if (Files.isRegularFile(path())) {
-                Files.delete(path());
-                isServed.set(true);
+              boolean isDeleted = Files.isRegularFile(path()) && Files.deleteIfExists(path());
+              if (isDeleted) {
+                deletions.incrementAndGet();
               }
-              return isServed.get();
+              return isDeleted;
             })
         .mapEmpty();
   }

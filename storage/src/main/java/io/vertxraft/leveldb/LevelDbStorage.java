@@ -44,7 +44,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -89,7 +89,7 @@ public final class LevelDbStorage implements RaftStorage {
   private final EventFiles events;
   private final CommitMarks commitMarks;
   private final SnapshotSizes snapshotSizes = new SnapshotSizes();
-  private final AtomicBoolean isBootstrapServed = new AtomicBoolean();
+  private final AtomicLong bootstrapDeletions = new AtomicLong();
   private volatile boolean closing;
 
   private volatile Room room = Room.UNLIMITED;
@@ -228,7 +228,7 @@ public final class LevelDbStorage implements RaftStorage {
   }
 
   BootstrapFile bootstrapFile(Executor context) {
-    return new LevelDbBootstrapFile(this, isBootstrapServed, context);
+    return new LevelDbBootstrapFile(this, bootstrapDeletions, bootstrapDeletions.get(), context);
   }
 
   Deletions deletions() {

@@ -19,6 +19,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.context.PausingClock;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.testkit.LocalNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,9 +76,13 @@ class BootstrapFileTest {
   }
 
   private RaftHost startHost(String id) {
+    return startHost(id, MEMBERS);
+  }
+
+  private RaftHost startHost(String id, List<Member> nodes) {
     LevelDbStorage storage = storage(id);
     RaftHostOptions options =
-        new RaftHostOptions().setNodeId(id).setNodes(MEMBERS).setGroupDefaults(timing());
+        new RaftHostOptions().setNodeId(id).setNodes(nodes).setGroupDefaults(timing());
     RaftHost host =
         RaftHost.create(
             vertx, options, storage, network.transport(), g -> StateMachine.of(Command::payload));
@@ -168,20 +173,30 @@ class BootstrapFileTest {
   }
 
   @Test
-  void oneFileServesAllGroupsOfAStorage() throws IOException {
-    request("n1");
+  void oneFileServesTheGroupsOfAStorageThatAreOpen() throws IOException {
     LevelDbStorage storage = storage("n1");
-    for (String groupId : List.of("a", "b")) {
-      RaftOptions options = timing().setGroupId(groupId).setNodeId("n1").addMember(MEMBERS.get(0));
-      RaftNode node =
-          RaftNode.create(
-              vertx, options, StateMachine.of(Command::payload), storage, network.transport());
-      running.put(groupId, node::close);
-      node.start().await();
-
-      assertThat(node.apply(COMMAND).await()).isEqualTo(COMMAND);
-    }
     running.put("storage", storage::close);
+    List<RaftNode> open = List.of(startAlone("a", storage), startAlone("b", storage));
+
+    Path file = request("n1");
+    for (RaftNode node : open) {
+      Await.until("a leader", () -> node.status().await().isLeaderReady());
+    }
+    Await.until("the deletion of the file", () -> Files.notExists(file));
+    RaftNode mistyped = startAlone("later", storage);
+
+    assertThatThrownBy(() -> mistyped.apply(COMMAND).await())
+        .hasMessageContaining("has found no data");
+  }
+
+  private RaftNode startAlone(String groupId, LevelDbStorage storage) {
+    RaftOptions options = timing().setGroupId(groupId).setNodeId("n1").addMember(MEMBERS.get(0));
+    RaftNode node =
+        RaftNode.create(
+            vertx, options, StateMachine.of(Command::payload), storage, network.transport());
+    running.put(groupId, node::close);
+    node.start().await();
+    return node;
   }
 
   @Test
@@ -209,6 +224,16 @@ class BootstrapFileTest {
   }
 
   @Test
+  void aSoleHostReportsFromItsStartThatItWaits() {
+    RaftHost host = startHost("n1", List.of(MEMBERS.get(0)));
+    assertThat(host.status().await().attributes()).containsKey(Observation.AWAITS_BOOTSTRAP);
+
+    host.bootstrap().await();
+
+    assertThat(host.status().await().attributes()).doesNotContainKey(Observation.AWAITS_BOOTSTRAP);
+  }
+
+  @Test
   void theFileCreatesAClusterOfHosts() throws IOException {
     RaftHost n1 = startHost("n1");
     startHost("n2");
@@ -217,10 +242,13 @@ class BootstrapFileTest {
     String command = format("touch '%s'", directory.resolve("n1").resolve("bootstrap"));
     Await.until("the alarm", () -> alarms(n1).contains(command));
     assertThat(creation.isComplete()).isFalse();
+    assertThat(n1.status().await().attributes().get(Observation.AWAITS_BOOTSTRAP))
+        .contains(command);
 
     Path file = request("n2");
 
     creation.await();
     Await.until("the deletion of the file", () -> Files.notExists(file));
+    assertThat(n1.status().await().attributes()).doesNotContainKey(Observation.AWAITS_BOOTSTRAP);
   }
 }

@@ -59,6 +59,7 @@ public final class HostOperations {
   private final Attributes attributes;
   private final ReplicaFeed feed;
   private final GroupCensus census;
+  private final GroupLifecycle lifecycle;
   private final Registry registry;
   private final Gaps gaps;
   private final Mover mover;
@@ -83,6 +84,7 @@ public final class HostOperations {
     this.attributes = attributes;
     this.feed = new ReplicaFeed(parts, attributes::isStopping);
     this.census = new GroupCensus(parts, feed);
+    this.lifecycle = lifecycle;
     this.registry = lifecycle.registry();
     this.gaps = new Gaps(parts, registry, census);
     this.alarms = new NodeAlarms(parts, registry, gaps);
@@ -227,7 +229,9 @@ public final class HostOperations {
         each ->
             each.isRecovering() && (isEarly || each.view().replaying().contains(parts.nodeId())));
     count(Observation.UNRECOVERED, Replica::hasFailedToRecover);
-    return Observation.with(attributes.all(), Observation.NOTICE, firstNotice());
+    Map<String, String> noticed =
+        Observation.with(attributes.all(), Observation.NOTICE, firstNotice());
+    return Observation.with(noticed, Observation.AWAITS_BOOTSTRAP, lifecycle.bootstrapAdvice());
   }
 
   /** Returns the notice of one group, or null. All of them would not fit into a status. */

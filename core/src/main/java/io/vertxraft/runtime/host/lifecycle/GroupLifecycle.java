@@ -174,6 +174,11 @@ public final class GroupLifecycle {
     return founding.awaitsFinalization();
   }
 
+  /** Returns how to create the cluster if this host waits for that request, or null. */
+  public String bootstrapAdvice() {
+    return founding.bootstrapAdvice();
+  }
+
   public Future<Void> moveReplica(String groupId, String from, String to) {
     return moves
         .move(HostAccess.requireGroupId(groupId), from, to)

@@ -133,6 +133,9 @@ public final class RegistryFounding {
   private Future<?> building = Future.succeededFuture();
   private Future<Survey> sharedSurvey = Future.succeededFuture();
 
+  /** Whether the last survey has found only empty nodes, none of which requests a cluster. */
+  private boolean isUnrequested;
+
   /**
    * The registry that the last surveys have found without a leader, and when the first and last of
    * them ended.
@@ -347,11 +350,7 @@ public final class RegistryFounding {
    * been contacted yet.
    */
   void tick() {
-    if (isNever()
-        && !parts.roster().exists()
-        && !parts.cluster().isRestored()
-        && !awaitsFinalization()
-        && calls.hasWaitedForNode(startedAt)) {
+    if (needsRequest() && calls.hasWaitedForNode(startedAt)) {
       sharedSurvey().onSuccess(this::reportWait);
     }
     boolean isDue =
@@ -364,7 +363,23 @@ public final class RegistryFounding {
   }
 
   private void reportWait(Survey found) {
-    registry.obstacle(needsBootstrap(found) ? request.advice() : found.missingRestore());
+    isUnrequested = needsBootstrap(found);
+    registry.obstacle(isUnrequested ? request.advice() : found.missingRestore());
+  }
+
+  /** Returns how to create the cluster if this host waits for that request, or null. */
+  String bootstrapAdvice() {
+    // A node that knows no other needs no survey to tell.
+    boolean waits = needsRequest() && (isUnrequested || parts.liveness().peers().isEmpty());
+    return waits ? request.advice() : null;
+  }
+
+  /** Returns whether this host has no trace of a cluster, and does not request one by itself. */
+  private boolean needsRequest() {
+    return isNever()
+        && !parts.roster().exists()
+        && !parts.cluster().isRestored()
+        && !awaitsFinalization();
   }
 
   private boolean finalizesItself() {
