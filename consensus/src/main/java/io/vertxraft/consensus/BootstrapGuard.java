@@ -110,9 +110,9 @@ public final class BootstrapGuard {
     return state.log().lastIndex() == 0 && !knowsOfGroup() && !state.eligibility().isDamaged();
   }
 
-  /** Returns whether this node has received a permit since it started. */
-  public boolean hasPermit() {
-    return !permitted.isEmpty();
+  /** Returns whether this node is unused, and has received no permit since it started. */
+  public boolean awaitsPermit() {
+    return isUnused() && permitted.isEmpty();
   }
 
   /** Accepts a permit if it names this directory. */

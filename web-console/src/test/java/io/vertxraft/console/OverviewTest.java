@@ -13,6 +13,7 @@ import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.impl.quorum.Observation;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The data of the first screen. n2 leads, and n1 serves the console. */
@@ -58,6 +59,22 @@ class OverviewTest {
     assertThat(banner.getString("title")).isEqualTo("Waiting");
     assertThat(banner.getString("cause")).isEqualTo("No group has been created.");
     assertThat(banner.getString("nextStep")).isEqualTo("No group: run `touch`.");
+  }
+
+  @Test
+  void aMajorityOfEmptyDisksLeadsToTheRecoveryProcedure() {
+    RaftStatus[] reports =
+        Stream.of("n1", "n2", "n3")
+            .map(id -> Reports.lost(id, RaftRole.FOLLOWER, 1))
+            .toArray(RaftStatus[]::new);
+    for (RaftStatus empty : List.of(reports[1], reports[2])) {
+      empty.getAlarms().add(new RaftAlarm().setCode(RaftAlarm.DISK_FORGOT).setText("empty"));
+    }
+
+    JsonObject banner = frame(Views.of(reports)).toJson().getJsonObject("banner");
+
+    assertThat(banner.getString("nextStep"))
+        .contains("original directory of n2", "Recovery from quorum loss");
   }
 
   @Test

@@ -107,7 +107,8 @@ public final class Rejections {
               self, RaftAlarm.SECOND_GROUP),
           null);
     }
-    if (awaitsBootstrap(parts)) {
+    // A host creates its groups itself.
+    if (!parts.shared().isHosted() && core.bootstrap().awaitsPermit()) {
       return new Rejected(Rejected.Reason.NOT_LEADER, parts.bootstrap().advice(), null);
     }
     if (core.witnesses().isLocal()) {
@@ -143,13 +144,6 @@ public final class Rejections {
             ? notLeader(parts).getMessage()
             : core.nodeId() + " " + activity,
         core.leaderId());
-  }
-
-  /** A host creates its groups itself. */
-  private static boolean awaitsBootstrap(MemberContext parts) {
-    return !parts.shared().isHosted()
-        && parts.core().bootstrap().isUnused()
-        && parts.core().leaderId() == null;
   }
 
   /** Returns why a data member accepts no entries for lack of disk space. */

@@ -345,10 +345,7 @@ final class MemberMonitor {
   }
 
   private boolean awaitsBootstrap() {
-    return bootstrap != null
-        && nodes == null
-        && core.bootstrap().isUnused()
-        && !core.bootstrap().hasPermit();
+    return bootstrap != null && nodes == null && core.bootstrap().awaitsPermit();
   }
 
   private String whyNobodyLeads(long now) {

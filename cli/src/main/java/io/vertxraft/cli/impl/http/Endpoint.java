@@ -235,7 +235,8 @@ final class Endpoint {
     } else if (cause instanceof ConnectException) {
       return format(
           "cannot connect to %s: connection refused at %s. Check that the member is running, and that"
-              + " --url or RAFTCTL_URL is the address of its console",
+              + " --url or RAFTCTL_URL is the address of its console. An application has a"
+              + " console only if its option console sets a port, as in RAFT_CONSOLE=8081",
           address, address.host());
     } else if (cause instanceof SSLException && !wasSent && isClosure(cause.getCause())) {
       return format(

@@ -117,7 +117,7 @@ public final class Banner {
       case REMOVED -> "Shut it down, and use the console of a current member.";
       case WAITING ->
           Explainer.bootstrapAdvice(view)
-              .map(advice -> "N" + advice.substring(1) + ".")
+              .map(BannerText::sentence)
               .orElse("Add it with 'raftctl members add', run against a member of the group.");
       case ELECTING -> BannerText.AWAIT_ELECTION;
       case UNKNOWN ->

@@ -33,6 +33,11 @@ public record BannerText(
     };
   }
 
+  /** Returns a member's message, which begins with a word, as a sentence. */
+  public static String sentence(String message) {
+    return Character.toUpperCase(message.charAt(0)) + message.substring(1) + ".";
+  }
+
   private String title() {
     return switch (state) {
       case HEALTHY -> "Healthy";

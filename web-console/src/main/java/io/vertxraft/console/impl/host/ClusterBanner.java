@@ -53,11 +53,17 @@ final class ClusterBanner {
         nodes(node -> node.up() && picture.groups().unreachable().contains(node.nodeId()));
     this.gaps = picture.registry().gaps().stream().filter(gap -> !GapText.isNote(gap)).toList();
     this.lacksRegistry = hasAlarm(RaftAlarm.REGISTRY_UNAVAILABLE);
-    this.state =
+    State judged =
         totals.state() == State.HEALTHY && !problems().isEmpty() ? State.DEGRADED : totals.state();
+    this.state = bootstrapAdvice().isPresent() ? State.WAITING : judged;
   }
 
-  /** Returns why this node has no registry, which in a new cluster is the missing bootstrap. */
+  /** Returns what the console's own node advises while it awaits the creation of its cluster. */
+  private Optional<String> bootstrapAdvice() {
+    return Optional.ofNullable(picture.own().attributes().get(Observation.AWAITS_BOOTSTRAP));
+  }
+
+  /** Returns why this node has no registry, such as an incomplete restore. */
   private Optional<String> registryObstacle() {
     return picture.own().alarms().stream()
         .filter(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()))
@@ -154,6 +160,11 @@ final class ClusterBanner {
   }
 
   private String cause() {
+    if (bootstrapAdvice().isPresent()) {
+      List<String> facts = new ArrayList<>(List.of("no cluster has been created"));
+      name(facts, ids(node -> !node.up()), " is down", " are down");
+      return String.join("; ", facts);
+    }
     return state == State.HEALTHY
         ? format(
             "%s on %s",
@@ -240,6 +251,8 @@ final class ClusterBanner {
     int missing = totals.missingShards();
     if (hasAlarm(RaftAlarm.DUPLICATE_NODE)) {
       return "Stop the copy that the alarm names, before you restart any node.";
+    } else if (bootstrapAdvice().isPresent()) {
+      return BannerText.sentence(bootstrapAdvice().get());
     } else if (missing > 0 && missing == totals.count(Writes.UNAVAILABLE)) {
       return namesMissingShards()
           ? GapText.remedy(gaps.get(0))

@@ -102,7 +102,9 @@ public final class Conditions {
       case DATA_LOST ->
           hasLeader
               ? format("Keep the other members running until %s has caught up.", id)
-              : format("Restore the directory of %s, or start the members that have data.", id);
+              : format(
+                  "Mount the original directory of %s, or start other members that have data. If a majority is lost for good, follow \"Recovery from quorum loss\" in the manual.",
+                  id);
       case REMOVED, WAITING -> format("Check the member list and the directory of %s.", id);
       case UP, RECOVERING, CATCHING_UP, STARTING, UNKNOWN ->
           format("Wait until %s is in sync before stopping another member.", id);

@@ -19,6 +19,7 @@ import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.console.ScriptedHost;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.impl.quorum.Observation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,8 @@ class ClusterBannerTest {
   private List<DrainReport> operations = List.of();
   private List<Gap> gaps = List.of();
   private GroupOverview.Lost lost = GroupOverview.Lost.NONE;
+
+  private Map<String, String> attributes = Map.of();
 
   private void place(int count, String... voters) {
     for (int i = 0; i < count; i++) {
@@ -77,7 +80,7 @@ class ClusterBannerTest {
         List.of(),
         nodeId.equals("b1") ? operations : List.of(),
         nodes.stream().map(this::node).toList(),
-        Map.of(),
+        attributes,
         0,
         nodeId.substring(0, 1),
         null,
@@ -118,6 +121,16 @@ class ClusterBannerTest {
       steps.add(new Step("g" + steps.size(), nodeId, "a2", problem));
     }
     operations = List.of(new DrainReport(kind, nodeId, false, false, 1, steps.size(), steps));
+  }
+
+  @Test
+  void aClusterThatWasNeverCreatedIsWaiting() {
+    down = List.of("c2");
+    attributes = Map.of(Observation.AWAITS_BOOTSTRAP, "no cluster: run `touch`");
+
+    assertThat(banner("title")).isEqualTo("Waiting");
+    assertThat(banner("headline")).isEqualTo("no cluster has been created; c2 is down");
+    assertThat(banner("nextStep")).isEqualTo("No cluster: run `touch`.");
   }
 
   @Test
