@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.state.Thrown;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
@@ -67,7 +68,7 @@ final class StateMachineLife extends DelegatingStateMachine {
     Future<Long> told = super.durableAppliedIndex();
     if (told == NOTHING_DURABLE && USED.contains(new Key(subject, null))) {
       return Future.failedFuture(
-          new IllegalStateException(
+          new Thrown.Aborted(
               format(
                   "this %s still has the state of an earlier start, and the log would be applied"
                       + " on top of it: create a new state machine for each start, as RaftVerticle does"

@@ -28,6 +28,15 @@ final class TypedAdapter<C, R> implements StateMachine {
     this.stateMachine = Objects.requireNonNull(stateMachine, "stateMachine");
   }
 
+  /** Its message quotes at most the caller's own query, so a client may see it. */
+  private static final class QueryFailure extends CodecException implements Thrown.Public {
+    private static final long serialVersionUID = 1L;
+
+    QueryFailure(String message, Exception cause) {
+      super(message, false, cause);
+    }
+  }
+
   TypedStateMachine<C, R> stateMachine() {
     return stateMachine;
   }
@@ -159,7 +168,7 @@ final class TypedAdapter<C, R> implements StateMachine {
       decoded = commandCodec.decode(query);
     } catch (Exception e) {
       return Future.failedFuture(
-          new CodecException("the state machine cannot decode the query: " + e, false, e));
+          new QueryFailure("the state machine cannot decode the query: " + e, e));
     }
     R answer = stateMachine.query(decoded);
     try {
@@ -167,8 +176,7 @@ final class TypedAdapter<C, R> implements StateMachine {
     } catch (Exception e) {
       LOG.log(Logger.Level.WARNING, "the answer to a query cannot be encoded", e);
       return Future.failedFuture(
-          new CodecException(
-              "the state machine cannot encode its answer: " + Thrown.name(e), false, e));
+          new QueryFailure("the state machine cannot encode its answer: " + Thrown.name(e), e));
     }
   }
 
@@ -178,7 +186,7 @@ final class TypedAdapter<C, R> implements StateMachine {
     try {
       decoded = commandCodec.decode(query);
     } catch (Exception e) {
-      throw new CodecException("the state machine cannot decode the watch's query: " + e, false, e);
+      throw new QueryFailure("the state machine cannot decode the watch's query: " + e, e);
     }
     return stateMachine.changes(decoded, fromIndex, bytesMax);
   }

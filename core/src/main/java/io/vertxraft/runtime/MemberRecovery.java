@@ -19,6 +19,7 @@ import io.vertxraft.runtime.apply.SessionTable;
 import io.vertxraft.runtime.apply.StateAtStart;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.StateMachineContext;
+import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.runtime.identity.SecondGroup;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
@@ -349,7 +350,12 @@ final class MemberRecovery {
                               if (done.succeeded()) {
                                 appliedIndex.tryComplete(done.result());
                               } else {
-                                appliedIndex.tryFail(done.cause());
+                                appliedIndex.tryFail(
+                                    StateMachineFailures.redact(
+                                        stateMachine,
+                                        "durableAppliedIndex",
+                                        log.lastIndex(),
+                                        done.cause()));
                               }
                             })));
     return appliedIndex.future();

@@ -12,8 +12,11 @@ public final class Thrown {
   /** Bounds the search in a chain of causes, which may have a cycle. */
   private static final int CAUSES_MAX = 16;
 
+  /** Marks an exception of the library whose message quotes no stored data. */
+  public interface Public {}
+
   /** A failure whose own message quotes no data, unlike that of its cause. */
-  public static class Redacted extends VertxException {
+  public static class Redacted extends VertxException implements Public {
     private static final long serialVersionUID = 1L;
 
     public Redacted(String message, Throwable cause) {
@@ -22,7 +25,7 @@ public final class Thrown {
   }
 
   /** The library aborts a call, and has a remedy for its caller that quotes no data. */
-  public static class Aborted extends IllegalStateException {
+  public static class Aborted extends IllegalStateException implements Public {
     private static final long serialVersionUID = 1L;
 
     public Aborted(String message) {

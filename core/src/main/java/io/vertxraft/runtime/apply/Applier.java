@@ -24,6 +24,7 @@ import io.vertxraft.protocol.ReplicaCheckEntry;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.StageMeter;
+import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.Objects;
@@ -214,12 +215,13 @@ public final class Applier {
 
   /** Asks for the next wake-up of a state that no batch has produced. Call between batches. */
   public void askWakeTime() {
+    long index = appliedIndex();
     stateMachineContext.call(
         () -> {
           try {
             wakeAtMs = stateMachine.wakeAtMs();
           } catch (Throwable t) {
-            scheduler.execute(() -> fail(t));
+            scheduler.execute(() -> fail(StateMachineFailures.redact("wakeAtMs", index, t)));
           }
         });
   }

@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.CodecException;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.StateMachineFailures;
@@ -146,13 +145,10 @@ final class WaitingQueries {
         : redacted("query", read.stateIndex, result);
   }
 
-  /** Keeps the message of an exception from a client, unless its own query cannot be decoded. */
+  /** Keeps the message of a state machine's exception from a client. */
   static <T> Future<T> redacted(String method, long index, Future<T> result) {
     if (result.failed()) {
-      Throwable cause = result.cause();
-      return cause instanceof CodecException
-          ? result
-          : Future.failedFuture(StateMachineFailures.redact(method, index, cause));
+      return Future.failedFuture(StateMachineFailures.redact(method, index, result.cause()));
     }
     return result.succeeded() ? result : result.transform(done -> redacted(method, index, result));
   }

@@ -21,8 +21,7 @@ public final class StateMachineFailures {
 
   /** Returns whether the message was written for callers and operators. */
   public static boolean isPublic(Throwable thrown) {
-    return thrown instanceof Thrown.Redacted
-        || thrown instanceof Thrown.Aborted
+    return thrown instanceof Thrown.Public
         || thrown instanceof CommandRefusedException
         || thrown instanceof RaftException
         || thrown instanceof StorageException
@@ -43,7 +42,7 @@ public final class StateMachineFailures {
     return new Thrown.Redacted(message, thrown);
   }
 
-  /** Redacts the failure of a save or load, unless a model has written its message. */
+  /** Redacts the failure of a start, save or load, unless a model has written its message. */
   public static Throwable redact(
       StateMachine stateMachine, String method, long index, Throwable thrown) {
     ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CodecException;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.SessionOptions;
@@ -13,6 +14,8 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.scenarios.ApplicationGroup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients and the status get the class of a state machine's exception, but not its message. */
 class ExceptionMessagesTest {
@@ -36,7 +39,21 @@ class ExceptionMessagesTest {
     }
 
     @Override
+    public Future<Long> durableAppliedIndex() {
+      unlessFailing("durable", ANY);
+      return NOTHING_DURABLE;
+    }
+
+    @Override
+    public long wakeAtMs() {
+      return unlessFailing("wake", Long.MAX_VALUE).result();
+    }
+
+    @Override
     public Future<Buffer> query(Buffer query) {
+      if (failing.equals("decode")) {
+        throw new CodecException(CARD, false, null);
+      }
       return unlessFailing("query", ANY);
     }
 
@@ -75,6 +92,27 @@ class ExceptionMessagesTest {
                 group.node("n1").client(new SessionOptions()).read(Consistency.LINEARIZABLE, ANY))
             .getMessage());
     assertThat(group.failure(group.read("n1"))).hasMessage(CARD);
+  }
+
+  @Test
+  void aCodecOfTheStateMachineMayQuoteStoredValuesToo() {
+    startAndFail("decode");
+
+    assertThat(
+            group.failure(
+                group.node("n1").client(new SessionOptions()).read(Consistency.LINEARIZABLE, ANY)))
+        .hasMessageContaining("CodecException")
+        .hasMessageNotContaining(CARD);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"durable", "wake"})
+  void aFailedStart(String method) {
+    startAndFail(method);
+    group.restart("n1", new Faulty());
+    group.until(() -> group.status("n1").getFailure() != null);
+
+    assertRedacted(status());
   }
 
   @Test

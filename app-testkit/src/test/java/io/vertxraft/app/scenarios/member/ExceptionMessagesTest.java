@@ -10,6 +10,7 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.scenarios.Warnings;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.examples.harness.Await;
@@ -71,6 +72,18 @@ class ExceptionMessagesTest {
             .hasNoCause();
       }
       assertThatThrownBy(() -> cluster.client().apply(new Refuse()).await()).hasMessage(CARD);
+    }
+
+    @Test
+    void failingQueriesDoNotFloodTheLog() {
+      try (Warnings warnings = new Warnings()) {
+        for (int i = 0; i < 50; i++) {
+          assertThatThrownBy(() -> cluster.client().read(new Peek()).await());
+        }
+
+        assertThat(warnings.text()).contains(CARD);
+        assertThat(warnings.containing("NumberFormatException")).hasSizeLessThan(10);
+      }
     }
 
     @Test

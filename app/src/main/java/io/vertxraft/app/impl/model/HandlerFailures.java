@@ -8,8 +8,9 @@ import io.vertxraft.impl.state.ObservedState.Failure;
 import io.vertxraft.impl.state.Thrown;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** Reports the exceptions of handlers whose calls have no effect. */
 final class HandlerFailures {
@@ -18,8 +19,8 @@ final class HandlerFailures {
   /** How long a repeated failure is not logged, because callers could otherwise flood the log. */
   private static final long QUIET_MS = 10_000;
 
-  /** The log time at which each class of exception was last logged for each handler. */
-  private final Map<String, Long> loggedMs = new HashMap<>();
+  /** When each class of exception was last logged for each handler. */
+  private final Map<String, Long> loggedMs = new ConcurrentHashMap<>();
 
   private volatile Failure latest;
   private volatile Failure latestOfQuery;
@@ -42,7 +43,11 @@ final class HandlerFailures {
   /** Records a failure with the text of its alarm; the cause may be null. */
   void report(String handler, String text, Throwable cause, long timeMs) {
     latest = new Failure(text, cause == null ? new IllegalStateException(text) : cause);
-    String kind = handler + latest.cause().getClass().getName();
+    log(handler, text, cause, timeMs);
+  }
+
+  private void log(String handler, String text, Throwable cause, long timeMs) {
+    String kind = handler + (cause == null ? "" : cause.getClass().getName());
     Long lastMs = loggedMs.get(kind);
     if (lastMs == null || timeMs - lastMs >= QUIET_MS) {
       loggedMs.put(kind, timeMs);
@@ -50,10 +55,10 @@ final class HandlerFailures {
     }
   }
 
-  /** Logs the exception of a query's handler; may be called on any thread. */
-  void reportQuery(String text, Exception cause) {
+  /** Logs the exception of a query's handler, which has no log time; callable on any thread. */
+  void reportQuery(String handler, String text, Exception cause) {
     latestOfQuery = new Failure(text, cause);
-    LOG.log(Logger.Level.WARNING, text, cause);
+    log(handler, text, cause, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
   }
 
   Failure latestOfQuery() {

@@ -138,7 +138,7 @@ final class QueryCall<S> {
       String message =
           format("the handler of %s threw %s at log index %d", registered, Thrown.name(e), index);
       if (!budget.isExhausted() && !replica.isProbed()) {
-        replica.failures().reportQuery(message, e);
+        replica.failures().reportQuery(registered.toString(), message, e);
       }
       return Reply.encoded(Replies.queryFailed(message));
     }
