@@ -91,6 +91,11 @@ final class Alarms {
     }
   }
 
+  /** Returns whether an alarm that concerns no peer is raised. */
+  boolean isRaised(String code) {
+    return raised.containsKey(code);
+  }
+
   /** Returns the peers for which an alarm with this code is raised. */
   List<String> peers(String code) {
     return raised.isEmpty()

@@ -321,7 +321,8 @@ final class MemberMonitor {
       ledAt = now;
       led = true;
       alarms.clear(RaftAlarm.NO_LEADER, null, () -> leader + " leads", now);
-    } else if (now - ledAt >= leaderlessTimeouts() * electionTimeoutNanos()) {
+    } else if (now - ledAt >= leaderlessTimeouts() * electionTimeoutNanos()
+        || alarms.isRaised(RaftAlarm.NO_LEADER)) {
       alarms.raise(
           RaftAlarm.NO_LEADER,
           null,

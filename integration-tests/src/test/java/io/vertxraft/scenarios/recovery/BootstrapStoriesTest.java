@@ -229,6 +229,24 @@ class BootstrapStoriesTest {
   }
 
   @Test
+  void theAdviceToCreateAGroupEndsAsSoonAsTheNodeHearsOfOne() {
+    begin(3, 3);
+    wipe(n(1));
+    wipe(n(2));
+    n(1).nextOptions().setBootstrap(Bootstrap.NEVER);
+    cluster.run(4 * T);
+    cluster.network().isolate("n1");
+    cluster.boot(n(1));
+    cluster.run(4 * T);
+    assertThat(alarm(n(1), RaftAlarm.NO_LEADER)).contains("no group has been created");
+
+    cluster.network().healAll();
+    cluster.run(10 * T);
+
+    assertThat(alarm(n(1), RaftAlarm.NO_LEADER)).contains("has learned that its group exists");
+  }
+
+  @Test
   void nodesThatHaveHeardOfTheGroupNeverBootstrapEvenAfterARestart() {
     begin(3, 3);
     change(new MembershipChange().remove("n2").remove("n3"));
