@@ -52,7 +52,7 @@
     <protobuf.oldest.version>3.25.9</protobuf.oldest.version>
     <!-- The natives of org.fusesource's 1.8, plus arm64. NativeLibraryTest pins their checksums. -->
     <leveldbjni.version>1.18.2</leveldbjni.version>
-    <!-- Measured against in tools/benchmark, and the database of an application in the guide's tests. -->
+    <!-- The database of an application in the guide's tests. -->
     <rocksdb.version>9.8.4</rocksdb.version>
     <!-- The JDBC source in the guide's tests; the version that MicroRaft's store brings into tools/benchmark. -->
     <sqlite-jdbc.version>3.41.2.2</sqlite-jdbc.version>

@@ -19,8 +19,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <japicmp.skip>true</japicmp.skip>
     <java.module.name>io.vertxraft.examples.benchmark</java.module.name>
-    <!-- JMH's generated code causes warnings. -->
-    <compile.failOnWarning>false</compile.failOnWarning>
     <libraries>${project.build.directory}/raft-bench-lib</libraries>
     <!-- What RaftApp adds to a member. Vert.x would initialize Jackson's databind at every start if it were present. -->
     <app.libraries>vertx-raft,vertx-raft-console,vertx-raft-metrics,jackson-annotations,jackson-databind,micrometer-commons,micrometer-core,micrometer-observation,micrometer-registry-prometheus,pcollections,prometheus-metrics-config,prometheus-metrics-core,prometheus-metrics-exposition-formats,prometheus-metrics-exposition-textformats,prometheus-metrics-model,prometheus-metrics-tracer-common,vertx-auth-common,vertx-bridge-common,vertx-eventbus-bridge-common,vertx-health-check,vertx-micrometer-metrics,vertx-web,vertx-web-common</app.libraries>
@@ -39,7 +37,6 @@
     <infinispan.version>14.0.25.Final</infinispan.version>
     <vertx-infinispan.version>5.0.7</vertx-infinispan.version>
     <h2.version>2.3.232</h2.version>
-    <jmh.version>1.37</jmh.version>
   </properties>
 
   <dependencies>
@@ -67,11 +64,6 @@
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-cluster-manager</artifactId>
     </dependency>
-    <!-- Storage and network in memory, for JMH. -->
-    <dependency>
-      <groupId>io.vertxraft</groupId>
-      <artifactId>vertx-raft-testkit</artifactId>
-    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -80,18 +72,10 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <!-- Only to compile the member of SOFAJRaft, which runs with its own version. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
     </dependency>
     <!-- Native epoll, which SOFAJRaft also uses. Other platforms fall back to NIO. -->
     <dependency>
@@ -224,7 +208,7 @@
             <configuration>
               <outputDirectory>${libraries}/ours</outputDirectory>
               <includeGroupIds>io.vertxraft,io.vertx,io.netty,com.fasterxml.jackson.core,com.google.protobuf,io.github.tronprotocol</includeGroupIds>
-              <excludeArtifactIds>vertx-raft-harness,vertx-raft-testkit,vertx-raft-cluster-manager,vertx-raft-coordination,${app.libraries}</excludeArtifactIds>
+              <excludeArtifactIds>vertx-raft-harness,vertx-raft-cluster-manager,vertx-raft-coordination,${app.libraries}</excludeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -236,28 +220,6 @@
             <configuration>
               <outputDirectory>${libraries}/app</outputDirectory>
               <includeArtifactIds>${app.libraries}</includeArtifactIds>
-            </configuration>
-          </execution>
-          <execution>
-            <id>rocksdb</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${libraries}/rocksdb</outputDirectory>
-              <includeArtifactIds>rocksdbjni</includeArtifactIds>
-            </configuration>
-          </execution>
-          <execution>
-            <id>jmh</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${libraries}/jmh</outputDirectory>
-              <includeArtifactIds>jmh-core,jopt-simple,commons-math3,pcollections,vertx-raft-testkit</includeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -502,20 +464,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- JMH writes the code that runs its benchmarks; beside Error Prone where that is on. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -547,18 +495,10 @@
               <execution>
                 <id>licences</id>
                 <configuration>
-                  <!--
-                    JMH only, and here only: it measures and is never part of what others run. Its exception lets
-                    programs that use it keep their own licence.
-                  -->
                   <licenseMerges combine.children="append">
-                    <licenseMerge>GPL-2.0-with-classpath-exception|GNU General Public License (GPL), version 2, with the Classpath exception</licenseMerge>
                     <!-- H2 offers this licence or MPL 2.0. -->
                     <licenseMerge>EPL-1.0|EPL 1.0</licenseMerge>
                   </licenseMerges>
-                  <includedLicenses combine.children="append">
-                    <includedLicense>GPL-2.0-with-classpath-exception</includedLicense>
-                  </includedLicenses>
                 </configuration>
               </execution>
             </executions>

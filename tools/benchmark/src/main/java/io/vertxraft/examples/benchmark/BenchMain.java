@@ -20,24 +20,15 @@ public final class BenchMain {
 
   static CommandLine commandLine() {
     return new CommandLine(new PeersCommand())
-        .addSubcommand("log", new PartCommand.Log())
-        .addSubcommand("reopen", new PartCommand.Reopen())
         .addSubcommand("engines", new PartCommand.Engines())
-        .addSubcommand("snapshot", new PartCommand.Snapshot())
-        .addSubcommand("entries", new PartCommand.Entries())
-        .addSubcommand("pieces", new PartCommand.Pieces())
-        .addSubcommand("app", new PartCommand.App())
         .addSubcommand("bank", new PartCommand.Bank())
         .addSubcommand("indexes", new PartCommand.Indexes())
         .addSubcommand("models", new ModelsCommand())
         .addSubcommand("database", new DatabaseCommand())
         .addSubcommand("reads", new ReadsCommand())
         .addSubcommand("start", new StartCommand())
-        .addSubcommand("kv", new ServerCommand.LargeState())
-        .addSubcommand("members", new ServerCommand.Members())
         .addSubcommand("cluster", new ClusterCommand())
         .addSubcommand("groups", new GroupsCommand())
-        .addSubcommand("jmh", new MicroCommand())
         // "groups" is also a value of --measures.
         .setAllowSubcommandsAsOptionParameters(true)
         .setCaseInsensitiveEnumValuesAllowed(true);

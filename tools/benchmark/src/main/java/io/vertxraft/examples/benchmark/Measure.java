@@ -25,8 +25,6 @@ enum Measure {
   FAILOVER,
   /** From the start of all processes to the first command, with a long log. */
   RESTART,
-  /** The stages of a command on its way through the members. */
-  TIMELINE,
   /** The limits of the disk and loopback without any library. */
   LIMITS;
 

@@ -1,15 +1,9 @@
 package io.vertxraft.examples.benchmark;
 
-import io.vertxraft.examples.benchmark.app.AppBenchmark;
 import io.vertxraft.examples.benchmark.app.BankBenchmark;
 import io.vertxraft.examples.benchmark.app.IndexBenchmark;
 import io.vertxraft.examples.benchmark.member.JavaCommand;
 import io.vertxraft.examples.benchmark.storage.EngineBenchmark;
-import io.vertxraft.examples.benchmark.storage.LogBenchmark;
-import io.vertxraft.examples.benchmark.storage.RestartBenchmark;
-import io.vertxraft.examples.benchmark.storage.SnapshotBenchmark;
-import io.vertxraft.examples.benchmark.transport.EntriesBenchmark;
-import io.vertxraft.examples.benchmark.transport.PiecesBenchmark;
 import io.vertxraft.examples.harness.Launcher;
 import java.io.IOException;
 import java.util.List;
@@ -28,36 +22,8 @@ abstract class PartCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     return Launcher.of(
             JavaCommand.of(
-                List.of("ours", "app", "rocksdb"), List.of(), main().getName(), arguments))
+                List.of("ours", "app"), List.of(), main().getName(), arguments))
         .runAttached();
-  }
-
-  /** One synced append at a time. */
-  @Command(
-      name = "log",
-      description = {
-        "Latency of one synced append: a plain file, this storage and RocksDB, interleaved.",
-        "Arguments: DIRECTORY [SECONDS-PER-ROW] [direct]"
-      })
-  static final class Log extends PartCommand {
-    @Override
-    Class<?> main() {
-      return LogBenchmark.class;
-    }
-  }
-
-  /** A storage with a long log. */
-  @Command(
-      name = "reopen",
-      description = {
-        "How long a storage with a long log takes to open.",
-        "Arguments: write DIRECTORY ENTRIES PAYLOAD-BYTES, then open DIRECTORY"
-      })
-  static final class Reopen extends PartCommand {
-    @Override
-    Class<?> main() {
-      return RestartBenchmark.class;
-    }
   }
 
   /** The two storage engines. */
@@ -71,34 +37,6 @@ abstract class PartCommand implements Callable<Integer> {
     @Override
     Class<?> main() {
       return EngineBenchmark.class;
-    }
-  }
-
-  /** A large snapshot in a storage. */
-  @Command(
-      name = "snapshot",
-      description = {
-        "How long a storage takes to write, publish, read and receive a large snapshot.",
-        "Arguments: DIRECTORY [MIB]"
-      })
-  static final class Snapshot extends PartCommand {
-    @Override
-    Class<?> main() {
-      return SnapshotBenchmark.class;
-    }
-  }
-
-  /** The application API. */
-  @Command(
-      name = "app",
-      description = {
-        "Throughput of JSON writes through RaftApp, relative to byte commands in a session.",
-        "Arguments: DIRECTORY [SECONDS-PER-ROUND] [ROUNDS]"
-      })
-  static final class App extends PartCommand {
-    @Override
-    Class<?> main() {
-      return AppBenchmark.class;
     }
   }
 
@@ -127,35 +65,6 @@ abstract class PartCommand implements Callable<Integer> {
     @Override
     Class<?> main() {
       return IndexBenchmark.class;
-    }
-  }
-
-  /** Entries between two nodes. */
-  @Command(
-      name = "entries",
-      description = {
-        "Throughput of entries and replies between two nodes, over each transport.",
-        "Arguments: [ROUNDS] [native]"
-      })
-  static final class Entries extends PartCommand {
-    @Override
-    Class<?> main() {
-      return EntriesBenchmark.class;
-    }
-  }
-
-  /** A snapshot between two nodes. */
-  @Command(
-      name = "pieces",
-      description = {
-        "Transfer of a 1 GiB snapshot over gRPC, and its effect on the latency of single"
-            + " entries.",
-        "Arguments: [BYTES-PER-SECOND-MAX]"
-      })
-  static final class Pieces extends PartCommand {
-    @Override
-    Class<?> main() {
-      return PiecesBenchmark.class;
     }
   }
 }

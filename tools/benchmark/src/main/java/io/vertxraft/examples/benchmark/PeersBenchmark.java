@@ -30,7 +30,6 @@ final class PeersBenchmark {
         case DELAY -> delay();
         case FAILOVER -> new FailOverMeasure(run).measure();
         case RESTART -> new RestartMeasure(run).measure();
-        case TIMELINE -> new TimelineMeasure(run).measure();
         case LIMITS -> new LimitsMeasure(run).measure();
       }
     }

@@ -64,7 +64,6 @@ final class PeersCommand implements Callable<Integer> {
         "delay: commands with each of --round-trips between the members;",
         "failover: kill -9 of the leader to the next command, ten times or more;",
         "restart: three processes with 1,000,000 commands of 16 B;",
-        "timeline: where the commands of vertx-raft spend their time;",
         "limits: the disk and loopback without any library."
       })
   private List<String> measures;

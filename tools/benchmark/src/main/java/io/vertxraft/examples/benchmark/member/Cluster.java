@@ -4,7 +4,6 @@ import io.vertxraft.examples.benchmark.load.LoadPlan;
 import io.vertxraft.examples.benchmark.load.LoadResult;
 import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
-import io.vertxraft.examples.benchmark.timeline.Timeline;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.TcpProxy;
 import java.io.IOException;
@@ -228,15 +227,6 @@ public final class Cluster implements AutoCloseable {
   /** Waits until every member has applied all commands, so that none is busy afterwards. */
   public void awaitAllApplied() throws InterruptedException {
     awaitSame(MEMBERS);
-  }
-
-  /** Returns the timelines of members that were started with {@link Timeline#PROPERTY}. */
-  public List<Timeline> timelines() throws InterruptedException {
-    List<Timeline> timelines = new ArrayList<>();
-    for (MemberProcess process : processes) {
-      timelines.add(Timeline.decode(process.ask(Words.TIMELINE)));
-    }
-    return timelines;
   }
 
   /** Measures the resource usage of all processes without load. */

@@ -20,7 +20,6 @@ import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.MemberSetup;
 import io.vertxraft.examples.benchmark.peer.RaftMember;
 import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
-import io.vertxraft.examples.benchmark.timeline.Timeline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -114,7 +113,6 @@ public final class MemberMain {
           System.gc();
           answer(COLLECT, "");
         }
-        case Words.TIMELINE -> answer(Words.TIMELINE, Timeline.OF_PROCESS.encode());
         case Words.LOG_BYTES ->
             answer(Words.LOG_BYTES, Double.toString(members.get(0).logBytesPerCommand()));
         case LOAD -> load(leaders(), LoadPlan.decode(words[1]));

@@ -16,8 +16,5 @@ public final class Words {
   public static final String ACKNOWLEDGED = "acknowledged";
   public static final String TROUBLE = "trouble";
 
-  /** Requests and returns the timeline of a member that records one. */
-  public static final String TIMELINE = "timeline";
-
   private Words() {}
 }

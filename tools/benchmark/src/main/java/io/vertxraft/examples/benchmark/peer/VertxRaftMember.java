@@ -15,8 +15,6 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.RaftVerticle;
 import io.vertxraft.StateMachine;
-import io.vertxraft.examples.benchmark.timeline.Timeline;
-import io.vertxraft.examples.benchmark.timeline.TimelineTaps;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
@@ -32,10 +30,6 @@ import java.util.function.Function;
 /** A member of this project: gRPC, LevelDB, a Vert.x instance that all groups of a place share. */
 public final class VertxRaftMember implements RaftMember {
   private static final long WAIT_SECONDS = 60;
-
-  /** Null unless this process records a timeline. */
-  private static final TimelineTaps TAPS =
-      Timeline.OF_PROCESS == null ? null : new TimelineTaps(Timeline.OF_PROCESS);
 
   /** Where the load is made. */
   enum Caller {
@@ -58,13 +52,13 @@ public final class VertxRaftMember implements RaftMember {
 
   private volatile Wrapped wrapped = new Wrapped(new byte[0]);
   private final Context load;
-  private final Counting stateMachine;
+  private final CountingStateMachine stateMachine;
   private final RaftNode node;
 
   /** The last known leadership state. Polling the status would burden the member. */
   private volatile boolean leads;
 
-  private VertxRaftMember(Context load, RaftNode node, Counting stateMachine) {
+  private VertxRaftMember(Context load, RaftNode node, CountingStateMachine stateMachine) {
     this.load = load;
     this.node = node;
     this.stateMachine = stateMachine;
@@ -114,13 +108,13 @@ public final class VertxRaftMember implements RaftMember {
     Transport transport = factory.apply(vertx);
     List<RaftMember> started = new ArrayList<>();
     for (int group = 1; group <= setup.groups(); group++) {
-      Counting stateMachine = new Counting(snapshots);
+      CountingStateMachine stateMachine = new CountingStateMachine(snapshots);
       Home verticle =
           new Home(
               new RaftOptions(options).setGroupId("group-" + group),
               stateMachine,
-              TAPS == null ? storage : TAPS.storage(storage),
-              TAPS == null ? transport : TAPS.transport(transport));
+              storage,
+              transport);
       await(vertx.deployVerticle(verticle));
       // Outside an event loop, Vert.x assigns the next one.
       Context load =
@@ -141,21 +135,6 @@ public final class VertxRaftMember implements RaftMember {
     }
   }
 
-  /** Also reports to the timeline. */
-  private static final class Counting extends CountingStateMachine {
-    Counting(SnapshotPlan plan) {
-      super(plan);
-    }
-
-    @Override
-    public Future<List<Buffer>> apply(List<Command> batch) {
-      if (TAPS != null) {
-        TAPS.applying(batch);
-      }
-      return super.apply(batch);
-    }
-  }
-
   @Override
   public boolean isLeader() {
     return leads;
@@ -168,17 +147,7 @@ public final class VertxRaftMember implements RaftMember {
       known = new Wrapped(command);
       wrapped = known;
     }
-    if (TAPS != null) {
-      TAPS.called();
-    }
-    node.apply(known.buffer)
-        .onComplete(
-            (reply, failure) -> {
-              if (TAPS != null) {
-                TAPS.completed();
-              }
-              completion.done(failure);
-            });
+    node.apply(known.buffer).onComplete((reply, failure) -> completion.done(failure));
   }
 
   @Override

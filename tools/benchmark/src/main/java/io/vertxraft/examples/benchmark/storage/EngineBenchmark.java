@@ -132,7 +132,8 @@ public final class EngineBenchmark {
       await(groups.get(i % groupCount).read(index, index, 1));
       spent[i] = System.nanoTime() - start;
     }
-    return Measured.median(spent, READS);
+    Arrays.sort(spent);
+    return spent[READS / 2];
   }
 
   private static long cpuNanos() {

@@ -1,2 +1,0 @@
-/** Follows single commands through the threads of all members. */
-package io.vertxraft.examples.benchmark.timeline;

@@ -1,2 +1,0 @@
-/** Measurements of the transports alone. */
-package io.vertxraft.examples.benchmark.transport;
