@@ -28,6 +28,7 @@
     <module>testkit</module>
     <module>storage</module>
     <module>web-console</module>
+    <module>tools/verification</module>
     <module>metrics</module>
     <module>server</module>
     <module>app</module>
@@ -83,7 +84,7 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!-- The recorded APIs of earlier releases, as seen from a top-level module. -->
-    <compatibility.directory>${project.basedir}/../packaging/compatibility</compatibility.directory>
+    <compatibility.directory>${project.basedir}/../tools/compatibility/baselines</compatibility.directory>
     <compatibility.release>9e478fd5</compatibility.release>
 
     <!-- False in a module that compiles generated sources along with its own: those warn. -->
@@ -231,6 +232,11 @@
       <dependency>
         <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-verification</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -434,8 +440,8 @@
             <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             <!-- The class path for all: on the module path it misses what optional libraries need. -->
             <legacyMode>true</legacyMode>
-            <!-- The internal packages and verification tools of docs/compatibility.md. -->
-            <excludePackageNames>io.vertxraft.runtime:io.vertxraft.runtime.*:io.vertxraft.consensus:io.vertxraft.consensus.*:io.vertxraft.client:io.vertxraft.options:io.vertxraft.logging:io.vertxraft.testkit.bugs:io.vertxraft.testkit.cli:io.vertxraft.testkit.explore:*.impl:*.impl.*</excludePackageNames>
+            <!-- The internal packages of docs/compatibility.md. -->
+            <excludePackageNames>io.vertxraft.runtime:io.vertxraft.runtime.*:io.vertxraft.consensus:io.vertxraft.consensus.*:*.impl:*.impl.*</excludePackageNames>
             <groups>
               <group>
                 <title>Application API</title>
@@ -447,19 +453,15 @@
               </group>
               <group>
                 <title>Low-level API</title>
-                <packages>io.vertxraft:io.vertxraft.rx:io.vertxraft.rxjava3:io.vertxraft.leveldb:io.vertxraft.grpc:io.vertxraft.socket:io.vertxraft.testkit:io.vertxraft.testkit.run:io.vertxraft.testkit.linearizability</packages>
+                <packages>io.vertxraft:io.vertxraft.rx:io.vertxraft.rxjava3:io.vertxraft.leveldb:io.vertxraft.grpc:io.vertxraft.socket:io.vertxraft.testkit:io.vertxraft.testkit.run:io.vertxraft.testkit.sim:io.vertxraft.testkit.linearizability</packages>
               </group>
               <group>
                 <title>Operations</title>
-                <packages>io.vertxraft.console*:io.vertxraft.metrics:io.vertxraft.outage:io.vertxraft.process:io.vertxraft.cli:io.vertxraft.coordinator</packages>
+                <packages>io.vertxraft.console*:io.vertxraft.metrics:io.vertxraft.cli:io.vertxraft.coordinator</packages>
               </group>
               <group>
                 <title>Custom storage and transport</title>
                 <packages>io.vertxraft.spi:io.vertxraft.protocol:io.vertxraft.peer:io.vertxraft.grpc.proto:io.vertxraft.testkit.storage</packages>
-              </group>
-              <group>
-                <title>Parts of the simulator</title>
-                <packages>io.vertxraft.testkit.*</packages>
               </group>
             </groups>
           </configuration>
@@ -769,7 +771,7 @@
         <module>examples/cluster</module>
         <module>examples/kv</module>
         <module>examples/kubernetes</module>
-        <module>packaging/compatibility-tests</module>
+        <module>tools/compatibility</module>
       </modules>
     </profile>
 
@@ -913,7 +915,7 @@
               </newVersion>
               <parameter>
                 <accessModifier>protected</accessModifier>
-                <postAnalysisScript>${compatibility.directory}/documented-api.groovy</postAnalysisScript>
+                <postAnalysisScript>${compatibility.directory}/../documented-api.groovy</postAnalysisScript>
                 <overrideCompatibilityChangeParameters>
                   <!-- As compatible as a new default method: JLS 13.5.7. -->
                   <overrideCompatibilityChangeParameter>

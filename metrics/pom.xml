@@ -56,6 +56,11 @@
           <artifactId>vertx-raft-harness</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-verification</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

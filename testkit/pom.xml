@@ -16,8 +16,6 @@
   <properties>
     <java.module.name>io.vertxraft.testkit</java.module.name>
     <tests.forks>2</tests.forks>
-    <runnable.name>raft-sim</runnable.name>
-    <runnable.mainClass>io.vertxraft.testkit.cli.SimulatorMain</runnable.mainClass>
   </properties>
 
   <dependencies>
@@ -43,59 +41,10 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
 
-    <!-- Only the command line needs it. -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <optional>true</optional>
-    </dependency>
-
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-harness</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- Bugs are injected by editing the product's own sources. -->
-      <resource>
-        <directory>${project.basedir}/../consensus/src/main/java</directory>
-        <includes>
-          <include>io/vertxraft/consensus/*.java</include>
-          <include>io/vertxraft/protocol/*.java</include>
-        </includes>
-        <targetPath>io/vertxraft/testkit/bugs/sources</targetPath>
-      </resource>
-      <resource>
-        <directory>${project.basedir}/../core/src/main/java</directory>
-        <includes>
-          <include>io/vertxraft/runtime/**/*.java</include>
-        </includes>
-        <!-- Only tests inject bugs into hosts, and they read the repository. -->
-        <excludes>
-          <exclude>io/vertxraft/runtime/host/**</exclude>
-        </excludes>
-        <targetPath>io/vertxraft/testkit/bugs/sources</targetPath>
-      </resource>
-      <!-- Storage bugs are injected into the simulated storage. -->
-      <resource>
-        <directory>src/main/java</directory>
-        <includes>
-          <include>io/vertxraft/testkit/sim/SimStorage.java</include>
-        </includes>
-        <targetPath>io/vertxraft/testkit/bugs/sources</targetPath>
-      </resource>
-    </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

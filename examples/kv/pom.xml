@@ -15,7 +15,7 @@
   <description>A replicated key-value server, one process per member</description>
 
   <properties>
-    <compatibility.directory>${project.basedir}/../../packaging/compatibility</compatibility.directory>
+    <compatibility.directory>${project.basedir}/../../tools/compatibility/baselines</compatibility.directory>
     <java.module.name>io.vertxraft.examples.kv</java.module.name>
     <tests.forks>2</tests.forks>
     <runnable.name>raft-kv</runnable.name>

@@ -18,7 +18,7 @@
     <!-- Not published, and not API. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <japicmp.skip>true</japicmp.skip>
-    <java.module.name>io.vertxraft.examples.benchmark</java.module.name>
+    <java.module.name>io.vertxraft.tools.benchmark</java.module.name>
     <libraries>${project.build.directory}/raft-bench-lib</libraries>
     <!-- What RaftApp adds to a member. Vert.x would initialize Jackson's databind at every start if it were present. -->
     <app.libraries>vertx-raft,vertx-raft-console,vertx-raft-metrics,jackson-annotations,jackson-databind,micrometer-commons,micrometer-core,micrometer-observation,micrometer-registry-prometheus,pcollections,prometheus-metrics-config,prometheus-metrics-core,prometheus-metrics-exposition-formats,prometheus-metrics-exposition-textformats,prometheus-metrics-model,prometheus-metrics-tracer-common,vertx-auth-common,vertx-bridge-common,vertx-eventbus-bridge-common,vertx-health-check,vertx-micrometer-metrics,vertx-web,vertx-web-common</app.libraries>
@@ -471,7 +471,7 @@
           <finalName>raft-bench</finalName>
           <archive>
             <manifest>
-              <mainClass>io.vertxraft.examples.benchmark.BenchMain</mainClass>
+              <mainClass>io.vertxraft.tools.benchmark.BenchMain</mainClass>
             </manifest>
             <manifestEntries>
               <Class-Path>raft-bench-lib/harness/vertx-raft-harness-${project.version}.jar raft-bench-lib/harness/picocli-${picocli.version}.jar raft-bench-lib/harness/HdrHistogram-${hdrhistogram.version}.jar</Class-Path>

@@ -18,9 +18,9 @@
     <!-- Not published, and not API. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <japicmp.skip>true</japicmp.skip>
-    <java.module.name>io.vertxraft.examples.endurance</java.module.name>
+    <java.module.name>io.vertxraft.tools.endurance</java.module.name>
     <runnable.name>raft-endurance</runnable.name>
-    <runnable.mainClass>io.vertxraft.examples.endurance.EnduranceMain</runnable.mainClass>
+    <runnable.mainClass>io.vertxraft.tools.endurance.EnduranceMain</runnable.mainClass>
   </properties>
 
   <dependencies>

@@ -19,6 +19,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <japicmp.skip>true</japicmp.skip>
-    <java.module.name>io.vertxraft.examples.harness</java.module.name>
+    <java.module.name>io.vertxraft.tools.harness</java.module.name>
   </properties>
 </project>

@@ -4,9 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.options.OptionReader;
+import io.vertxraft.impl.options.OptionText;
 import io.vertxraft.impl.witness.WitnessVoters;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.options.OptionText;
 import io.vertxraft.spi.GroupIdentity;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -5,9 +5,9 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.options.OptionTable;
+import io.vertxraft.impl.options.NumericOption;
+import io.vertxraft.impl.options.OptionReader;
+import io.vertxraft.impl.options.OptionTable;
 
 /** The timeouts, retry backoff and limits of a {@link RaftSession}. */
 @DataObject

@@ -3,9 +3,9 @@ package io.vertxraft;
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.options.OptionTable;
+import io.vertxraft.impl.options.NumericOption;
+import io.vertxraft.impl.options.OptionReader;
+import io.vertxraft.impl.options.OptionTable;
 import java.util.Objects;
 
 /**

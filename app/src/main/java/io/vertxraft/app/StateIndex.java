@@ -1,7 +1,7 @@
 package io.vertxraft.app;
 
 import io.vertxraft.CommandRefusedException;
-import io.vertxraft.app.impl.managed.Duplicates;
+import io.vertxraft.app.impl.index.Duplicates;
 import java.util.Map;
 import java.util.stream.Stream;
 

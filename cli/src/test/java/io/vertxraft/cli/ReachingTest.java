@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -13,7 +13,7 @@ import io.vertxraft.cli.impl.http.EventStream;
 import io.vertxraft.cli.impl.output.ScreenView;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Terminal;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

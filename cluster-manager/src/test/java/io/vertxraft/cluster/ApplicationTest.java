@@ -8,7 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.vertxraft.cluster;
 
 import io.vertx.core.Future;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 
 /** Unwraps futures. Polls, because a future of a closed Vert.x runs no handlers. */
 public final class Outcomes {

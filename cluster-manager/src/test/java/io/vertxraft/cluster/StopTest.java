@@ -1,7 +1,7 @@
 package io.vertxraft.cluster;
 
 import static io.vertxraft.cluster.Outcomes.await;
-import static io.vertxraft.examples.harness.Await.until;
+import static io.vertxraft.tools.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,8 +19,8 @@ import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.Singleton;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.context.StopSequence;
+import io.vertxraft.tools.harness.Await;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;

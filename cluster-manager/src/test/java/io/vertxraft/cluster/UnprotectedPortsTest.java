@@ -9,7 +9,7 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.Voter;
-import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.tools.harness.FreePorts;
 import java.net.BindException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

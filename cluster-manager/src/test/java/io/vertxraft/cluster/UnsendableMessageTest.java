@@ -1,7 +1,7 @@
 package io.vertxraft.cluster;
 
 import static io.vertxraft.cluster.Outcomes.await;
-import static io.vertxraft.examples.harness.Await.until;
+import static io.vertxraft.tools.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;

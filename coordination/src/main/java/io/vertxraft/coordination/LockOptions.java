@@ -2,7 +2,7 @@ package io.vertxraft.coordination;
 
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.OptionReader;
+import io.vertxraft.impl.options.OptionReader;
 
 /** The timeout and the lock delay of one lock request. */
 @DataObject

@@ -2,7 +2,7 @@ package io.vertxraft.coordination;
 
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.OptionReader;
+import io.vertxraft.impl.options.OptionReader;
 
 /** The time to live and the condition of a write to a {@link CoordinationMap}. */
 @DataObject

@@ -9,7 +9,7 @@ import io.vertxraft.Codec;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.vertxraft.coordination;
 
 import static io.vertxraft.coordination.Outcomes.failure;
 import static io.vertxraft.coordination.Outcomes.result;
-import static io.vertxraft.examples.harness.Await.until;
+import static io.vertxraft.tools.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +20,7 @@ import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;

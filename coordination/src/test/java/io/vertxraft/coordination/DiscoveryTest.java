@@ -17,7 +17,7 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;

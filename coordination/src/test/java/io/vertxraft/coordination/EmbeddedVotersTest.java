@@ -2,7 +2,7 @@ package io.vertxraft.coordination;
 
 import static io.vertxraft.coordination.Outcomes.failure;
 import static io.vertxraft.coordination.Outcomes.result;
-import static io.vertxraft.examples.harness.Await.until;
+import static io.vertxraft.tools.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;

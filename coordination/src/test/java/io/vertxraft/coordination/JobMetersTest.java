@@ -9,7 +9,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

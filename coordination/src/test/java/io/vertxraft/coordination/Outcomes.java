@@ -3,7 +3,7 @@ package io.vertxraft.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 
 /** Asserts the outcomes of calls. Polls, because a future of a closed Vert.x runs no handlers. */
 public final class Outcomes {

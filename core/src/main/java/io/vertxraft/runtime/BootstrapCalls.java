@@ -12,7 +12,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.BootstrapGuard.Permit;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.OptionText;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.spi.RaftScheduler;

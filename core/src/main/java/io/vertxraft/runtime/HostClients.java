@@ -4,7 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftHostClient;
 import io.vertxraft.SessionOptions;
-import io.vertxraft.client.HostClient;
+import io.vertxraft.impl.client.HostClient;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.spi.HostChannel;

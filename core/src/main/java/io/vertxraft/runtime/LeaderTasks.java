@@ -13,7 +13,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.spi.RaftScheduler;

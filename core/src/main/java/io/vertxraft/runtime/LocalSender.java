@@ -3,7 +3,7 @@ package io.vertxraft.runtime;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.NodeState;
-import io.vertxraft.client.RequestSender;
+import io.vertxraft.impl.client.RequestSender;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.spi.ClientRequest;
 import java.util.function.Supplier;

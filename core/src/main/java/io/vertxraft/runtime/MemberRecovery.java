@@ -8,7 +8,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;

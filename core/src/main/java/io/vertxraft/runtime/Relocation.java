@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.logging.Logs;
-import io.vertxraft.options.OwnHost;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.options.OwnHost;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;

@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SnapshotOptions;
-import io.vertxraft.options.OptionReader;
+import io.vertxraft.impl.options.OptionReader;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

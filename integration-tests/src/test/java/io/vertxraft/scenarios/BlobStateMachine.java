@@ -7,7 +7,7 @@ import io.vertxraft.Command;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
-import io.vertxraft.testkit.sim.SimLoop;
+import io.vertxraft.testkit.impl.sim.SimLoop;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,10 +6,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertxraft.impl.context.PausingClock;
-import io.vertxraft.testkit.bugs.BugPlanter;
-import io.vertxraft.testkit.bugs.PlantedBug;
-import io.vertxraft.testkit.bugs.ProductSources;
-import io.vertxraft.testkit.bugs.SourceEdit;
+import io.vertxraft.tools.verification.bugs.BugPlanter;
+import io.vertxraft.tools.verification.bugs.PlantedBug;
+import io.vertxraft.tools.verification.bugs.ProductSources;
+import io.vertxraft.tools.verification.bugs.SourceEdit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Q17, the injected bug of hosts that the simulator cannot find because it has no metrics. */
-@SuppressWarnings("deprecation")
 @Tag("integration")
 class MetricCardinalityTest {
   private static final PlantedBug GROUP_LABEL_BY_DEFAULT =

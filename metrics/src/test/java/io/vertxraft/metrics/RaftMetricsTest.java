@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.NativeLibrary;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.vertxraft.leveldb;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.OwnerLock;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import java.nio.file.Files;
 import java.nio.file.Path;

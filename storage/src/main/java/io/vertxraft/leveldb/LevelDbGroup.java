@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
@@ -20,7 +21,6 @@ import io.vertxraft.leveldb.impl.log.RunCodec;
 import io.vertxraft.leveldb.impl.log.RunReader;
 import io.vertxraft.leveldb.impl.log.Watermark;
 import io.vertxraft.leveldb.impl.snapshot.GroupSnapshots;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.CommitMark;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;

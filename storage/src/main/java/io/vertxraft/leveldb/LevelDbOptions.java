@@ -1,14 +1,14 @@
 package io.vertxraft.leveldb;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.options.ConfiguredPath;
+import io.vertxraft.impl.options.NumericOption;
+import io.vertxraft.impl.options.OptionReader;
+import io.vertxraft.impl.options.OptionTable;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
 import io.vertxraft.leveldb.impl.log.Journal;
 import io.vertxraft.leveldb.impl.log.JournalSegment;
 import io.vertxraft.leveldb.impl.log.JournaledDatabase;
-import io.vertxraft.options.ConfiguredPath;
-import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.options.OptionTable;
 import java.util.concurrent.TimeUnit;
 
 /**

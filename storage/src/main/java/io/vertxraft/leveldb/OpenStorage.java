@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.Closer;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
@@ -21,7 +22,6 @@ import io.vertxraft.leveldb.impl.log.Watermark;
 import io.vertxraft.leveldb.impl.log.WatermarkEntry;
 import io.vertxraft.leveldb.impl.recovery.BadSectors;
 import io.vertxraft.leveldb.impl.recovery.DatabaseRecovery;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.SafeLog;
-import io.vertxraft.logging.Logs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package io.vertxraft.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.spi.StorageException;
+import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.spi.GroupStorage;
+import io.vertxraft.tools.harness.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,15 +4,15 @@ import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.StorageWrite;
 import io.vertxraft.spi.StorageWrite.LogStart;
-import io.vertxraft.testkit.DiskImage;
-import io.vertxraft.testkit.LogChain;
+import io.vertxraft.testkit.impl.DiskImage;
+import io.vertxraft.testkit.impl.LogChain;
+import io.vertxraft.tools.harness.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

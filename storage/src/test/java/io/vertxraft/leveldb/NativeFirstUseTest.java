@@ -2,9 +2,9 @@ package io.vertxraft.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.NativeEngine;
+import io.vertxraft.tools.harness.Launcher;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.vertx.core.Future;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.protocol.HardState;
@@ -16,6 +15,7 @@ import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.spi.StorageWrite;
+import io.vertxraft.tools.harness.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -3,7 +3,6 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.JavaEngine;
@@ -16,6 +15,7 @@ import io.vertxraft.leveldb.impl.log.LevelDbLogs;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
+import io.vertxraft.tools.harness.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

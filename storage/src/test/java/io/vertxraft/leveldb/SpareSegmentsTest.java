@@ -4,12 +4,12 @@ import static io.vertxraft.leveldb.TestLog.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.log.Journal;
 import io.vertxraft.leveldb.impl.log.JournalSegment;
 import io.vertxraft.leveldb.impl.log.SegmentFiles;
 import io.vertxraft.spi.GroupStorage;
+import io.vertxraft.tools.harness.Await;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.InputStream;

@@ -1,14 +1,14 @@
 package io.vertxraft.leveldb;
 
 import io.vertx.core.Future;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.StorageWrite;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.Launcher;
 import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;

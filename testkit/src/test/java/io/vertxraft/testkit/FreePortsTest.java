@@ -23,7 +23,7 @@ class FreePortsTest {
   /** The two classes share no memory, so they coordinate as two processes do. */
   @Test
   void another_allocator_never_gets_the_same_port() {
-    List<Integer> others = io.vertxraft.examples.harness.FreePorts.find(600);
+    List<Integer> others = io.vertxraft.tools.harness.FreePorts.find(600);
 
     assertThat(IntStream.generate(FreePorts::next).limit(600).boxed().toList())
         .doesNotContainAnyElementsOf(others);

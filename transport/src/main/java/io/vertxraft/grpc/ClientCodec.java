@@ -1,8 +1,8 @@
 package io.vertxraft.grpc;
 
 import static io.vertxraft.impl.text.Text.format;
-import static io.vertxraft.peer.Checked.id;
-import static io.vertxraft.peer.Checked.number;
+import static io.vertxraft.peer.impl.Checked.id;
+import static io.vertxraft.peer.impl.Checked.number;
 
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -11,8 +11,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.grpc.proto.ClientAnswer;
 import io.vertxraft.grpc.proto.ClientCall;
-import io.vertxraft.peer.Checked;
-import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.peer.impl.Checked;
+import io.vertxraft.peer.impl.ProtocolException;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import java.util.List;

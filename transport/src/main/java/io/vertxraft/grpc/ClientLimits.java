@@ -1,9 +1,9 @@
 package io.vertxraft.grpc;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.options.OptionTable;
+import io.vertxraft.impl.options.NumericOption;
+import io.vertxraft.impl.options.OptionReader;
+import io.vertxraft.impl.options.OptionTable;
 
 /**
  * Limits on the load that remote clients can put on a member. In addition, all streams together may

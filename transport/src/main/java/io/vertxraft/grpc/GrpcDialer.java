@@ -5,11 +5,11 @@ import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.WriteStream;
-import io.vertxraft.peer.Dialer;
-import io.vertxraft.peer.FrameReader;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.Dialer;
+import io.vertxraft.peer.impl.FrameReader;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TransportParts;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 

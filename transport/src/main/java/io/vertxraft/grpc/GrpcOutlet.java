@@ -5,8 +5,8 @@ import io.vertx.core.streams.WriteStream;
 import io.vertxraft.grpc.proto.Frame;
 import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.peer.Outgoing;
-import io.vertxraft.peer.Outlet;
-import io.vertxraft.peer.WriteWindow;
+import io.vertxraft.peer.impl.Outlet;
+import io.vertxraft.peer.impl.WriteWindow;
 import java.util.List;
 
 /** Writes frames to one direction of a gRPC stream. */

@@ -2,11 +2,11 @@ package io.vertxraft.grpc;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import io.vertxraft.peer.Dialer;
-import io.vertxraft.peer.InboundStreams;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TransportParts;
-import io.vertxraft.peer.WireProtocol;
+import io.vertxraft.peer.impl.Dialer;
+import io.vertxraft.peer.impl.InboundStreams;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TransportParts;
+import io.vertxraft.peer.impl.WireProtocol;
 import io.vertxraft.socket.UpgradedSockets;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;

@@ -1,11 +1,11 @@
 package io.vertxraft.grpc;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.options.OptionTable;
-import io.vertxraft.peer.ConnectionSettings;
+import io.vertxraft.impl.options.NumericOption;
+import io.vertxraft.impl.options.OptionReader;
+import io.vertxraft.impl.options.OptionTable;
 import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.impl.ConnectionSettings;
 
 /**
  * Options of a {@link GrpcTransport}. All have defaults. {@link #validate()} is called when a

@@ -1,7 +1,7 @@
 package io.vertxraft.grpc;
 
 import io.vertx.core.Future;
-import io.vertxraft.options.OwnHost;
+import io.vertxraft.impl.options.OwnHost;
 import io.vertxraft.spi.PeerAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,12 +5,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.grpc.common.GrpcMessage;
 import io.vertx.grpc.common.ServiceMethod;
-import io.vertxraft.peer.Dialer.Ending;
-import io.vertxraft.peer.FrameReader;
-import io.vertxraft.peer.GroupRegistry;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.PeerCertificate;
-import io.vertxraft.peer.StreamKind;
+import io.vertxraft.peer.impl.Dialer.Ending;
+import io.vertxraft.peer.impl.FrameReader;
+import io.vertxraft.peer.impl.GroupRegistry;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.PeerCertificate;
+import io.vertxraft.peer.impl.StreamKind;
 import io.vertxraft.spi.GroupIdentity;
 
 /**

@@ -6,9 +6,9 @@ import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.ServiceName;
-import io.vertxraft.peer.FrameReader;
-import io.vertxraft.peer.ProtocolException;
-import io.vertxraft.peer.StreamKind;
+import io.vertxraft.peer.impl.FrameReader;
+import io.vertxraft.peer.impl.ProtocolException;
+import io.vertxraft.peer.impl.StreamKind;
 
 /** The methods of the peer service, one for each kind of stream, and the frames on them. */
 final class PeerMethod {

@@ -6,7 +6,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.grpc.common.GrpcMessage;
 import io.vertx.grpc.common.GrpcStatus;
-import io.vertxraft.peer.Handshake;
+import io.vertxraft.peer.impl.Handshake;
 
 /**
  * The status that ends a stream with a message that cannot be read, as the gRPC documents on

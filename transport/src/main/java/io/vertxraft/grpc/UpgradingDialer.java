@@ -1,9 +1,9 @@
 package io.vertxraft.grpc;
 
 import io.vertx.core.Future;
-import io.vertxraft.peer.Dialer;
-import io.vertxraft.peer.FrameReader;
-import io.vertxraft.peer.Outlet;
+import io.vertxraft.peer.impl.Dialer;
+import io.vertxraft.peer.impl.FrameReader;
+import io.vertxraft.peer.impl.Outlet;
 
 /**
  * Tries the upgrade to a plain socket, and falls back to gRPC if the peer declines. Every attempt

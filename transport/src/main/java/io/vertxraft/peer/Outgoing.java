@@ -1,5 +1,6 @@
 package io.vertxraft.peer;
 
+import io.vertxraft.peer.impl.MessageSizes;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 
@@ -26,6 +27,6 @@ public record Outgoing(
 
   /** Creates a message of the host. */
   public static Outgoing ofHost(byte[] payload) {
-    return new Outgoing(null, Origin.NONE, null, MessageCodec.bytesMax(payload), payload);
+    return new Outgoing(null, Origin.NONE, null, MessageSizes.bytesMax(payload), payload);
   }
 }

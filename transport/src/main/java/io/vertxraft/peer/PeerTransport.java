@@ -11,13 +11,32 @@ import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.SharedResource;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.net.PortGuard;
-import io.vertxraft.logging.Logs;
-import io.vertxraft.options.OwnHost;
+import io.vertxraft.impl.options.OwnHost;
+import io.vertxraft.peer.impl.CertificateWatch;
+import io.vertxraft.peer.impl.Dialer;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.peer.impl.GroupRegistry;
+import io.vertxraft.peer.impl.InboundBudget;
+import io.vertxraft.peer.impl.InboundStreams;
+import io.vertxraft.peer.impl.JoinedGroup;
+import io.vertxraft.peer.impl.JoinedHost;
 import io.vertxraft.peer.impl.KeysInUse;
+import io.vertxraft.peer.impl.MessageSizes;
+import io.vertxraft.peer.impl.OptionalTlsDialer;
+import io.vertxraft.peer.impl.OptionalTlsPort;
 import io.vertxraft.peer.impl.Overload;
 import io.vertxraft.peer.impl.PeerPortRule;
+import io.vertxraft.peer.impl.PeerProcess;
+import io.vertxraft.peer.impl.PeerStatus;
+import io.vertxraft.peer.impl.PeerStream;
+import io.vertxraft.peer.impl.Peers;
+import io.vertxraft.peer.impl.Reasons;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TlsFiles;
+import io.vertxraft.peer.impl.TransportParts;
+import io.vertxraft.peer.impl.WireProtocol;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.EntryLimit;
@@ -570,7 +589,7 @@ public abstract class PeerTransport implements Transport, PortGuard {
       return (int)
           Math.min(
               (long) parts.options().getMessageBytesMax() + BULK_ROOM_BYTES,
-              accepted - MessageCodec.ENVELOPE_OVERHEAD_BYTES);
+              accepted - MessageSizes.ENVELOPE_OVERHEAD_BYTES);
     }
 
     @Override

@@ -5,9 +5,11 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
-import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionTable;
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.NumericOption;
+import io.vertxraft.impl.options.OptionTable;
+import io.vertxraft.impl.options.OptionText;
+import io.vertxraft.peer.impl.CallCodec;
+import io.vertxraft.peer.impl.ConnectionSettings;
 
 /**
  * The options that all peer transports share. All have defaults.

@@ -1,13 +1,13 @@
 package io.vertxraft.socket;
 
 import static io.vertxraft.impl.text.Text.format;
-import static io.vertxraft.peer.Checked.number;
+import static io.vertxraft.peer.impl.Checked.number;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.vertxraft.peer.AppendAssembly;
-import io.vertxraft.peer.FrameReader;
-import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.peer.impl.AppendAssembly;
+import io.vertxraft.peer.impl.FrameReader;
+import io.vertxraft.peer.impl.ProtocolException;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.EntryCodec;

@@ -5,8 +5,8 @@ import static io.vertxraft.impl.text.Text.format;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.MultiMap;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.peer.impl.ProtocolException;
 import io.vertxraft.spi.PeerAddress;
 import java.nio.charset.StandardCharsets;
 

@@ -5,11 +5,11 @@ import static io.vertxraft.impl.text.Text.format;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.NetSocket;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.InboundStreams;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TransportParts;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.InboundStreams;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TransportParts;
 import java.util.Arrays;
 
 /** The listener's side of a connection. Confined to the listening port's context. */

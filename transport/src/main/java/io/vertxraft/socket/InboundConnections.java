@@ -1,8 +1,8 @@
 package io.vertxraft.socket;
 
 import io.vertx.core.net.NetSocket;
-import io.vertxraft.peer.InboundStreams;
-import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.InboundStreams;
+import io.vertxraft.peer.impl.TransportParts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

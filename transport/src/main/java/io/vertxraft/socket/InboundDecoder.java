@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.MultiMap;
-import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.peer.impl.ProtocolException;
 
 /**
  * Splits the incoming bytes of a connection into a greeting and frames. A frame that arrives in one

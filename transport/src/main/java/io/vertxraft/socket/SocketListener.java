@@ -6,10 +6,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertxraft.impl.context.OwnPort;
-import io.vertxraft.peer.InboundStreams;
-import io.vertxraft.peer.TransportParts;
-import io.vertxraft.peer.WireProtocol;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.peer.impl.InboundStreams;
+import io.vertxraft.peer.impl.TransportParts;
+import io.vertxraft.peer.impl.WireProtocol;
 import java.util.function.Supplier;
 
 /** The port on which peers connect to this node. */

@@ -3,8 +3,8 @@ package io.vertxraft.socket;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.net.NetSocket;
 import io.vertxraft.peer.Outgoing;
-import io.vertxraft.peer.Outlet;
-import io.vertxraft.peer.WriteWindow;
+import io.vertxraft.peer.impl.Outlet;
+import io.vertxraft.peer.impl.WriteWindow;
 import java.util.List;
 
 /** One direction of a socket: a batch is one buffer and one write, unless it is large. */

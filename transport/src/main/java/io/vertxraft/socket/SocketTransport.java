@@ -1,10 +1,10 @@
 package io.vertxraft.socket;
 
 import io.vertx.core.Vertx;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.peer.PeerTransport;
-import io.vertxraft.peer.TransportParts;
 import io.vertxraft.peer.impl.KeysInUse;
+import io.vertxraft.peer.impl.TransportParts;
 
 /**
  * The peer transport over plain TCP, on a dedicated port. {@code GrpcTransport} can use the same

@@ -1,9 +1,9 @@
 package io.vertxraft.socket;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.peer.ConnectionSettings;
+import io.vertxraft.impl.options.OptionReader;
 import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.impl.ConnectionSettings;
 
 /**
  * Options of a {@link SocketTransport}. All have defaults. {@link #validate()} is called when a

@@ -2,10 +2,10 @@ package io.vertxraft.socket;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
-import io.vertxraft.peer.Dialer;
-import io.vertxraft.peer.InboundStreams;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.Dialer;
+import io.vertxraft.peer.impl.InboundStreams;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TransportParts;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 

@@ -2,7 +2,7 @@ package io.vertxraft.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.peer.impl.ProtocolException;
 import io.vertxraft.spi.ClientRequest;
 import java.util.function.Function;
 

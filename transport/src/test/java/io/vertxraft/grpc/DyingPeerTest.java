@@ -1,16 +1,16 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.HOST;
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.HOST;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.tools.harness.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

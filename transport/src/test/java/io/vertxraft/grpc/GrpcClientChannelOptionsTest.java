@@ -10,7 +10,7 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.PfxOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.TestNode;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

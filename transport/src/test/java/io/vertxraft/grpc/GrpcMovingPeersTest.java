@@ -1,8 +1,8 @@
 package io.vertxraft.grpc;
 
-import io.vertxraft.peer.MovingPeersContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.impl.MovingPeersContract;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 

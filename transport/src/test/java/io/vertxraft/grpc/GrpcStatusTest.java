@@ -1,8 +1,8 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.HOST;
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.HOST;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.MultiMap;
@@ -14,8 +14,8 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.grpc.common.GrpcStatus;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.StreamKind;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.StreamKind;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;

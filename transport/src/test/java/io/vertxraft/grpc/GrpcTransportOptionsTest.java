@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.peer.Certificates;
+import io.vertxraft.peer.impl.Certificates;
 import org.junit.jupiter.api.Test;
 
 class GrpcTransportOptionsTest {

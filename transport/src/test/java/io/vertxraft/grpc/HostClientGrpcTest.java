@@ -1,6 +1,6 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
@@ -27,14 +27,14 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.memory.InMemoryStorage;
-import io.vertxraft.peer.Certificates;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Certificates;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.FreePorts;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -1,6 +1,6 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -14,14 +14,14 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.memory.InMemoryStorage;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.Transport;
+import io.vertxraft.tools.harness.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

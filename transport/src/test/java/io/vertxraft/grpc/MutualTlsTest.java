@@ -3,10 +3,10 @@ package io.vertxraft.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertxraft.peer.Certificates;
-import io.vertxraft.peer.MutualTlsContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.impl.Certificates;
+import io.vertxraft.peer.impl.MutualTlsContract;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

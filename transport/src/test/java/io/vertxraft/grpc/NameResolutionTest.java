@@ -2,8 +2,8 @@ package io.vertxraft.grpc;
 
 import static io.vertxraft.grpc.ServingMember.client;
 import static io.vertxraft.grpc.ServingMember.command;
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
@@ -13,11 +13,11 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.FreePorts;
-import io.vertxraft.peer.Certificates;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Certificates;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.HOST;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.HOST;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -10,19 +10,19 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.proto.Frame;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.LogCapture;
 import io.vertxraft.peer.MessageCodec;
-import io.vertxraft.peer.PeerTrafficContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.LogCapture;
+import io.vertxraft.peer.impl.PeerTrafficContract;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.tools.harness.Await;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -2,15 +2,15 @@ package io.vertxraft.grpc;
 
 import static io.vertxraft.grpc.ServingMember.client;
 import static io.vertxraft.grpc.ServingMember.serving;
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertxraft.peer.PeerTransport;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.socket.SocketTransport;
 import io.vertxraft.socket.SocketTransportOptions;
 import io.vertxraft.spi.PeerAddress;

@@ -1,6 +1,6 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.get;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -12,9 +12,9 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertxraft.grpc.proto.Envelope;
 import io.vertxraft.grpc.proto.Frame;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TestNode;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -1,15 +1,13 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.TcpProxy;
-import io.vertxraft.peer.PeerStatus;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.PeerStatus;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.Heartbeat;
@@ -17,6 +15,8 @@ import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.TcpProxy;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;

@@ -1,23 +1,23 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.HOST;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.HOST;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.grpc.server.GrpcServer;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.LogCapture;
-import io.vertxraft.peer.PeerStatus;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
-import io.vertxraft.peer.SnapshotStreamContract;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.LogCapture;
+import io.vertxraft.peer.impl.PeerStatus;
+import io.vertxraft.peer.impl.SnapshotStreamContract;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.tools.harness.Await;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;

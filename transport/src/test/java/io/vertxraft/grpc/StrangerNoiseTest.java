@@ -1,8 +1,8 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.HOST;
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.HOST;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
@@ -15,8 +15,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import io.vertxraft.peer.MessageCodec;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.spi.PeerAddress;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.vertxraft.grpc;
 
-import io.vertxraft.peer.PeerTrafficContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.impl.PeerTrafficContract;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 

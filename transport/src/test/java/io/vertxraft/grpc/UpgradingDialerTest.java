@@ -3,10 +3,10 @@ package io.vertxraft.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import io.vertxraft.peer.Dialer;
-import io.vertxraft.peer.Dialer.Ending;
-import io.vertxraft.peer.FrameReader;
-import io.vertxraft.peer.Outlet;
+import io.vertxraft.peer.impl.Dialer;
+import io.vertxraft.peer.impl.Dialer.Ending;
+import io.vertxraft.peer.impl.FrameReader;
+import io.vertxraft.peer.impl.Outlet;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

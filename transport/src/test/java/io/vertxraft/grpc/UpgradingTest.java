@@ -1,16 +1,16 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
-import io.vertxraft.examples.harness.TcpProxy;
-import io.vertxraft.peer.Certificates;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Certificates;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
 import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.tools.harness.TcpProxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.vertxraft.socket;
 
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.get;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -10,12 +10,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.Outgoing;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.Message;
+import io.vertxraft.tools.harness.Await;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,8 +1,8 @@
 package io.vertxraft.socket;
 
-import io.vertxraft.peer.ForeignNodesContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.impl.ForeignNodesContract;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 

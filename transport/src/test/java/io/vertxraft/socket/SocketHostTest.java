@@ -1,22 +1,22 @@
 package io.vertxraft.socket;
 
-import static io.vertxraft.examples.harness.Await.until;
-import static io.vertxraft.peer.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.tools.harness.Await.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.HostContract;
 import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.peer.Outgoing;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
-import io.vertxraft.peer.StreamKind;
-import io.vertxraft.peer.TestHost;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.HostContract;
+import io.vertxraft.peer.impl.StreamKind;
+import io.vertxraft.peer.impl.TestHost;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.spi.HostEndpoint;

@@ -7,11 +7,11 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.MultiMap;
-import io.vertxraft.peer.CodecNoiseTest;
-import io.vertxraft.peer.GoldenMessages;
-import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.ProtocolException;
-import io.vertxraft.peer.ReceivingGroup;
+import io.vertxraft.peer.impl.CodecNoiseTest;
+import io.vertxraft.peer.impl.GoldenMessages;
+import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.ProtocolException;
+import io.vertxraft.peer.impl.ReceivingGroup;
 import io.vertxraft.protocol.Message;
 import java.nio.charset.StandardCharsets;
 

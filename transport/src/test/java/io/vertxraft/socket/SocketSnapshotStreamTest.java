@@ -2,7 +2,7 @@ package io.vertxraft.socket;
 
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
-import io.vertxraft.peer.SnapshotStreamContract;
+import io.vertxraft.peer.impl.SnapshotStreamContract;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 

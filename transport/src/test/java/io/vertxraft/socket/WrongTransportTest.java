@@ -1,16 +1,16 @@
 package io.vertxraft.socket;
 
-import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.get;
+import static io.vertxraft.peer.impl.TestNode.address;
+import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
-import io.vertxraft.peer.Certificates;
-import io.vertxraft.peer.LogCapture;
-import io.vertxraft.peer.PeerStatus;
-import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.Certificates;
+import io.vertxraft.peer.impl.LogCapture;
+import io.vertxraft.peer.impl.PeerStatus;
+import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.spi.PeerAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -10,7 +10,7 @@ import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.cluster.HistoryRing;
 import io.vertxraft.console.impl.explain.Explainer;
 import io.vertxraft.console.impl.explain.FollowerTracker;
-import io.vertxraft.outage.OutageReports;
+import io.vertxraft.console.impl.outage.OutageReports;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

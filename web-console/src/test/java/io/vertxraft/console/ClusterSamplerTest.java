@@ -12,7 +12,7 @@ import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.cluster.ClusterSampler;
 import io.vertxraft.console.impl.cluster.EventRing;
 import io.vertxraft.console.impl.cluster.OutageLog;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;

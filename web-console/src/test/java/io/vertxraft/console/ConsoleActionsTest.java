@@ -20,7 +20,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.console.impl.actions.AuditLog;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

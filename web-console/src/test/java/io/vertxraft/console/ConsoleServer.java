@@ -17,7 +17,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.http.ConsoleImpl;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

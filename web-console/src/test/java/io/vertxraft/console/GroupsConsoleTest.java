@@ -10,7 +10,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.http.Assets;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

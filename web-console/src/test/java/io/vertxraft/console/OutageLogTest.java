@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.cluster.OutageLog;
-import io.vertxraft.outage.Outage;
+import io.vertxraft.console.impl.outage.Outage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

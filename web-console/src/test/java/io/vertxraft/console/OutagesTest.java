@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.console.impl.explain.GroupSummary;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;

@@ -2,8 +2,8 @@ package io.vertxraft.app.testkit;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.app.impl.managed.IndexCheck.Finding;
-import io.vertxraft.app.impl.managed.RecordedIndex;
+import io.vertxraft.app.testkit.impl.IndexCheck.Finding;
+import io.vertxraft.app.testkit.impl.RecordedIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.vertxraft.app.testkit;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.app.impl.managed.StatePart;
-import io.vertxraft.app.impl.managed.StateProbe.Access;
-import io.vertxraft.app.impl.managed.Substitution;
+import io.vertxraft.app.impl.evolution.StatePart;
+import io.vertxraft.app.impl.evolution.StateProbe.Access;
+import io.vertxraft.app.impl.evolution.Substitution;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.testkit.RecordedUse.Kind;
 import io.vertxraft.app.testkit.impl.RecordedCall;

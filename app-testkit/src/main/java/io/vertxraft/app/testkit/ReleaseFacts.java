@@ -2,14 +2,14 @@ package io.vertxraft.app.testkit;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.impl.managed.RecordedIndex;
-import io.vertxraft.app.impl.managed.StatePart;
-import io.vertxraft.app.impl.managed.StatePart.Evidence;
-import io.vertxraft.app.impl.managed.Substitution;
+import io.vertxraft.app.impl.evolution.StatePart;
+import io.vertxraft.app.impl.evolution.StatePart.Evidence;
+import io.vertxraft.app.impl.evolution.Substitution;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.testkit.RecordedUse.Kind;
 import io.vertxraft.app.testkit.impl.RecordedCall;
+import io.vertxraft.app.testkit.impl.RecordedIndex;
 import io.vertxraft.impl.json.JsonLists;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,9 +3,9 @@ package io.vertxraft.app.testkit;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.managed.StatePart;
-import io.vertxraft.app.impl.managed.StateProbe;
-import io.vertxraft.app.impl.managed.Substitution;
+import io.vertxraft.app.impl.evolution.StatePart;
+import io.vertxraft.app.impl.evolution.StateProbe;
+import io.vertxraft.app.impl.evolution.Substitution;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;

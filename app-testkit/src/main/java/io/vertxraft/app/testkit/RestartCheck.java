@@ -10,7 +10,7 @@ import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.ModelStateMachine.Copies;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.testkit.impl.RecordedCall;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

@@ -29,7 +29,7 @@ import io.vertxraft.app.scenarios.Shop.Released;
 import io.vertxraft.app.scenarios.Shop.SeatEvent;
 import io.vertxraft.app.scenarios.Shop.Seats;
 import io.vertxraft.app.scenarios.Shop.Total;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -4,7 +4,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.coordination.CoordinationOptions;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import org.junit.experimental.categories.Category;
 
 @Category(LongSuite.class)

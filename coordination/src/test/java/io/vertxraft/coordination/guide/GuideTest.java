@@ -1,8 +1,8 @@
 package io.vertxraft.coordination.guide;
 
 import static io.vertxraft.coordination.Outcomes.result;
-import static io.vertxraft.examples.harness.Await.until;
 import static io.vertxraft.impl.text.Text.format;
+import static io.vertxraft.tools.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;

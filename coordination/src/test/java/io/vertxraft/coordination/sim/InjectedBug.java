@@ -1,12 +1,11 @@
 package io.vertxraft.coordination.sim;
 
-import io.vertxraft.testkit.bugs.ProductSources;
-import io.vertxraft.testkit.bugs.SourceEdit;
+import io.vertxraft.tools.verification.bugs.ProductSources;
+import io.vertxraft.tools.verification.bugs.SourceEdit;
 import java.nio.file.Path;
 import java.util.List;
 
 /** Bugs that the simulation must find. Each is an edit of the product's source text. */
-@SuppressWarnings("deprecation")
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,

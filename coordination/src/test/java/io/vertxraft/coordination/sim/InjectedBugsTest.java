@@ -4,10 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.coordination.impl.client.LostHistoryWorkload;
-import io.vertxraft.testkit.bugs.BugPlanter;
-import io.vertxraft.testkit.bugs.PlantedBug;
-import io.vertxraft.testkit.bugs.SourceEdit;
 import io.vertxraft.testkit.run.Profile;
+import io.vertxraft.tools.verification.bugs.BugPlanter;
+import io.vertxraft.tools.verification.bugs.PlantedBug;
+import io.vertxraft.tools.verification.bugs.SourceEdit;
 import java.lang.reflect.Method;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation finds each injected bug by the rule that the bug violates. */
 @ExtendWith(QuietLog.class)
-@SuppressWarnings("deprecation")
 class InjectedBugsTest {
   private static final int SEEDS = 2_000;
   private static final BugPlanter PLANTER = new BugPlanter(InjectedBug::source);

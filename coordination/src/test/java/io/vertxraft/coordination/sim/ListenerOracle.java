@@ -1,9 +1,9 @@
 package io.vertxraft.coordination.sim;
 
 import io.vertx.core.Promise;
-import io.vertxraft.client.ClientSession;
 import io.vertxraft.coordination.ConnectionState;
 import io.vertxraft.coordination.impl.client.Grant;
+import io.vertxraft.impl.client.ClientSession;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

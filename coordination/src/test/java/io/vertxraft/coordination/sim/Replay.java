@@ -15,7 +15,7 @@ import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
-import io.vertxraft.testkit.ChainHash;
+import io.vertxraft.testkit.impl.ChainHash;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

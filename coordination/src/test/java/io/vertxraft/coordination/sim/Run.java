@@ -3,9 +3,9 @@ package io.vertxraft.coordination.sim;
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.vertxraft.testkit.run.SimCluster;
-import io.vertxraft.testkit.run.SimNode;
-import io.vertxraft.testkit.sim.SimLoop;
+import io.vertxraft.testkit.impl.run.SimCluster;
+import io.vertxraft.testkit.impl.run.SimNode;
+import io.vertxraft.testkit.impl.sim.SimLoop;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.vertxraft.impl.context;
 
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,7 +1,7 @@
 package io.vertxraft.impl.context;
 
 import io.vertx.core.Context;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -3,7 +3,7 @@ package io.vertxraft.impl.context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.util.Arrays;
 import java.util.function.Supplier;
 

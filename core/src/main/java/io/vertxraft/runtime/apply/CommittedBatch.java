@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.RaftException;
-import io.vertxraft.client.JoinedBuffers;
+import io.vertxraft.impl.client.JoinedBuffers;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;

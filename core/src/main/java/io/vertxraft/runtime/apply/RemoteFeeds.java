@@ -7,7 +7,7 @@ import io.vertxraft.Command;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.StateUpdate;
-import io.vertxraft.client.FeedClient;
+import io.vertxraft.impl.client.FeedClient;
 import io.vertxraft.spi.ClientRequest;
 import java.util.List;
 import java.util.concurrent.Executor;

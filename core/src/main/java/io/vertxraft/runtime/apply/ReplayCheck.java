@@ -7,7 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.StateMachine;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.compat.EarlierReplayRecord;
 import io.vertxraft.runtime.context.MemberContext;
 import java.lang.System.Logger;

@@ -9,7 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.StateUpdate;
-import io.vertxraft.client.FeedClient;
+import io.vertxraft.impl.client.FeedClient;
 import io.vertxraft.runtime.apply.FeedCodec.Chunk;
 import io.vertxraft.spi.ClientRequest;
 

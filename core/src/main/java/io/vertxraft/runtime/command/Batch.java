@@ -1,7 +1,7 @@
 package io.vertxraft.runtime.command;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.client.JoinedBuffers;
+import io.vertxraft.impl.client.JoinedBuffers;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.Envelope;

@@ -3,7 +3,7 @@ package io.vertxraft.runtime.command;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.client.JoinedBuffers;
+import io.vertxraft.impl.client.JoinedBuffers;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.Envelope;
 import java.nio.ByteBuffer;

@@ -17,7 +17,7 @@ import io.vertxraft.CommandStreamException;
 import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.client.BoundedCommands;
+import io.vertxraft.impl.client.BoundedCommands;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.DrainSignal;
 import io.vertxraft.runtime.context.ReadStreamHandlers;

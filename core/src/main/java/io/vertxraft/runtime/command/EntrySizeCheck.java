@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.spi.EntryLimit;
 import io.vertxraft.spi.Transport;

@@ -1,6 +1,6 @@
 package io.vertxraft.runtime.command;
 
-import io.vertxraft.client.RoomWaiters;
+import io.vertxraft.impl.client.RoomWaiters;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 

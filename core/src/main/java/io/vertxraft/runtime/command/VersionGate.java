@@ -7,7 +7,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.compat.PeerCapability;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.MemberContext;

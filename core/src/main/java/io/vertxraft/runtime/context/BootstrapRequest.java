@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.BootstrapFile;
 import io.vertxraft.spi.RaftScheduler;
 import java.lang.System.Logger;

@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.EventStore;
 import java.lang.System.Logger;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.RaftEvent;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
 import java.util.ArrayDeque;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,6 +1,6 @@
 package io.vertxraft.runtime.context;
 
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -7,9 +7,9 @@ import io.vertxraft.RaftException;
 import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotsUnsupportedException;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.impl.state.Thrown;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import java.lang.System.Logger;
 

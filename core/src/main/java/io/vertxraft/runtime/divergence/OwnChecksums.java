@@ -4,7 +4,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.ReplicaChecksum;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.apply.ReplyChecksum;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;

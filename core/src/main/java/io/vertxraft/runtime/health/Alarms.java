@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.MemberEvents;
 import java.lang.System.Logger;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.vertxraft.consensus.Histories;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.StrictRestart;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;

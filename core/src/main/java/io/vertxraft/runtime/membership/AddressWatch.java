@@ -2,7 +2,7 @@ package io.vertxraft.runtime.membership;
 
 import io.vertxraft.Member;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.options.OwnHost;
+import io.vertxraft.impl.options.OwnHost;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;

@@ -7,7 +7,7 @@ import io.vertxraft.SnapshotActivity;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.SnapshotStatus;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.SnapshotManifest;

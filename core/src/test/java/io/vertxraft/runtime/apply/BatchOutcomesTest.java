@@ -21,7 +21,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedCommandStream;
 import io.vertxraft.TypedCommands;
-import io.vertxraft.client.NetworkClient;
+import io.vertxraft.impl.client.NetworkClient;
 import io.vertxraft.runtime.SnapshotFixture;
 import io.vertxraft.rx.RaftFlowables;
 import io.vertxraft.rx.RxTypedCommands;

@@ -14,7 +14,7 @@ import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedStateMachine;
-import io.vertxraft.client.NetworkClient;
+import io.vertxraft.impl.client.NetworkClient;
 import io.vertxraft.runtime.MemberGroup;
 import io.vertxraft.runtime.SnapshotFixture;
 import io.vertxraft.spi.ClientChannel;

@@ -2,8 +2,8 @@ package io.vertxraft.runtime.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.runtime.ManualScheduler;
+import io.vertxraft.tools.harness.Await;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.SnapshotWriter;
-import io.vertxraft.client.NetworkClient;
+import io.vertxraft.impl.client.NetworkClient;
 import io.vertxraft.runtime.ManualScheduler;
 import io.vertxraft.runtime.MemorySnapshots.Fault;
 import io.vertxraft.runtime.MemorySnapshots.Step;

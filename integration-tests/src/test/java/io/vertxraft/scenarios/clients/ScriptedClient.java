@@ -7,7 +7,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftNode;
 import io.vertxraft.SessionOptions;
-import io.vertxraft.client.NetworkClient;
+import io.vertxraft.impl.client.NetworkClient;
 import io.vertxraft.scenarios.ApplicationGroup;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;

@@ -3,7 +3,7 @@ package io.vertxraft.scenarios.hosts;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.testkit.impl.host.HostTraffic;
+import io.vertxraft.tools.verification.host.HostTraffic;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -15,7 +15,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.host.HostBackups;
 import io.vertxraft.runtime.host.model.Roster;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

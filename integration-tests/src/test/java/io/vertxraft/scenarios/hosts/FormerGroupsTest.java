@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.testkit.impl.host.SimHosts;
-import io.vertxraft.testkit.impl.host.Tally;
+import io.vertxraft.tools.verification.host.SimHosts;
+import io.vertxraft.tools.verification.host.Tally;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 

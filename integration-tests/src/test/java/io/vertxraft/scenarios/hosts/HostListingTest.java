@@ -23,7 +23,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.protocol.AppendEntries;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

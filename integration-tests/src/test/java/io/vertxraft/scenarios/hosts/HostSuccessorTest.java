@@ -7,7 +7,7 @@ import io.vertxraft.GroupInfo;
 import io.vertxraft.Member;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.QuorumVerdict.Risk;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

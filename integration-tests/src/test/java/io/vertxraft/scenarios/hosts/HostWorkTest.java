@@ -6,9 +6,9 @@ import static io.vertxraft.scenarios.hosts.OperatedHosts.unbalanced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.runtime.host.wire.HostProtocol;
-import io.vertxraft.testkit.impl.host.HostTraffic;
-import io.vertxraft.testkit.impl.host.SimHost;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.HostTraffic;
+import io.vertxraft.tools.verification.host.SimHost;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -9,7 +9,7 @@ import io.vertxraft.runtime.host.HostBackups;
 import io.vertxraft.runtime.host.HostRuntime;
 import io.vertxraft.runtime.host.backup.GroupBackup;
 import io.vertxraft.spi.SnapshotManifest;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

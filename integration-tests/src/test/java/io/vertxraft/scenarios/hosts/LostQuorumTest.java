@@ -19,7 +19,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.context.ReplicaView;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -22,7 +22,7 @@ import io.vertxraft.GroupPage;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.runtime.host.model.Roster;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -10,8 +10,8 @@ import io.vertxraft.GroupPage;
 import io.vertxraft.HostStatus;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.testkit.impl.host.SimHosts;
-import io.vertxraft.testkit.impl.host.SimReplica;
+import io.vertxraft.tools.verification.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimReplica;
 import java.util.ArrayList;
 import java.util.List;
 

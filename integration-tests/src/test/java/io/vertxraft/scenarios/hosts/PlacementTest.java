@@ -15,7 +15,7 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.host.model.Roster;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import io.vertxraft.Command;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.quorum.Observation;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

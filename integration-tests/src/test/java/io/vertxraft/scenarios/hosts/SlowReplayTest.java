@@ -9,7 +9,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.QuorumVerdict.Safety;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,11 +2,11 @@ package io.vertxraft.scenarios.leadership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.testkit.run.OutageTrial;
-import io.vertxraft.testkit.run.OutageTrial.Deed;
-import io.vertxraft.testkit.run.OutageTrial.Judgement;
-import io.vertxraft.testkit.run.OutageTrial.Setting;
-import io.vertxraft.testkit.run.OutageTrial.Verdict;
+import io.vertxraft.tools.verification.outage.OutageTrial;
+import io.vertxraft.tools.verification.outage.OutageTrial.Deed;
+import io.vertxraft.tools.verification.outage.OutageTrial.Judgement;
+import io.vertxraft.tools.verification.outage.OutageTrial.Setting;
+import io.vertxraft.tools.verification.outage.OutageTrial.Verdict;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;

@@ -3,8 +3,8 @@ package io.vertxraft.scenarios.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.RaftOptions;
-import io.vertxraft.testkit.run.SimCluster;
-import io.vertxraft.testkit.sim.LinkMode;
+import io.vertxraft.testkit.impl.run.SimCluster;
+import io.vertxraft.testkit.impl.sim.LinkMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

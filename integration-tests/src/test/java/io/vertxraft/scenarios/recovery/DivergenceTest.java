@@ -24,7 +24,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.scenarios.ApplicationGroup;
-import io.vertxraft.testkit.sim.MessageRule;
+import io.vertxraft.testkit.impl.sim.MessageRule;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

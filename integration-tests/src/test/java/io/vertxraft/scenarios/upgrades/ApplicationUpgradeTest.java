@@ -22,7 +22,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.TypedStateMachine;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.scenarios.ApplicationGroup;
-import io.vertxraft.testkit.sim.MessageRule;
+import io.vertxraft.testkit.impl.sim.MessageRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.vertxraft.server.impl;
 
-import io.vertxraft.logging.Logs;
-import io.vertxraft.options.OutsideOptions;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.options.OutsideOptions;
 import io.vertxraft.server.impl.cli.ArgumentFiles;
 import io.vertxraft.server.impl.cli.GivenOptions;
 import io.vertxraft.server.impl.cli.Program;

@@ -1,5 +1,6 @@
 package io.vertxraft.testkit.run;
 
+import io.vertxraft.testkit.impl.run.FaultFamily;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -104,7 +105,7 @@ public enum Profile {
   }
 
   /** Returns whether some runs have disk loss of any node, unequal options and foreign traffic. */
-  boolean hasRecoveries() {
+  public boolean hasRecoveries() {
     return this == DEFAULT || this == RECOVERY;
   }
 

@@ -2,6 +2,8 @@ package io.vertxraft.testkit.run;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.testkit.impl.run.Coverage;
+import io.vertxraft.testkit.impl.run.SimulationResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

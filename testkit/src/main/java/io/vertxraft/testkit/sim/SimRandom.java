@@ -1,6 +1,6 @@
 package io.vertxraft.testkit.sim;
 
-import io.vertxraft.testkit.ChainHash;
+import io.vertxraft.testkit.impl.ChainHash;
 import java.util.SplittableRandom;
 
 /**

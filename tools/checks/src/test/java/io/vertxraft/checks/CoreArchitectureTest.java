@@ -53,7 +53,7 @@ class CoreArchitectureTest {
     TypedCommandStream.class
   };
 
-  private static final String CLIENT = "io.vertxraft.client..";
+  private static final String CLIENT = "io.vertxraft.impl.client..";
   private static final String RUNTIME = "io.vertxraft.runtime..";
   private static final String HEALTH = "io.vertxraft.runtime.health..";
 

@@ -9,8 +9,8 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.SessionTableOptions;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.impl.options.OptionTable;
 import io.vertxraft.leveldb.LevelDbOptions;
-import io.vertxraft.options.OptionTable;
 import java.lang.reflect.Field;
 import org.junit.jupiter.api.Test;
 

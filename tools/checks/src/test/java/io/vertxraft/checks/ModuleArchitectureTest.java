@@ -2,6 +2,8 @@ package io.vertxraft.checks;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
@@ -30,25 +32,20 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Dependency rules that several modules share, and those of the modules around the core.
  *
  * <p>Vert.x does not keep its own {@code internal} and {@code impl} packages compatible, so only
- * the listed adapters may use them. {@code Acceptor} also reads private fields, and the public
- * {@code WireProtocol} and {@code UpgradedSockets} declare {@code ContextInternal} parameters. This
- * test does not cover the examples, of which the published {@code KvState} uses {@code
- * BufferInternal}.
+ * the listed adapters may use them. {@code Acceptor} also reads private fields, and {@code
+ * WireProtocol} and {@code UpgradedSockets} declare {@code ContextInternal} parameters. This test
+ * does not cover the examples, of which the published {@code KvState} uses {@code BufferInternal}.
  */
 class ModuleArchitectureTest {
   /** The classes of each module that may use the internals of Vert.x, as patterns of names. */
   private static final Map<String, String> VERTX_ADAPTERS =
       Map.of(
-          "core", "io\\.vertxraft\\.(impl\\.context|logging)\\.[^.]+",
-          // The second group only passes on the context type that the public WireProtocol declares.
+          "core", "io\\.vertxraft\\.impl\\.(context|logging)\\.[^.]+",
+          // The second group only passes on the context type that WireProtocol declares.
           "transport",
               ".*\\.((Acceptor|EventLoops|RawSockets|NameLookup|PeerTransport)(\\$.*)?"
                   + "|(Wire|Grpc|Socket)Protocol|UpgradedSockets)",
           "coordination", ".*\\.impl\\.host\\.Callers(\\$.*)?");
-
-  private static final String[] VERIFICATION_TOOLS = {
-    "..testkit.bugs..", "..testkit.explore..", "..testkit.cli.."
-  };
 
   static List<String> modules() {
     return ProductClasses.MODULES;
@@ -82,7 +79,7 @@ class ModuleArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "io.vertxraft.runtime..", "io.vertxraft.consensus..", "io.vertxraft.client..")
+            "io.vertxraft.runtime..", "io.vertxraft.consensus..", "io.vertxraft.impl.client..")
         .check(ProductClasses.of(module));
   }
 
@@ -95,18 +92,47 @@ class ModuleArchitectureTest {
 
   @ParameterizedTest
   @CsvSource({
-    "app, io.vertxraft.app.impl.(*)",
     "cli, io.vertxraft.(**)",
     "cluster-manager, io.vertxraft.(**)",
     "coordination, io.vertxraft.coordination.impl.(*)",
     "metrics, io.vertxraft.(**)",
     "server, io.vertxraft.(**)",
-    "storage, io.vertxraft.(**)",
-    "testkit, io.vertxraft.(**)",
-    "transport, io.vertxraft.(**)"
+    "storage, io.vertxraft.(**)"
   })
   void packages_form_no_cycle(String module, String packages) {
     slices().matching(packages).should().beFreeOfCycles().check(ProductClasses.of(module));
+  }
+
+  @Test
+  void the_packages_of_the_testkit_form_no_cycle_except_through_its_simulation() {
+    slices()
+        .matching("io.vertxraft.(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(resideInAPackage("..testkit.run"), resideInAPackage("..testkit.impl.."))
+        .check(ProductClasses.of("testkit"));
+  }
+
+  @Test
+  void the_packages_of_the_transport_form_no_cycle_except_through_its_supertypes() {
+    slices()
+        .matching("io.vertxraft.(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(resideInAPackage("..peer"), resideInAPackage("..peer.impl"))
+        .check(ProductClasses.of("transport"));
+  }
+
+  /** A row state updates its indexes and merges its rows within each write. */
+  @Test
+  void the_packages_of_the_application_api_form_no_cycle_except_through_the_row_state() {
+    slices()
+        .matching("io.vertxraft.app.impl.(*)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(
+            resideInAPackage("..impl.rows"), resideInAnyPackage("..impl.index", "..impl.evolution"))
+        .check(ProductClasses.of("app"));
   }
 
   @Test
@@ -219,46 +245,10 @@ class ModuleArchitectureTest {
   }
 
   @Test
-  void only_the_verification_tools_use_each_other() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackages(VERIFICATION_TOOLS)
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(VERIFICATION_TOOLS)
-        .check(ProductClasses.of("testkit"));
-  }
-
-  @Test
-  void the_verification_tools_are_deprecated_for_applications() {
-    classes()
-        .that()
-        .resideInAnyPackage(VERIFICATION_TOOLS)
-        .and()
-        .areTopLevelClasses()
-        .and()
-        .arePublic()
-        .should()
-        .beAnnotatedWith(Deprecated.class)
-        .check(ProductClasses.of("testkit"));
-  }
-
-  @Test
-  void only_the_command_line_of_the_testkit_needs_the_optional_picocli() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage("..testkit.cli..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("picocli..")
-        .check(ProductClasses.of("testkit"));
-  }
-
-  @Test
   void the_checkers_share_no_code_with_the_implementation() {
     noClasses()
         .that()
-        .resideInAnyPackage("..testkit.spec..", "..testkit.linearizability..")
+        .resideInAnyPackage("..testkit.impl.spec..", "..testkit.linearizability..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(

@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.console.PreviewGroup;
 import io.vertxraft.console.RaftConsole;
-import io.vertxraft.options.OptionReader;
+import io.vertxraft.impl.options.OptionReader;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;

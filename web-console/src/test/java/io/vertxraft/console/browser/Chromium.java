@@ -4,7 +4,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import io.vertxraft.examples.harness.BrowserPrograms;
+import io.vertxraft.tools.harness.BrowserPrograms;
 import java.util.List;
 
 /** The system's own Chromium, started once for all tests. Nothing is downloaded. */

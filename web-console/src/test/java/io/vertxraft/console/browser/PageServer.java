@@ -9,7 +9,7 @@ import io.vertx.ext.web.Router;
 import io.vertxraft.console.PreviewGroup;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleOptions;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
-import io.vertxraft.examples.harness.Baselines;
+import io.vertxraft.tools.harness.Baselines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ class TimeTravelTest {
 
   /** Those releases wrote the files, for a group whose leader had been killed. */
   @ParameterizedTest
-  @MethodSource("io.vertxraft.examples.harness.Baselines#commits")
+  @MethodSource("io.vertxraft.tools.harness.Baselines#commits")
   void a_bundle_of_an_earlier_release_opens_on_every_tab(
       String release, Visitor visitor, PageServer server) {
     String condition = Baselines.since("9bddcff8").contains(release) ? "Down" : "Unreachable";

@@ -10,12 +10,12 @@ import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.scenarios.indexes.Library.Books;
-import io.vertxraft.testkit.bugs.BugPlanter;
-import io.vertxraft.testkit.bugs.PlantedBug;
-import io.vertxraft.testkit.bugs.ProductSources;
-import io.vertxraft.testkit.bugs.SourceEdit;
 import io.vertxraft.testkit.run.Profile;
 import io.vertxraft.testkit.run.RaftSimulation;
+import io.vertxraft.tools.verification.bugs.BugPlanter;
+import io.vertxraft.tools.verification.bugs.PlantedBug;
+import io.vertxraft.tools.verification.bugs.ProductSources;
+import io.vertxraft.tools.verification.bugs.SourceEdit;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * After every batch and every load, each index must equal a rebuilt one.
  */
 @Tag("search")
-@SuppressWarnings("deprecation") // the injector is deprecated for applications only
 class IndexSimulationTest {
   private static final int SEEDS = Integer.getInteger("indexes.seeds", 12);
 
@@ -81,13 +80,13 @@ class IndexSimulationTest {
       delimiter = '|',
       textBlock =
           """
-          IndexTree | next = next.minus(term, key); | next = after == null ? next.minus(term, key) : next;
-          StateLoad | state.load(container, table); | table.rows().forEach(row -> state.put(container, row.getKey(), row.getValue())); state.replace(0, new Table(table.rows(), table.bytes(), table.checksum(), state.table(0).indexes().of(List.of())));
-          Table     | EMPTY.indexedLike(indexes)    | new Table(EMPTY.rows(), 0, 0, indexes)
+          index.IndexTree | next = next.minus(term, key); | next = after == null ? next.minus(term, key) : next;
+          rows.StateLoad  | state.load(container, table); | table.rows().forEach(row -> state.put(container, row.getKey(), row.getValue())); state.replace(0, new Table(table.rows(), table.bytes(), table.checksum(), state.table(0).indexes().of(List.of())));
+          rows.Table      | EMPTY.indexedLike(indexes)    | new Table(EMPTY.rows(), 0, 0, indexes)
           """)
   void theSimulationFindsAnInjectedBug(String type, String snippet, String replacement)
       throws Exception {
-    SourceEdit edit = new SourceEdit("io.vertxraft.app.impl.managed." + type, snippet, replacement);
+    SourceEdit edit = new SourceEdit("io.vertxraft.app.impl." + type, snippet, replacement);
     ClassLoader product =
         new BugPlanter(ProductSources.directory(Path.of("../app/src/main/java")))
             .plant(

@@ -20,7 +20,7 @@ import io.vertxraft.app.scenarios.Shop;
 import io.vertxraft.app.scenarios.Warnings;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;

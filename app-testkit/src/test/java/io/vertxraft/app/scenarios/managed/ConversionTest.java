@@ -15,7 +15,7 @@ import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -36,7 +36,7 @@ import io.vertxraft.spi.Transport;
 import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -14,7 +14,7 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.testkit.TestCluster;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

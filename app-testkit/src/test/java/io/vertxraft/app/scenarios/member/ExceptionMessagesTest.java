@@ -13,7 +13,7 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.scenarios.Warnings;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Nested;

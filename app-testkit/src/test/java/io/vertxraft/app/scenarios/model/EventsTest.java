@@ -32,7 +32,7 @@ import io.vertxraft.app.scenarios.Shop.Hold;
 import io.vertxraft.app.scenarios.Shop.Release;
 import io.vertxraft.app.scenarios.Shop.Total;
 import io.vertxraft.app.testkit.TestCluster;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;

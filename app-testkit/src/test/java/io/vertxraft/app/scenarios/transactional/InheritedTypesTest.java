@@ -9,7 +9,7 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;

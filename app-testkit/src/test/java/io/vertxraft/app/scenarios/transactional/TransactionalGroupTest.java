@@ -17,7 +17,7 @@ import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -30,7 +30,7 @@ import io.vertxraft.app.scenarios.transactional.Vouchers.State;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
-import io.vertxraft.testkit.impl.host.SimHosts;
+import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import io.vertxraft.WatchUpdate;
 import io.vertxraft.app.Event;
 import io.vertxraft.app.EventsLostException;
 import io.vertxraft.app.impl.model.EventQuery;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
 import java.util.concurrent.Executor;
 import java.util.function.Function;

@@ -19,7 +19,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.managed.StoredClass;
+import io.vertxraft.app.impl.types.StoredClass;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.util.HashMap;

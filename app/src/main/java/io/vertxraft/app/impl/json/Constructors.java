@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.impl.PropertyValueBuffer;
 import com.fasterxml.jackson.databind.util.ClassUtil;
-import io.vertxraft.app.impl.managed.Components;
+import io.vertxraft.app.impl.types.Components;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

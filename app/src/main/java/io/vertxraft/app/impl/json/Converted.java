@@ -20,7 +20,7 @@ import com.fasterxml.jackson.databind.ser.Serializers;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
-import io.vertxraft.app.impl.managed.OptionalNumber;
+import io.vertxraft.app.impl.types.OptionalNumber;
 import java.io.IOException;
 
 /** Maps a class and its subclasses to one JSON token, through a class that Jackson knows. */

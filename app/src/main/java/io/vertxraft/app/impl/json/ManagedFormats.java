@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.vertxraft.Codec;
-import io.vertxraft.app.impl.managed.OptionalNumber;
+import io.vertxraft.app.impl.types.OptionalNumber;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -16,7 +16,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
-import io.vertxraft.app.impl.managed.StoredClass;
+import io.vertxraft.app.impl.types.StoredClass;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;

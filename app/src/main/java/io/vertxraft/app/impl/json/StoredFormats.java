@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import io.vertxraft.Codec;
-import io.vertxraft.app.impl.managed.StoredClass;
+import io.vertxraft.app.impl.types.StoredClass;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
-import io.vertxraft.app.impl.managed.StoredClass;
+import io.vertxraft.app.impl.types.StoredClass;
 import java.io.IOException;
 import java.util.Map;
 

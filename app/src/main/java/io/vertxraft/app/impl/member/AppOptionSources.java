@@ -1,11 +1,11 @@
 package io.vertxraft.app.impl.member;
 
 import io.vertxraft.app.RaftAppOptions;
-import io.vertxraft.logging.Logs;
-import io.vertxraft.options.ConfiguredPath;
-import io.vertxraft.options.OptionLoader;
-import io.vertxraft.options.OptionLoader.Strictness;
-import io.vertxraft.options.OptionSchema;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.options.ConfiguredPath;
+import io.vertxraft.impl.options.OptionLoader;
+import io.vertxraft.impl.options.OptionLoader.Strictness;
+import io.vertxraft.impl.options.OptionSchema;
 import io.vertxraft.server.impl.config.OptionKeys;
 import java.lang.System.Logger.Level;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.member;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
 import io.vertxraft.app.WriteHandler;
-import io.vertxraft.app.impl.managed.Duplicates;
+import io.vertxraft.app.impl.index.Duplicates;
 
 /** The HTTP status and the error code of a failed call, as {@code HttpFailures} describes them. */
 public record HttpOutcome(int status, String code) {

@@ -4,9 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.VertxException;
 import io.vertxraft.app.impl.compat.ModelCapability;
-import io.vertxraft.app.impl.managed.ManagedState;
-import io.vertxraft.app.impl.managed.ReadBudget;
-import io.vertxraft.app.impl.managed.UntouchedRows;
+import io.vertxraft.app.impl.evolution.UntouchedRows;
+import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.rows.ReadBudget;
 import io.vertxraft.impl.state.Thrown;
 import java.io.IOException;
 import java.util.function.BiConsumer;

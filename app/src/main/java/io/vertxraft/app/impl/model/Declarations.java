@@ -1,8 +1,8 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.managed.DiscardedValues;
-import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.evolution.DiscardedValues;
+import io.vertxraft.app.impl.rows.ManagedState;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
-import io.vertxraft.app.impl.managed.RowChanges;
+import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.impl.bytes.Varints;
 import java.nio.ByteBuffer;
 

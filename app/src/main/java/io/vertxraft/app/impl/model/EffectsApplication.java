@@ -2,9 +2,9 @@ package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
-import io.vertxraft.app.impl.managed.ManagedState;
-import io.vertxraft.app.impl.managed.RowChanges;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,9 +3,9 @@ package io.vertxraft.app.impl.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.managed.RowChanges;
 import io.vertxraft.app.impl.model.Effects.Operation;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.impl.bytes.Varints;
 import io.vertxraft.impl.state.Thrown;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.StateIndex;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -4,9 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.state.ObservedState.Failure;
 import io.vertxraft.impl.state.Thrown;
-import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

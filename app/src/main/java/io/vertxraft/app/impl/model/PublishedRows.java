@@ -5,9 +5,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Revised;
 import io.vertxraft.app.impl.compat.ModelCapability;
-import io.vertxraft.app.impl.managed.ManagedState;
-import io.vertxraft.app.impl.managed.ReadBudget;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.rows.ReadBudget;
 import java.util.function.Supplier;
 
 /**

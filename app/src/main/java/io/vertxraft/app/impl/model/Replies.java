@@ -10,7 +10,7 @@ import io.vertxraft.app.Revised;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.json.JsonMapping;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
 
 /**

@@ -1,6 +1,6 @@
 package io.vertxraft.app.impl.model;
 
-import io.vertxraft.app.impl.managed.RowBrowser;
+import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.impl.bytes.Digests;
 import java.util.Collection;
 import java.util.Comparator;

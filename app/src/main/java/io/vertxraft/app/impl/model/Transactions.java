@@ -4,9 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
-import io.vertxraft.app.impl.managed.DiscardedValues;
-import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.evolution.DiscardedValues;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import java.util.ArrayList;
 import java.util.List;

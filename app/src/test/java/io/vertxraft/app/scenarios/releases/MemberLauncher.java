@@ -1,6 +1,6 @@
 package io.vertxraft.app.scenarios.releases;
 
-import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.tools.harness.Launcher;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;

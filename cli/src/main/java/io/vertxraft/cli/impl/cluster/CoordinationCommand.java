@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.output.PlainText;
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.OptionText;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -9,7 +9,7 @@ import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.OptionText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

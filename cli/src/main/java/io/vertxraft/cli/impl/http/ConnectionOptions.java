@@ -3,9 +3,9 @@ package io.vertxraft.cli.impl.http;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.output.FailureText;
+import io.vertxraft.impl.options.OptionText;
+import io.vertxraft.impl.options.TextFile;
 import io.vertxraft.impl.tls.CertsDirectory;
-import io.vertxraft.options.OptionText;
-import io.vertxraft.options.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Registration;
 import io.vertxraft.coordination.impl.codec.Reply;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 
 /**
  * Keeps an outbound interceptor from hiding a failure, such as that of a codec, from the sender.

@@ -3,7 +3,7 @@ package io.vertxraft.cluster.impl.config;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.Voter;
-import io.vertxraft.options.OwnHost;
+import io.vertxraft.impl.options.OwnHost;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

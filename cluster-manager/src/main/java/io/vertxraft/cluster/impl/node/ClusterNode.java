@@ -35,7 +35,7 @@ import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.coordination.impl.host.LockCall;
 import io.vertxraft.impl.context.Contexts;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.vertxraft.cluster.impl.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 

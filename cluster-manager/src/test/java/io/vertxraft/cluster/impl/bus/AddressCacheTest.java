@@ -10,7 +10,7 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

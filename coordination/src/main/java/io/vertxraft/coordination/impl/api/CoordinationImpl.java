@@ -40,7 +40,7 @@ import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Deployments;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

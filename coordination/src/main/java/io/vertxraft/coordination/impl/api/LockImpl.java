@@ -10,7 +10,7 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.host.Callers;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 
 /** A grant as the application sees it. */

@@ -17,7 +17,7 @@ import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.impl.context.CallbackThreads;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.ReadStreamHandlers;
 import io.vertxraft.runtime.context.SerialLoop;
 import java.util.concurrent.ConcurrentLinkedQueue;

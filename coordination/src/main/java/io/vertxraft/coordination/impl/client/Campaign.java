@@ -8,7 +8,7 @@ import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.LockKind;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 
 /**

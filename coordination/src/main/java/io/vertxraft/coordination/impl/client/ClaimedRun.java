@@ -11,7 +11,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.compat.Capability;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

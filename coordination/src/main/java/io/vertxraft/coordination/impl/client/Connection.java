@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.vertx.core.Future;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException;
-import io.vertxraft.client.NetworkClient;
+import io.vertxraft.impl.client.NetworkClient;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;

@@ -17,7 +17,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashSet;

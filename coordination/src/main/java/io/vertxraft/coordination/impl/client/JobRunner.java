@@ -15,7 +15,7 @@ import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.compat.Capability;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.function.Consumer;
 

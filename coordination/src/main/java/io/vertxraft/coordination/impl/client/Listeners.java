@@ -1,7 +1,7 @@
 package io.vertxraft.coordination.impl.client;
 
 import io.vertxraft.coordination.Coordination;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;

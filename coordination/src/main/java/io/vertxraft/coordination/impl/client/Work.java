@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.coordination.Coordination;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.List;

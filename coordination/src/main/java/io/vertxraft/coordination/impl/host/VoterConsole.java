@@ -4,7 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.coordination.console.CoordinationConsole;
-import io.vertxraft.options.OptionSchema;
+import io.vertxraft.impl.options.OptionSchema;
 import io.vertxraft.server.impl.config.OptionKeys;
 import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.http.EmbeddedPort;

@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.host.balancing.compat.UnrecordedOperations;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.Roster;

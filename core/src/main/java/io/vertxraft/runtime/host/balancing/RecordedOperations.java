@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.DrainReport.Step;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.host.model.Intent;
 import io.vertxraft.runtime.host.model.Rebalance;
 import io.vertxraft.runtime.host.model.Roster;

@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.liveness.PeerHost;

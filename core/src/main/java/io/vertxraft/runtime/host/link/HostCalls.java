@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.spi.HostEndpoint;

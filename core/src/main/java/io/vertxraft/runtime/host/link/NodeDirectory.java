@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.ConfirmedAddresses;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.PeerAddress;

@@ -8,7 +8,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.RegistryStatus;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.host.GapText;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.LifecycleErrors;

@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.host.listing.Gaps;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.LifecycleErrors;

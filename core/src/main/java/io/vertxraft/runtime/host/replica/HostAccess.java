@@ -9,7 +9,7 @@ import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.SessionOptions;
-import io.vertxraft.client.HostClient;
+import io.vertxraft.impl.client.HostClient;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.protocol.MembershipEntry;

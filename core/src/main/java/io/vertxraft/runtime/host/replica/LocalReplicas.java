@@ -12,7 +12,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.ReplicaControl;

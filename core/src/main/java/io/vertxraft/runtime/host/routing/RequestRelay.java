@@ -8,7 +8,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.client.Replies;
+import io.vertxraft.impl.client.Replies;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.spi.ClientReply;

@@ -1,9 +1,9 @@
 package io.vertxraft.examples.cluster;
 
 import io.vertx.core.Vertx;
-import io.vertxraft.examples.harness.FreePorts;
-import io.vertxraft.examples.harness.LocalCluster;
-import io.vertxraft.examples.harness.WorkDirectory;
+import io.vertxraft.tools.harness.FreePorts;
+import io.vertxraft.tools.harness.LocalCluster;
+import io.vertxraft.tools.harness.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.JobRun;
 import io.vertxraft.coordination.LeaderTerm;
-import io.vertxraft.examples.harness.LocalCluster;
+import io.vertxraft.tools.harness.LocalCluster;
 
 /** An ordinary, non-clustered Vert.x application with a singleton and a scheduled job. */
 public final class JobsNode {

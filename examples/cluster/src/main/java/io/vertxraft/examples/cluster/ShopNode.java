@@ -7,7 +7,7 @@ import io.vertxraft.GracefulStop;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
-import io.vertxraft.examples.harness.LocalCluster;
+import io.vertxraft.tools.harness.LocalCluster;
 
 /** A clustered Vert.x application. {@link Shop} itself would run on any cluster manager. */
 public final class ShopNode {

@@ -2,7 +2,7 @@ package io.vertxraft.examples.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.LocalCluster;
+import io.vertxraft.tools.harness.LocalCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

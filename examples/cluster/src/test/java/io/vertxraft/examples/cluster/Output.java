@@ -1,6 +1,6 @@
 package io.vertxraft.examples.cluster;
 
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

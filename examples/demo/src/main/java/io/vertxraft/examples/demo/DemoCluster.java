@@ -15,7 +15,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.SnapshotOptions;
-import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.tools.harness.FreePorts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;

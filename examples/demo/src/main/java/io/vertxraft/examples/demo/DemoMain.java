@@ -3,7 +3,7 @@ package io.vertxraft.examples.demo;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertxraft.examples.harness.WorkDirectory;
+import io.vertxraft.tools.harness.WorkDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.vertxraft.examples.demo;
 
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
-import io.vertxraft.options.ConfiguredPath;
+import io.vertxraft.impl.options.ConfiguredPath;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppConsoleOptions;
-import io.vertxraft.examples.harness.FreePorts;
-import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.tools.harness.FreePorts;
+import io.vertxraft.tools.harness.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.vertxraft.examples.kv;
 
-import io.vertxraft.examples.harness.Launcher;
-import io.vertxraft.examples.harness.ManagedProcess;
+import io.vertxraft.tools.harness.Launcher;
+import io.vertxraft.tools.harness.ManagedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.testkit.FreePorts;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.ManagedProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

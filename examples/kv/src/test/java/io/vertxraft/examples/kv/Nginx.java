@@ -2,9 +2,9 @@ package io.vertxraft.examples.kv;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.Launcher;
-import io.vertxraft.examples.harness.ManagedProcess;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.Launcher;
+import io.vertxraft.tools.harness.ManagedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

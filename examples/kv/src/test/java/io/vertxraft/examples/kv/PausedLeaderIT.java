@@ -2,8 +2,8 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
+import io.vertxraft.tools.harness.Await;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.vertxraft.examples.kv;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.vertxraft.examples.harness.Baselines;
+import io.vertxraft.tools.harness.Baselines;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -2,9 +2,9 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.protocol.IndexGap;
+import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

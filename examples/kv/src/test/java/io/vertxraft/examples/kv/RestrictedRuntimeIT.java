@@ -2,7 +2,7 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

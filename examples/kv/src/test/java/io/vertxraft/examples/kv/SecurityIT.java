@@ -4,10 +4,10 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.examples.harness.Launcher;
-import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.server.impl.ServerMain;
 import io.vertxraft.testkit.FreePorts;
+import io.vertxraft.tools.harness.Launcher;
+import io.vertxraft.tools.harness.ManagedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.server.impl.RaftServer;
 import io.vertxraft.server.impl.ServerMain;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.RaftStatus;
-import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
+import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

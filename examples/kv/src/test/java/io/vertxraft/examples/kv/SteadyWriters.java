@@ -1,6 +1,6 @@
 package io.vertxraft.examples.kv;
 
-import io.vertxraft.examples.harness.Await;
+import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

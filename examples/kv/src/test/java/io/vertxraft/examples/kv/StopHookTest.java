@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.Future;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.server.impl.RaftServer;
 import io.vertxraft.server.impl.ServerMain;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.FreePorts;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;

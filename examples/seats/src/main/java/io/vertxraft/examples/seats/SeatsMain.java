@@ -1,8 +1,8 @@
 package io.vertxraft.examples.seats;
 
-import io.vertxraft.examples.harness.FreePorts;
-import io.vertxraft.examples.harness.LocalCluster;
-import io.vertxraft.examples.harness.WorkDirectory;
+import io.vertxraft.tools.harness.FreePorts;
+import io.vertxraft.tools.harness.LocalCluster;
+import io.vertxraft.tools.harness.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import io.vertx.core.net.SocketAddress;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
-import io.vertxraft.examples.harness.LocalCluster;
 import io.vertxraft.examples.seats.Theatre.Ticket;
+import io.vertxraft.tools.harness.LocalCluster;
 import java.util.List;
 
 /** One node: a member of the group, the HTTP API, and the ticket sender while it leads. */

@@ -1,7 +1,7 @@
 package io.vertxraft.server.impl.cli;
 
-import io.vertxraft.options.ConfiguredPath;
-import io.vertxraft.options.TextFile;
+import io.vertxraft.impl.options.ConfiguredPath;
+import io.vertxraft.impl.options.TextFile;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;

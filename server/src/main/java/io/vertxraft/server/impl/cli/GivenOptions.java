@@ -2,8 +2,8 @@ package io.vertxraft.server.impl.cli;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.options.ConfiguredPath;
-import io.vertxraft.options.OutsideOptions;
+import io.vertxraft.impl.options.ConfiguredPath;
+import io.vertxraft.impl.options.OutsideOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;

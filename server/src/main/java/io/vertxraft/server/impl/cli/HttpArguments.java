@@ -6,7 +6,7 @@ import static io.vertxraft.server.impl.cli.TextFlags.addPath;
 
 import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.RaftConsoleOptions;
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.OptionText;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.MemberKind;
 import java.nio.file.Path;

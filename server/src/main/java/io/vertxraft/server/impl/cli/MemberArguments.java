@@ -5,7 +5,7 @@ import io.vertxraft.DivergenceAction;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RestartCheck;
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.OptionText;
 import io.vertxraft.spi.PeerResolver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.vertxraft.server.impl.cli;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.OptionText;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 

@@ -4,8 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.util.Map.entry;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.options.OptionSchema;
-import io.vertxraft.options.OptionText;
+import io.vertxraft.impl.options.OptionSchema;
+import io.vertxraft.impl.options.OptionText;
 import java.util.Map;
 
 /** The keys that the servers' flags have in an application, which has no command line. */

@@ -8,7 +8,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.console.RaftConsoleBuilder;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.member.MemberAssembly;

@@ -2,7 +2,7 @@ package io.vertxraft.server.impl.member;
 
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

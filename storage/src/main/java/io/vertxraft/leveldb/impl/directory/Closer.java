@@ -1,6 +1,6 @@
 package io.vertxraft.leveldb.impl.directory;
 
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.util.ArrayDeque;
 
 /** Closes resources in reverse order after a failed open. */

@@ -1,6 +1,6 @@
 package io.vertxraft.leveldb.impl.directory;
 
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.CommitMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.Origin;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

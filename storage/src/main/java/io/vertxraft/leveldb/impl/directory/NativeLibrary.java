@@ -1,7 +1,7 @@
 package io.vertxraft.leveldb.impl.directory;
 
-import io.vertxraft.logging.Logs;
-import io.vertxraft.options.ConfiguredPath;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.options.ConfiguredPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

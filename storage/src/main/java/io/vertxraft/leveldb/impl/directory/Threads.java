@@ -1,6 +1,6 @@
 package io.vertxraft.leveldb.impl.directory;
 
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,10 +1,10 @@
 package io.vertxraft.leveldb.impl.engine;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.Threads;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader.Ending;
 import io.vertxraft.leveldb.impl.engine.Levels.Compaction;
-import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.file.Path;

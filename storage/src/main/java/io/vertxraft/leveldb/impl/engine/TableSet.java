@@ -1,11 +1,11 @@
 package io.vertxraft.leveldb.impl.engine;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.directory.Renames;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader.Ending;
 import io.vertxraft.leveldb.impl.engine.Levels.Compaction;
-import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

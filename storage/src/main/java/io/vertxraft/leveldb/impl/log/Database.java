@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.log;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
@@ -9,7 +10,6 @@ import io.vertxraft.leveldb.impl.engine.CorruptionException;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.JavaEngine;
 import io.vertxraft.leveldb.impl.engine.NativeEngine;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.CorruptEntryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.vertxraft.leveldb.impl.log;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

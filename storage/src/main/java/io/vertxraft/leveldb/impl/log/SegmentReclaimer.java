@@ -1,7 +1,7 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.CorruptEntryException;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.vertxraft.leveldb.impl.log;
 
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package io.vertxraft.leveldb.impl.recovery;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
-import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;

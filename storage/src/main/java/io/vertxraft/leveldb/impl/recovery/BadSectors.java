@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.recovery;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
@@ -9,7 +10,6 @@ import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
 import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
-import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.recovery;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.Presence;
@@ -20,7 +21,6 @@ import io.vertxraft.leveldb.impl.log.SegmentFiles;
 import io.vertxraft.leveldb.impl.log.SegmentUsage;
 import io.vertxraft.leveldb.impl.log.Watermark;
 import io.vertxraft.leveldb.impl.log.WatermarkEntry;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;

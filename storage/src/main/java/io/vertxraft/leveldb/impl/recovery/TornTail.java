@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.recovery;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader.Ending;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader.Scan;
@@ -9,7 +10,6 @@ import io.vertxraft.leveldb.impl.engine.LevelDbManifest;
 import io.vertxraft.leveldb.impl.log.Journal;
 import io.vertxraft.leveldb.impl.log.JournalReader;
 import io.vertxraft.leveldb.impl.log.Watermark;
-import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

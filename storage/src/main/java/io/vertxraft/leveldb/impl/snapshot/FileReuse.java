@@ -1,12 +1,12 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
 import io.vertxraft.impl.bytes.QuickChecksum;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import java.io.Closeable;

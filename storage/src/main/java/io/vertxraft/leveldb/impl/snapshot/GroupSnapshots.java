@@ -3,12 +3,12 @@ package io.vertxraft.leveldb.impl.snapshot;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread.Lane;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;

@@ -1,9 +1,9 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;

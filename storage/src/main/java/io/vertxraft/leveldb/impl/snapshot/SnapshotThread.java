@@ -2,8 +2,8 @@ package io.vertxraft.leveldb.impl.snapshot;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.Threads;
-import io.vertxraft.logging.Logs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -3,7 +3,7 @@ package io.vertxraft.examples.embed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
-import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.tools.harness.Launcher;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

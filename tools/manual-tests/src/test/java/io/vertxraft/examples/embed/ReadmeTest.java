@@ -3,10 +3,10 @@ package io.vertxraft.examples.embed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.RaftStatus;
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.Launcher;
-import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.testkit.FreePorts;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.Launcher;
+import io.vertxraft.tools.harness.ManagedProcess;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -2,9 +2,9 @@ package io.vertxraft.examples.guide;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.examples.harness.FreePorts;
-import io.vertxraft.examples.harness.Launcher;
-import io.vertxraft.examples.harness.ManagedProcess;
+import io.vertxraft.tools.harness.FreePorts;
+import io.vertxraft.tools.harness.Launcher;
+import io.vertxraft.tools.harness.ManagedProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftAppOptions;
-import io.vertxraft.examples.harness.FreePorts;
-import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.tools.harness.FreePorts;
+import io.vertxraft.tools.harness.Launcher;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

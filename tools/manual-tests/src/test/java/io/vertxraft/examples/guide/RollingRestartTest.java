@@ -3,10 +3,10 @@ package io.vertxraft.examples.guide;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.examples.harness.Await;
-import io.vertxraft.examples.harness.FreePorts;
-import io.vertxraft.examples.harness.Launcher;
-import io.vertxraft.examples.harness.ManagedProcess;
+import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.FreePorts;
+import io.vertxraft.tools.harness.Launcher;
+import io.vertxraft.tools.harness.ManagedProcess;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

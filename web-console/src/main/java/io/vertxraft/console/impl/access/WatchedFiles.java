@@ -10,7 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.impl.logging.Logs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

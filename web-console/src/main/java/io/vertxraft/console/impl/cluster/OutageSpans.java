@@ -4,7 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.impl.cluster.HistoryRing.Moment;
-import io.vertxraft.outage.Outage;
+import io.vertxraft.console.impl.outage.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

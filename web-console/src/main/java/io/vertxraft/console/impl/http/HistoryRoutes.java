@@ -9,8 +9,8 @@ import io.vertxraft.console.impl.cluster.HistoryRing.Moment;
 import io.vertxraft.console.impl.cluster.MemberPoller;
 import io.vertxraft.console.impl.cluster.OutageLog;
 import io.vertxraft.console.impl.cluster.OutageSpans;
+import io.vertxraft.console.impl.outage.Outage;
 import io.vertxraft.console.impl.text.WrongParameter;
-import io.vertxraft.outage.Outage;
 import java.util.List;
 
 /** The history routes. */

@@ -3,9 +3,9 @@ package io.vertxraft.console.impl.http;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.console.impl.outage.Outage;
 import io.vertxraft.console.impl.text.OutagePage;
 import io.vertxraft.console.impl.text.WrongParameter;
-import io.vertxraft.outage.Outage;
 import java.util.List;
 import java.util.function.Consumer;
 

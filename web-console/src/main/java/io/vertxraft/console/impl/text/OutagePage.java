@@ -1,9 +1,9 @@
 package io.vertxraft.console.impl.text;
 
 import io.vertxraft.RaftEvent;
+import io.vertxraft.console.impl.outage.Outage;
+import io.vertxraft.console.impl.outage.OutageSentence;
 import io.vertxraft.impl.text.Words;
-import io.vertxraft.outage.Outage;
-import io.vertxraft.outage.OutageSentence;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

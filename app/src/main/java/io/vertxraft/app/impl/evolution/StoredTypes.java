@@ -1,0 +1,224 @@
+package io.vertxraft.app.impl.evolution;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.types.KeyType;
+import io.vertxraft.app.impl.types.TypePath;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The types that the rows of a transactional state may hold, compared with one release's classes.
+ * They are the union of what all leaders have declared, each before its first write. Immutable.
+ *
+ * <p>Invariant: from the first call on, the types depend only on the log. Those that a member
+ * <em>inherits</em> at the switch from a managed model come from its own release, so they hold only
+ * until then, and the first leader declares its own.
+ */
+public final class StoredTypes {
+  private final Schema<?> schema;
+  private final SortedMap<TypePath, StoredKind> stored;
+  private final SortedMap<String, String> undeclared = new TreeMap<>();
+  private final boolean hasInherited;
+  private final boolean hasUnknown;
+
+  /** Compares the kinds at each path, as in {@link Schema#kinds}, with a schema. */
+  public StoredTypes(Schema<?> schema, Map<String, String> kinds) {
+    this(schema, parse(kinds));
+  }
+
+  private StoredTypes(Schema<?> schema, SortedMap<TypePath, StoredKind> stored) {
+    this.schema = schema;
+    this.stored = stored;
+    this.hasInherited = stored.values().stream().anyMatch(StoredKind::isInherited);
+    this.hasUnknown =
+        schema.isTruncated()
+            || stored.keySet().stream()
+                .anyMatch(path -> isLacked(path) && schema.positionOf(path.container()) >= 0);
+    stored.forEach(
+        (path, each) -> {
+          if (each.isInherited()) {
+            undeclared.put(path.text(), each.kind());
+          }
+        });
+    schema
+        .discards()
+        .forEach(
+            (path, replacement) -> {
+              // The release before a discard then does not seem to add the component.
+              declareDiscarded(path);
+              if (replacement != null) {
+                declareDiscarded(path.replacedBy(replacement));
+              }
+            });
+    schema
+        .paths()
+        .forEach(
+            (path, own) -> {
+              if (!hasValues(path) || !Schema.holds(stored.get(path).kind(), own)) {
+                undeclared.put(path.text(), own);
+              }
+            });
+  }
+
+  private void declareDiscarded(TypePath path) {
+    if (!stored.containsKey(path)) {
+      undeclared.put(path.text(), StoredKind.DISCARDED.text());
+    }
+  }
+
+  private static SortedMap<TypePath, StoredKind> parse(Map<String, String> kinds) {
+    SortedMap<TypePath, StoredKind> parsed = new TreeMap<>();
+    kinds.forEach((path, kind) -> parsed.put(TypePath.parse(path), StoredKind.parse(kind)));
+    return parsed;
+  }
+
+  public static StoredTypes inherited(Schema<?> schema, Schema<?> earlier) {
+    SortedMap<TypePath, StoredKind> marked = new TreeMap<>();
+    earlier
+        .paths()
+        .forEach(
+            (path, kind) -> marked.put(path, new StoredKind(StoredKind.Status.INHERITED, kind)));
+    return new StoredTypes(schema, marked);
+  }
+
+  public StoredTypes with(Map<String, String> declared) {
+    SortedMap<TypePath, StoredKind> union = new TreeMap<>(stored);
+    union.putAll(parse(declared));
+    return new StoredTypes(schema, union);
+  }
+
+  /** Returns the types without the inherited ones that no leader has declared. */
+  public StoredTypes onlyDeclared() {
+    SortedMap<TypePath, StoredKind> declared = new TreeMap<>(stored);
+    declared.values().removeIf(StoredKind::isInherited);
+    return new StoredTypes(schema, declared);
+  }
+
+  private boolean hasValues(TypePath path) {
+    return stored.getOrDefault(path, StoredKind.DISCARDED).hasValues();
+  }
+
+  /** Returns whether rows may have values at a path that the classes lack. */
+  private boolean isLacked(TypePath path) {
+    return hasValues(path) && !schema.paths().containsKey(path);
+  }
+
+  /** Returns the kind of value at each path, in the form of a snapshot. */
+  public SortedMap<String, String> saved() {
+    SortedMap<String, String> saved = new TreeMap<>();
+    stored.forEach((path, each) -> saved.put(path.text(), each.text()));
+    return saved;
+  }
+
+  /** Returns what a leader with these classes must declare before it writes. */
+  public SortedMap<String, String> undeclared() {
+    return Collections.unmodifiableSortedMap(undeclared);
+  }
+
+  /** Returns whether the types are those of the log, which a new or just switched state lacks. */
+  public boolean areDeclared() {
+    return !stored.isEmpty() && !hasInherited;
+  }
+
+  /** Returns whether the rows of the schema's containers may have parts that the classes lack. */
+  public boolean hasUnknown() {
+    return hasUnknown;
+  }
+
+  /** Returns the paths that the classes discard, and at which rows may still have values. */
+  List<TypePath> undeleted() {
+    return schema.discards().isEmpty()
+        ? List.of()
+        : stored.keySet().stream()
+            .filter(path -> hasValues(path) && schema.discards(path))
+            .toList();
+  }
+
+  /** Returns the discarded components and containers of which values may remain. */
+  public List<String> remaining() {
+    return schema.discards().keySet().stream().filter(this::hasValues).map(TypePath::text).toList();
+  }
+
+  /** Returns the components and containers that a leader has declared as discarded. */
+  public List<String> withoutValues() {
+    return stored.keySet().stream()
+        .filter(path -> path.owner() != null && !hasValues(path))
+        .map(TypePath::text)
+        .toList();
+  }
+
+  /** Returns the names of the parts of a container's key, as in {@link KeyType#partNames}. */
+  public List<String> keyParts(String container) {
+    TypePath key = TypePath.parse("." + container + "[key]");
+    return hasValues(key) ? KeyType.partNamesIn(stored.get(key).kind()) : List.of();
+  }
+
+  /** Names a stored type that the classes have changed, with the remedy; or returns null. */
+  public String conflict() {
+    for (Map.Entry<TypePath, String> own : schema.paths().entrySet()) {
+      TypePath path = own.getKey();
+      if (hasValues(path) && !Schema.isSameForm(stored.get(path).kind(), own.getValue())) {
+        return format(
+            "%s has changed from %s to %s: restore the type, and add a component or container with"
+                + " a new name. A discarded name is free again after raftctl delete-discarded",
+            path, stored.get(path).kind(), own.getValue());
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Names a reason why a release with these classes must not start, or returns null: a rename, a
+   * state from before a replacement, or a {@link #conflict}. That is meaningful only for the
+   * current types, because a later leader may have declared more.
+   *
+   * @param hasRows tests the name of a container; nothing is lost with an empty one
+   */
+  public String misfit(Predicate<String> hasRows) {
+    for (TypePath path : stored.keySet()) {
+      if (hasValues(path) && (!path.isContainer() || hasRows.test(path.container()))) {
+        String problem =
+            isLacked(path) && !schema.discards(path) ? rename(path) : missingReplacement(path);
+        if (problem != null) {
+          return problem;
+        }
+      }
+    }
+    return conflict();
+  }
+
+  private String rename(TypePath lacked) {
+    // A changed key is a conflict.
+    if (!lacked.isContainer() && !schema.isRecord(lacked.owner())) {
+      return null;
+    }
+    return schema.paths().keySet().stream()
+        .filter(added -> added.isBeside(lacked))
+        .filter(added -> !stored.containsKey(added) || stored.containsKey(added.replacedBy(lacked)))
+        .findFirst()
+        .map(
+            added ->
+                format(
+                    "the classes lack %s and add %s, so a renamed component would lose its values:"
+                        + " keep both until the rows are converted. If %1$s was removed, or comes"
+                        + " from a release that was withdrawn, declare that with discard",
+                    lacked, added))
+        .orElse(null);
+  }
+
+  private String missingReplacement(TypePath discarded) {
+    TypePath replacement = schema.discards().get(discarded);
+    return replacement == null || hasValues(replacement)
+        ? null
+        : format(
+            "the classes discard %s for %s, which the state has never had, as in a backup from"
+                + " before the rename: first run the release that has both, and its backfill",
+            discarded, replacement);
+  }
+}

@@ -1,0 +1,100 @@
+package io.vertxraft.app.impl.index;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.vertxraft.app.Index;
+import io.vertxraft.app.StateIndex;
+import io.vertxraft.app.impl.rows.Rows;
+import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.types.Components;
+import io.vertxraft.app.impl.types.Container;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The components of a state that are indexes. Immutable and thread-safe. */
+public final class DeclaredIndexes {
+  /** An index, with its position among those of its map. */
+  private record Placed(IndexDefinition definition, int position) {}
+
+  private final Map<String, Container> maps = new LinkedHashMap<>();
+  private final Map<String, List<IndexDefinition>> byMap = new HashMap<>();
+  private final Map<String, Placed> byName = new HashMap<>();
+
+  /**
+   * Resolves the declarations.
+   *
+   * @throws IllegalArgumentException if one has a wrong name or type
+   */
+  public DeclaredIndexes(Components state, List<Container> containers, boolean isTransactional) {
+    containers.stream()
+        .filter(each -> each.keyType() != null)
+        .forEach(each -> maps.put(each.name(), each));
+    for (int i = 0; i < state.size(); i++) {
+      if (isIndex(state, i)) {
+        IndexDefinition index = resolve(state, i, isTransactional);
+        List<IndexDefinition> ofMap = byMap.computeIfAbsent(index.map(), map -> new ArrayList<>());
+        byName.put(index.name(), new Placed(index, ofMap.size()));
+        ofMap.add(index);
+      }
+    }
+  }
+
+  public static boolean isIndex(Components state, int component) {
+    return state.type(component).hasRawClass(StateIndex.class)
+        || state.annotation(component, Index.class) != null;
+  }
+
+  private IndexDefinition resolve(Components state, int component, boolean isTransactional) {
+    String name = state.name(component);
+    Index declared = state.annotation(component, Index.class);
+    if (!isTransactional) {
+      throw invalid(
+          name,
+          "needs a transactional model: use RaftModel.transactional, and give the model that you"
+              + " pass to after a state without indexes");
+    } else if (declared == null) {
+      throw invalid(name, "is not declared: annotate it with @Index(of = map, by = component)");
+    } else if (!maps.containsKey(declared.of())) {
+      throw invalid(
+          name,
+          format(
+              "is of '%s', which is no StateMap of %s: use one of %s",
+              declared.of(), state, String.join(", ", maps.keySet())));
+    }
+    JavaType map = state.type(state.names().indexOf(declared.of()));
+    JavaType own = state.type(component);
+    if (!own.hasRawClass(StateIndex.class)
+        || !own.getBindings().getTypeParameters().equals(map.getBindings().getTypeParameters())) {
+      throw invalid(
+          name,
+          format(
+              "is a %s: declare it as StateIndex<%s, %s>, like %s",
+              own.toCanonical(),
+              map.containedType(0).toCanonical(),
+              map.containedType(1).toCanonical(),
+              declared.of()));
+    }
+    return IndexDefinition.of(name, declared, maps.get(declared.of()), map.containedType(1));
+  }
+
+  private static IllegalArgumentException invalid(String name, String problem) {
+    return new IllegalArgumentException(format("the index %s %s", name, problem));
+  }
+
+  public Table emptyTable(Container container) {
+    return Table.EMPTY.indexedLike(
+        TableIndexes.empty(byMap.getOrDefault(container.name(), List.of())));
+  }
+
+  /** Returns the view of an index, given the rows of each map. */
+  public StateIndex<Object, Object> view(String name, Function<String, Rows> rowsOf) {
+    Placed index = byName.get(name);
+    return new ManagedIndex<>(
+        rowsOf.apply(index.definition().map()), index.definition(), index.position());
+  }
+}

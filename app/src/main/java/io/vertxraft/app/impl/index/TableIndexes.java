@@ -1,0 +1,122 @@
+package io.vertxraft.app.impl.index;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.vertxraft.app.impl.types.ValueType;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The indexes of one {@link Table}, which parse each row once for all. Immutable.
+ *
+ * <p>Invariant: they equal their definitions applied to the table's rows. Only a check that a
+ * handler asks for can fail, so no row that another release has stored stops a member.
+ *
+ * @param properties those that the indexes read from a row; null if they read its whole value
+ */
+public record TableIndexes(List<IndexTree> trees, Set<String> properties) {
+  public static final TableIndexes NONE = empty(List.of());
+
+  static TableIndexes empty(List<IndexDefinition> definitions) {
+    Set<String> properties =
+        definitions.stream()
+            .flatMap(each -> each.columns().stream())
+            .filter(column -> !column.isOfKey())
+            .map(IndexColumn::property)
+            .collect(Collectors.toSet());
+    return new TableIndexes(
+        definitions.stream().map(each -> IndexTree.of(each, new ArrayList<>())).toList(),
+        properties.contains(null) ? null : properties);
+  }
+
+  /** Returns the same indexes of other rows. */
+  public TableIndexes of(Iterable<Map.Entry<byte[], byte[]>> rows) {
+    if (trees.isEmpty()) {
+      return this;
+    }
+    List<List<Map.Entry<byte[], Integer>>> entries = new ArrayList<>();
+    trees.forEach(tree -> entries.add(new ArrayList<>()));
+    for (Map.Entry<byte[], byte[]> row : rows) {
+      Object json = parse(row.getValue());
+      for (int i = 0; i < trees.size(); i++) {
+        IndexDefinition index = trees.get(i).definition();
+        List<Map.Entry<byte[], Integer>> own = entries.get(i);
+        index.forEachTerm(
+            index.valuesOf(row.getKey(), json),
+            term -> own.add(Map.entry(IndexDefinition.join(term, row.getKey()), term.length)));
+      }
+    }
+    List<IndexTree> built = new ArrayList<>();
+    for (int i = 0; i < trees.size(); i++) {
+      built.add(IndexTree.of(trees.get(i).definition(), entries.set(i, null)));
+    }
+    return new TableIndexes(built, properties);
+  }
+
+  /** Returns the indexes after a change of one row; see {@link Table#with}. */
+  public TableIndexes with(byte[] key, byte[] current, byte[] next, boolean isChecked) {
+    if (trees.isEmpty()) {
+      return this;
+    }
+    Object before = parse(current);
+    Object after = parse(next);
+    if ((current == null) == (next == null) && Objects.equals(before, after)) {
+      return this;
+    }
+    List<IndexTree> changed = new ArrayList<>(trees.size());
+    for (IndexTree tree : trees) {
+      IndexDefinition index = tree.definition();
+      changed.add(
+          tree.with(
+              key,
+              current == null ? null : index.valuesOf(key, before),
+              next == null ? null : index.valuesOf(key, after),
+              isChecked));
+    }
+    return new TableIndexes(changed, properties);
+  }
+
+  /** Returns what the indexes read of a row, as maps, lists and the text of tokens; or null. */
+  public Object parse(byte[] row) {
+    if (row == null || (properties != null && properties.isEmpty())) {
+      return null;
+    }
+    try (JsonParser in = ValueType.PARSERS.createParser(row)) {
+      in.nextToken();
+      return read(in, properties);
+    } catch (IOException invalid) {
+      // The calls that read this row fail.
+      return null;
+    }
+  }
+
+  /** Reads the value at the current token, but stops once it has the wanted properties. */
+  private static Object read(JsonParser in, Set<String> wanted) throws IOException {
+    if (in.isExpectedStartArrayToken()) {
+      List<Object> elements = new ArrayList<>();
+      while (in.nextToken() != JsonToken.END_ARRAY) {
+        elements.add(read(in, null));
+      }
+      return elements;
+    } else if (!in.isExpectedStartObjectToken()) {
+      return in.hasToken(JsonToken.VALUE_NULL) ? null : in.getText();
+    }
+    Map<String, Object> found = new HashMap<>();
+    for (String name;
+        (wanted == null || found.size() < wanted.size()) && (name = in.nextFieldName()) != null; ) {
+      in.nextToken();
+      if (wanted == null || wanted.contains(name)) {
+        found.put(name, read(in, null));
+      } else {
+        in.skipChildren();
+      }
+    }
+    return found;
+  }
+}

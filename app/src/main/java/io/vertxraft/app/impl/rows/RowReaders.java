@@ -1,0 +1,140 @@
+package io.vertxraft.app.impl.rows;
+
+import io.vertx.core.Future;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.app.impl.index.IndexTree;
+import io.vertxraft.impl.rows.RetainedRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/**
+ * The snapshots and long queries that read earlier versions of a member's rows; see {@link
+ * RetainedRows}. Confined to the state machine's context.
+ */
+public final class RowReaders {
+  /** What a row costs on the heap beyond its encoding. */
+  private static final int ROW_OVERHEAD_BYTES = 80;
+
+  private static final Future<Void> NO_WAIT = Future.succeededFuture();
+
+  private final ManagedState<?> live;
+  private final RetainedRows<ManagedState<?>> retained;
+  private final List<Runnable> uncommitted = new ArrayList<>();
+
+  RowReaders(ManagedState<?> live, long retainedBytesMax) {
+    this.live = live;
+    this.retained = new RetainedRows<>(retainedBytesMax);
+  }
+
+  /** Registers a snapshot of the current rows. */
+  public RetainedRows<ManagedState<?>>.Hold holdForSnapshot(SnapshotWriter writer) {
+    return retained.holdForSnapshot(live.fork(ReadBudget.UNLIMITED), liveBytes(), writer);
+  }
+
+  /**
+   * Registers a query of the current rows.
+   *
+   * @param fork the query's rows, whose {@linkplain ReadBudget#ofLongQuery budget} ends at the
+   *     limit
+   */
+  public RetainedRows<ManagedState<?>>.Hold holdForQuery(ManagedState<?> fork) {
+    return retained.holdForQuery(
+        fork,
+        liveBytes(),
+        () -> {
+          fork.budget().revoke();
+          fork.dropRows();
+        });
+  }
+
+  /** Returns a future that completes when the next write may be applied, usually at once. */
+  public Future<Void> whenWithinLimit() {
+    return retained.hasReaders() ? retained.whenWithinLimit(liveBytes()) : NO_WAIT;
+  }
+
+  /** Returns the receiver of each change before it is made, or null if there is no reader. */
+  public RowChanges counter() {
+    return retained.hasReaders() ? new Counter(live, Runnable::run) : null;
+  }
+
+  /** Like {@link #counter}, for the changes of one write that are adopted all at once. */
+  public RowChanges counterBeforeAdoption() {
+    return retained.hasReaders()
+        ? new Counter(live.fork(ReadBudget.UNLIMITED), Runnable::run)
+        : null;
+  }
+
+  /** Like {@link #counter}, for a write that may be undone: it counts only at {@link #commit}. */
+  public RowChanges counterUntilCommit() {
+    uncommitted.clear();
+    return retained.hasReaders() ? new Counter(live, uncommitted::add) : null;
+  }
+
+  /** Counts the changes that the latest {@link #counterUntilCommit} has received. */
+  public void commit() {
+    uncommitted.forEach(Runnable::run);
+    uncommitted.clear();
+  }
+
+  private long liveBytes() {
+    return live.byName().values().stream().mapToLong(RowReaders::heapBytes).sum();
+  }
+
+  private static long heapBytes(Table table) {
+    return table.bytes() + (long) table.rows().size() * ROW_OVERHEAD_BYTES + indexBytes(table);
+  }
+
+  private static long indexBytes(Table table) {
+    long bytes = 0;
+    for (IndexTree index : table.indexes().trees()) {
+      bytes += index.bytes() + (long) index.entries().size() * ROW_OVERHEAD_BYTES;
+    }
+    return bytes;
+  }
+
+  private final class Counter implements RowChanges {
+    private final ManagedState<?> before;
+    private final Executor charges;
+
+    Counter(ManagedState<?> before, Executor charges) {
+      this.before = before;
+      this.charges = charges;
+    }
+
+    @Override
+    public void put(String container, byte[] key, byte[] value) {
+      byte[] current = before.table(container).rows().get(key);
+      if (current != null) {
+        count(container, key, current);
+      }
+    }
+
+    @Override
+    public void clear(String container, byte[] low, byte[] high) {
+      Table current = before.table(container);
+      if (low == null && high == null) {
+        // An upper bound, so that clearing a container still takes constant time.
+        long bytes = heapBytes(current);
+        charges.execute(
+            () ->
+                retained.cleared(
+                    container, held -> Math.min(heapBytes(held.table(container)), bytes)));
+        return;
+      }
+      for (Map.Entry<byte[], byte[]> row : current.rows().range(low, high, false)) {
+        count(container, row.getKey(), row.getValue());
+      }
+    }
+
+    @SuppressWarnings({"ReferenceEquality", "ArrayEquals"}) // whether the versions share the row
+    private void count(String container, byte[] key, byte[] row) {
+      Table current = before.table(container);
+      long entries = indexBytes(current) / current.rows().size();
+      long bytes = entries + key.length + row.length + ROW_OVERHEAD_BYTES;
+      charges.execute(
+          () -> retained.replaced(bytes, held -> held.table(container).rows().get(key) == row));
+    }
+  }
+}

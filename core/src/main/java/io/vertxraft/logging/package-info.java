@@ -1,2 +1,0 @@
-/** Routes the library's logging through the Vert.x logging backend. */
-package io.vertxraft.logging;

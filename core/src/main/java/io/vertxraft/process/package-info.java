@@ -1,2 +1,0 @@
-/** Measures the resource usage and pauses of a member's process. */
-package io.vertxraft.process;

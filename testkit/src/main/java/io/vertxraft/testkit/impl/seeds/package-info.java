@@ -1,2 +1,0 @@
-/** The seeds that {@code .ci/simulate} records and replays, for both simulators. */
-package io.vertxraft.testkit.impl.seeds;

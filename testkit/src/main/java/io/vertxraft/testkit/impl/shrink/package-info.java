@@ -1,2 +1,0 @@
-/** Minimizes the plans of both simulators. */
-package io.vertxraft.testkit.impl.shrink;

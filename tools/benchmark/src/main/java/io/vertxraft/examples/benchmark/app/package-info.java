@@ -1,2 +1,0 @@
-/** Measures the cost of the application API. */
-package io.vertxraft.examples.benchmark.app;

@@ -1,2 +1,0 @@
-/** A clustered Vert.x node with any of the compared managers, driven over standard input. */
-package io.vertxraft.examples.benchmark.cluster.node;

@@ -1,2 +1,0 @@
-/** Compares Vert.x cluster managers. Runs in the harness, without Vert.x on the class path. */
-package io.vertxraft.examples.benchmark.cluster;

@@ -1,2 +1,0 @@
-/** Compares a transactional model with a replicated PostgreSQL, on the transactions of pgbench. */
-package io.vertxraft.examples.benchmark.database;

@@ -1,2 +1,0 @@
-/** What the commands share about their options. */
-package io.vertxraft.examples.benchmark.options;

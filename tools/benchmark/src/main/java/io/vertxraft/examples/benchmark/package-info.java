@@ -1,2 +1,0 @@
-/** Benchmarks of this project and other Raft libraries. Not an API. */
-package io.vertxraft.examples.benchmark;

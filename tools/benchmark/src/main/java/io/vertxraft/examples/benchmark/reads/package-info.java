@@ -1,2 +1,0 @@
-/** Reads of one caller in a member's own process, beside embedded databases. */
-package io.vertxraft.examples.benchmark.reads;

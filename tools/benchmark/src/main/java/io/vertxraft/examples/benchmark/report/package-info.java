@@ -1,2 +1,0 @@
-/** Reports as JSON, Markdown and HTML with charts. */
-package io.vertxraft.examples.benchmark.report;

@@ -1,0 +1,219 @@
+package io.vertxraft.tools.benchmark.database;
+
+import io.vertxraft.tools.benchmark.database.DatabaseTable.Side;
+import io.vertxraft.tools.benchmark.member.Directories;
+import io.vertxraft.tools.benchmark.member.EarlierBuild;
+import io.vertxraft.tools.benchmark.options.OptionChecks;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The command that compares a transactional model with PostgreSQL. */
+@Command(
+    name = "database",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Runs the transactions of pgbench on a RaftApp and on PostgreSQL, three processes each.",
+      "Prints Markdown tables; progress goes to standard error."
+    })
+public final class DatabaseCommand implements Callable<Integer> {
+  private static final int CLIENTS_MAX = 1_000;
+  private static final int WARM_UP_MILLIS = 600;
+
+  @Spec private CommandSpec spec;
+  @Mixin private OptionChecks checks;
+
+  @Option(
+      names = "--work",
+      split = ",",
+      defaultValue = "HOT,SPREAD,READ,LEASE",
+      description = "Transactions with and without hot rows, and reads (${DEFAULT-VALUE}).")
+  private List<Work> works;
+
+  @Option(
+      names = "--clients",
+      split = ",",
+      defaultValue = "1,16,256",
+      description = "Calls in flight (${DEFAULT-VALUE}).")
+  private List<Integer> clients;
+
+  @Option(
+      names = "--scale",
+      defaultValue = "10",
+      description = "Branches, with 100,000 accounts each (${DEFAULT-VALUE}).")
+  private int branches;
+
+  @Option(names = "--rounds", defaultValue = "3", description = "Rounds (${DEFAULT-VALUE}).")
+  private int rounds;
+
+  @Option(
+      names = "--seconds",
+      defaultValue = "2",
+      description = "Length of a measurement (${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--warm-up",
+      defaultValue = "120",
+      paramLabel = "SECONDS",
+      description = "Load on each Java cluster before it is measured (${DEFAULT-VALUE}).")
+  private int warmUpSeconds;
+
+  @Option(
+      names = "--postgres",
+      paramLabel = "DIRECTORY",
+      description = "PostgreSQL's programs; by default those of Debian's package.")
+  private Path postgresPrograms;
+
+  @Option(names = "--without-postgres", description = "Leaves PostgreSQL out.")
+  private boolean isWithoutPostgres;
+
+  @Option(names = "--earlier", paramLabel = "DIRECTORY", description = EarlierBuild.HELP)
+  private Path earlier;
+
+  @Option(
+      names = "--jvm-option",
+      paramLabel = "OPTION",
+      defaultValue = "-Xms1500m,-Xmx1500m",
+      split = ",",
+      description = "Options for all Java processes (${DEFAULT-VALUE}).")
+  private List<String> jvmOptions;
+
+  @Option(
+      names = "--dir",
+      defaultValue = "${sys:java.io.tmpdir}",
+      description = "Where data and logs go; they are kept after a failure (${DEFAULT-VALUE}).")
+  private Path parent;
+
+  /** A cluster, and whether its remote client or its leader makes the calls. */
+  private record Caller(Side side, LedgerCluster cluster, boolean isRemote) {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    List<Path> earlierJars = validate();
+    Path programs = isWithoutPostgres ? null : findPostgres();
+    Path directory = Files.createTempDirectory(parent, "raft-bench-").toAbsolutePath();
+    PrintWriter out = spec.commandLine().getOut();
+    try (LedgerCluster ours = new LedgerCluster();
+        LedgerCluster before = new LedgerCluster();
+        Postgres postgres =
+            programs == null
+                ? null
+                : new Postgres(programs, directory.resolve("postgres"), branches)) {
+      if (postgres != null) {
+        out.println("PostgreSQL " + postgres.start(Collections.max(clients)) + "\n");
+      }
+      ours.start(directory.resolve("ours"), List.of(), jvmOptions, branches);
+      List<Caller> callers = new ArrayList<>();
+      callers.add(new Caller(Side.REMOTE, ours, true));
+      callers.add(new Caller(Side.EMBEDDED, ours, false));
+      if (earlier != null) {
+        before.start(directory.resolve("earlier"), earlierJars, jvmOptions, branches);
+        callers.add(1, new Caller(Side.EARLIER_REMOTE, before, true));
+        callers.add(new Caller(Side.EARLIER_EMBEDDED, before, false));
+      }
+      warmUp(callers);
+      DatabaseTable table = measure(callers, postgres);
+      ours.verify();
+      out.println(table.besidePostgres());
+      if (earlier != null) {
+        out.println(table.besideEarlier());
+        out.println(
+            "Live heap of the leader: "
+                + (ours.heapBytes() >> 20)
+                + " MiB; earlier: "
+                + (before.heapBytes() >> 20)
+                + " MiB");
+      }
+    }
+    Directories.delete(directory);
+    return 0;
+  }
+
+  private void warmUp(List<Caller> callers) throws InterruptedException {
+    progress("warming up");
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmUpSeconds) * callers.size() / 2;
+    for (int turn = 0; System.nanoTime() - end < 0; turn++) {
+      Work work = works.get(turn % works.size());
+      // Most turns have many clients, because the compilers count calls.
+      int count = Collections.max(clients);
+      if (turn / works.size() % 3 == 1) {
+        count = Collections.min(clients);
+      }
+      for (Caller caller : callers) {
+        caller.cluster().measure(caller.isRemote(), work, count, WARM_UP_MILLIS);
+      }
+    }
+  }
+
+  private DatabaseTable measure(List<Caller> callers, Postgres postgres)
+      throws IOException, InterruptedException {
+    DatabaseTable table = new DatabaseTable(works, clients);
+    for (int round = 1; round <= rounds; round++) {
+      progress("round " + round + " of " + rounds);
+      for (Work work : works) {
+        for (int count : clients) {
+          for (Caller caller : callers) {
+            table.add(
+                caller.side(),
+                work,
+                count,
+                caller.cluster().measure(caller.isRemote(), work, count, seconds * 1_000L));
+          }
+          Work same = work.inPostgres();
+          if (postgres != null && (same == work || !works.contains(same))) {
+            double perSecond = postgres.measure(same, count, seconds);
+            table.add(Side.POSTGRES, same, count, new LedgerCluster.Result(perSecond, Double.NaN));
+          }
+        }
+      }
+      Collections.reverse(callers);
+    }
+    return table;
+  }
+
+  private void progress(String text) {
+    spec.commandLine().getErr().println(text);
+  }
+
+  /** Returns the jars of the earlier build. */
+  private List<Path> validate() {
+    works = works.stream().distinct().toList();
+    clients = clients.stream().distinct().toList();
+    clients.forEach(count -> checks.within("--clients", count, 1, CLIENTS_MAX));
+    checks.within("--scale", branches, 1, 1_000);
+    checks.within("--rounds", rounds, 1, 1_000);
+    checks.within("--seconds", seconds, 1, 600);
+    checks.within("--warm-up", warmUpSeconds, 0, 3_600);
+    checks.directory("--dir", parent);
+    try {
+      return EarlierBuild.jars(earlier);
+    } catch (IllegalArgumentException wrong) {
+      throw checks.invalid(wrong.getMessage());
+    }
+  }
+
+  private Path findPostgres() throws IOException {
+    Path found = postgresPrograms == null ? Postgres.installed().orElse(null) : postgresPrograms;
+    if (found == null || !Postgres.isComplete(found)) {
+      throw checks.invalid(
+          "PostgreSQL's server and pgbench are missing"
+              + (found == null ? "" : " in " + found)
+              + ": install Debian's package postgresql, name their directory with --postgres, or"
+              + " pass --without-postgres");
+    }
+    return found.toAbsolutePath();
+  }
+}

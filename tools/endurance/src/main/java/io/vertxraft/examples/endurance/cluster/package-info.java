@@ -1,6 +1,0 @@
-/**
- * Fault scenarios for coordination and cluster managers, with real processes. Application nodes
- * report what they observe as events, stamped with the monotonic clock that Linux shares between
- * processes. The runner injects the faults and judges the events.
- */
-package io.vertxraft.examples.endurance.cluster;

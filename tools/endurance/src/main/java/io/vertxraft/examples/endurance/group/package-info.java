@@ -1,2 +1,0 @@
-/** A group of real members: processes, disks and recovery deadlines. */
-package io.vertxraft.examples.endurance.group;

@@ -1,2 +1,0 @@
-/** The steady load, the record of acknowledged writes, and their verification. */
-package io.vertxraft.examples.endurance.load;

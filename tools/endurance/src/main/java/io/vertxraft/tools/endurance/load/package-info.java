@@ -1,0 +1,2 @@
+/** The steady load, the record of acknowledged writes, and their verification. */
+package io.vertxraft.tools.endurance.load;

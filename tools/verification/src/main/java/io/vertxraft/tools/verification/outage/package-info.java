@@ -1,0 +1,2 @@
+/** Compares the console's outage reports with the known faults of simulation runs. */
+package io.vertxraft.tools.verification.outage;

@@ -1,0 +1,2 @@
+/** Minimizes the plans of both simulators. */
+package io.vertxraft.tools.verification.shrink;

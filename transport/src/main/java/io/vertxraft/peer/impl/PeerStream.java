@@ -1,0 +1,604 @@
+package io.vertxraft.peer.impl;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.StatusReply;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.PeerAddress;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * The outgoing stream of one kind to one peer. A permanent stream reconnects with exponential
+ * backoff whenever it ends. An {@linkplain StreamKind#onDemand() on-demand} stream opens when a
+ * message is queued, closes when it is idle, and uses the same backoff. All work runs on one
+ * context.
+ */
+public final class PeerStream {
+  private static final Logger LOGGER = Logs.of(PeerStream.class);
+
+  /** The retry delay for a peer that does not support this kind of stream and may be upgraded. */
+  private static final long UNKNOWN_KIND_PAUSE_MS = TimeUnit.SECONDS.toMillis(30);
+
+  private static final long NO_TIMER = -1;
+
+  private static final String NO_ADDRESS =
+      "its stored address is not used until a running node confirms it, or it is listed in the options";
+
+  /**
+   * A connection to a node of another group is kept for this many maximum reconnect delays, so that
+   * both sides can exchange introductions and report the mistake.
+   */
+  private static final int FOREIGN_DELAYS = 4;
+
+  /** All streams to the same peer, including this one. */
+  interface Siblings {
+    /** Re-evaluates the peer's announcements, because more is known about its identity. */
+    void reviewAddresses();
+
+    /** Disconnects from an address at which a node of another group listens. */
+    void leave(PeerAddress foreign);
+
+    /** Reports the members that the peer lists for a group that has no identity here. */
+    void listed(JoinedGroup group, List<PeerAddress> members);
+  }
+
+  private final Vertx vertx;
+  private final Context context;
+  private final Function<PeerAddress, Dialer> newDialer;
+
+  /** One per address, because Vert.x retains some state for every client that it creates. */
+  private final Map<PeerAddress, Dialer> dialers = new HashMap<>();
+
+  private final PeerFinder finder;
+  private final IdGuard guard;
+  private final PeerTransportOptions<?> options;
+  private final GroupIdentity self;
+  private final StreamKind kind;
+  private final TransportParts parts;
+  private final PeerOutage outage;
+  private final SendQueue queue;
+  private final Backoff backoff;
+  private final PeerCrashDetector lost;
+  private final Siblings siblings;
+
+  private Dialer dialer;
+
+  /** The connection or connection attempt in progress, or null. */
+  private Object attempt;
+
+  /** Whether the last attempt failed to reach the peer. */
+  private boolean missed;
+
+  private FrameReader reader;
+  private long retryTimer = NO_TIMER;
+  private long idleTimer = NO_TIMER;
+  private long foreignTimer = NO_TIMER;
+  private boolean saidUnknown;
+  private long openedAtNanos;
+  private boolean closed;
+
+  // Written on the context and read by any thread.
+  private volatile PeerAddress peer;
+  private volatile boolean connected;
+  private volatile PeerProcess process;
+  private volatile long connects;
+  private volatile boolean isAbsent;
+  private volatile String lastError = "";
+  private volatile PeerAddress lastOpenAt;
+
+  /** The addresses at which an attempt has failed since the stream was last open. */
+  private final Set<PeerAddress> missedAt = ConcurrentHashMap.newKeySet();
+
+  /** The peer's message size limit; unlimited until its first handshake. */
+  private volatile int messageBytesMax = Integer.MAX_VALUE;
+
+  PeerStream(
+      Context context,
+      Function<PeerAddress, Dialer> newDialer,
+      GroupIdentity self,
+      PeerAddress peer,
+      PeerFinder finder,
+      IdGuard guard,
+      StreamKind kind,
+      TransportParts parts,
+      PeerOutage outage,
+      Siblings siblings) {
+    this.siblings = siblings;
+    this.vertx = context.owner();
+    this.context = context;
+    this.newDialer = newDialer;
+    this.finder = finder;
+    this.guard = guard;
+    this.peer = peer;
+    this.dialer = newDialer.apply(peer);
+    this.dialers.put(peer, dialer);
+    this.options = parts.options();
+    this.self = self;
+    this.kind = kind;
+    this.parts = parts;
+    this.outage = outage;
+    this.backoff = new Backoff(options.getReconnectDelayMinMs(), options.getReconnectDelayMaxMs());
+    this.lost = new PeerCrashDetector(options.getReconnectDelayMinMs());
+    this.queue =
+        new SendQueue(
+            context,
+            SendQueue.Limits.of(options, kind),
+            Bandwidth.unlimited(),
+            parts,
+            kind + " of " + peer);
+  }
+
+  /** Starts to connect, immediately or on demand. Any thread. */
+  void open() {
+    if (kind.onDemand()) {
+      // Synchronously, because a group may send as soon as it has joined.
+      queue.hold(this::wanted);
+    } else {
+      context.runOnContext(v -> connect());
+    }
+  }
+
+  /** Re-evaluates the peer's addresses. Any thread. */
+  void lookAgain() {
+    context.runOnContext(
+        v -> {
+          List<PeerAddress> known = finder.known(peer.nodeId());
+          if (!known.isEmpty() && !known.contains(peer)) {
+            // Another node may use the old address by now.
+            moveTo(known.get(0));
+          }
+          leaveSoonIfForeign();
+        });
+  }
+
+  /** Switches to a new address that the peer has announced. Any thread. */
+  void moved(PeerAddress address) {
+    context.runOnContext(
+        v -> {
+          if (!address.equals(peer)) {
+            moveTo(address);
+          }
+        });
+  }
+
+  /** Tries the next address, if this stream is at that of a foreign node. Any thread. */
+  void leave(PeerAddress foreign) {
+    context.runOnContext(
+        v -> {
+          if (!closed && connected && peer.equals(foreign) && !process.isConfirmed()) {
+            hangUp();
+            ended(
+                "the node there belongs to another group with the same ids: check the address",
+                Dialer.Ending.BROKEN);
+            missed = true;
+          }
+        });
+  }
+
+  /** Ends the connection, if there is one, and connects again. Any thread. */
+  void reconnect(String reason) {
+    context.runOnContext(
+        v -> {
+          if (connected) {
+            hangUp();
+            ended(reason, Dialer.Ending.BROKEN);
+          }
+        });
+  }
+
+  /** The real member may be at another address, or its host name may resolve to one by now. */
+  private void leaveSoonIfForeign() {
+    if (foreignTimer != NO_TIMER || !connected || !process.isForeign()) {
+      return;
+    }
+    foreignTimer =
+        vertx.setTimer(
+            (long) FOREIGN_DELAYS * options.getReconnectDelayMaxMs(),
+            id -> {
+              foreignTimer = NO_TIMER;
+              if (connected && process.isForeign()) {
+                siblings.leave(peer);
+              }
+            });
+  }
+
+  private void moveTo(PeerAddress address) {
+    if (closed) {
+      return;
+    }
+    boolean wasDialled = attempt != null;
+    hangUp();
+    turnTo(address);
+    if (wasDialled) {
+      ended("it has moved to " + address, Dialer.Ending.BROKEN);
+    }
+    missed = false;
+  }
+
+  private void turnTo(PeerAddress address) {
+    if (!address.equals(peer)) {
+      peer = address;
+      dialer = dialers.computeIfAbsent(address, newDialer);
+      List<PeerAddress> known = finder.known(address.nodeId());
+      for (PeerAddress other : List.copyOf(dialers.keySet())) {
+        if (!other.equals(address) && !known.contains(other)) {
+          dialers.remove(other).hangUp();
+        }
+      }
+    }
+  }
+
+  /** Returns the address to try, which after a miss is the next known one. */
+  private PeerAddress likeliest(List<PeerAddress> known) {
+    int last = known.indexOf(peer);
+    if (missed) {
+      return known.get((last + 1) % known.size());
+    }
+    return last < 0 || finder.hasResolver() ? known.get(0) : peer;
+  }
+
+  /** Sends a message, or drops it. Any thread. */
+  public void send(String groupId, Origin origin, Message message) {
+    queue.offer(groupId, origin, message);
+  }
+
+  /** Asks the peer for a group's member list. Any thread. */
+  void inquire(JoinedGroup group) {
+    send(group.identity().groupId(), group.origin(), MemberInquiry.REQUEST);
+  }
+
+  /** Sends a message of the host, and returns false if this stream cannot carry it. Any thread. */
+  public boolean sendHost(byte[] payload) {
+    return queue.offerHost(payload);
+  }
+
+  PeerStatus status() {
+    return new PeerStatus(peer, kind, connected, connects, lastError);
+  }
+
+  /** Returns the process at the other end, or null if the stream is not connected. */
+  public PeerProcess process() {
+    return connected ? process : null;
+  }
+
+  public int messageBytesMax() {
+    return messageBytesMax;
+  }
+
+  PeerCrashDetector crashDetector() {
+    return lost;
+  }
+
+  /** Returns whether the last attempt has shown that no process runs at the peer's address. */
+  public boolean isAbsent() {
+    return isAbsent;
+  }
+
+  /** Returns whether no attempt has yet failed where the peer was last, or is most likely. */
+  boolean mayReconnect() {
+    List<PeerAddress> known = finder.known(peer.nodeId());
+    PeerAddress last = lastOpenAt;
+    return !known.isEmpty()
+        && !missedAt.contains(last != null && known.contains(last) ? last : known.get(0));
+  }
+
+  /** Returns why the peer is unreachable, or null. */
+  String trouble() {
+    return outage.reason();
+  }
+
+  /** Makes future connections use the new keys and certificates. Any thread. */
+  void renewTls() {
+    context.runOnContext(v -> dialers.values().forEach(Dialer::renewTls));
+  }
+
+  /** Closes the stream permanently. Any thread; idempotent. */
+  Future<Void> close() {
+    Promise<Void> done = EventLoops.promise(context);
+    context.runOnContext(
+        v -> {
+          closed = true;
+          vertx.cancelTimer(retryTimer);
+          connected = false;
+          vertx.cancelTimer(idleTimer);
+          vertx.cancelTimer(foreignTimer);
+          queue.detach();
+          attempt = null;
+          Future.join(dialers.values().stream().map(Dialer::hangUp).toList())
+              .<Void>mapEmpty()
+              .onComplete(done);
+        });
+    return done.future();
+  }
+
+  /** Connects on demand, because a message is waiting. */
+  private void wanted() {
+    if (attempt == null && retryTimer == NO_TIMER) {
+      connect();
+    }
+  }
+
+  private void connect() {
+    retryTimer = NO_TIMER;
+    if (closed) {
+      return;
+    }
+    Object present = new Object();
+    attempt = present;
+    Future<?> asked = finder.ask(peer.nodeId());
+    if (asked.isComplete()) {
+      dial();
+      return;
+    }
+    asked.onComplete(
+        done ->
+            context.runOnContext(
+                v -> {
+                  if (attempt == present) {
+                    dial();
+                  }
+                }));
+  }
+
+  private void dial() {
+    List<PeerAddress> known = finder.known(peer.nodeId());
+    if (known.isEmpty()) {
+      ended(NO_ADDRESS, Dialer.Ending.UNRESOLVED);
+      return;
+    }
+    turnTo(likeliest(known));
+    missedAt.retainAll(known);
+    process = new PeerProcess(parts.groups(), 0);
+    reader = new FrameReader(parts, peer.nodeId(), kind, true, new Replies());
+    dialer.dial(
+        reader,
+        new Dialer.Listener() {
+          @Override
+          public void opened(Outlet outlet) {
+            PeerStream.this.opened(outlet);
+          }
+
+          @Override
+          public void ended(String reason, Dialer.Ending ending) {
+            if (ending == Dialer.Ending.DUPLICATE) {
+              guard.refusedBy(peer.nodeId(), reason);
+            } else if (!connected) {
+              missedAt.add(peer);
+            }
+            PeerStream.this.ended(reason, ending);
+          }
+        });
+  }
+
+  /** Learns from the handshake and the replies which process answers. */
+  private final class Replies implements FrameReader.Source {
+    private final Announcements announcements = finder.announcements(peer.nodeId());
+
+    @Override
+    public void answered(MultiMap handshake) {
+      process = finder.process(peer.nodeId(), handshake);
+      heard();
+    }
+
+    /** Counts a message, and returns whether its sender may use the peer's id. */
+    private boolean heard() {
+      process.heard();
+      if (announcements.bars(process) && !guard.reached(peer.nodeId(), process)) {
+        reconnect("the control stream is connected to another process with this node id");
+        return false;
+      }
+      return true;
+    }
+
+    @Override
+    public boolean admitsToHost(boolean fromHost) {
+      if (fromHost) {
+        process.readsHostMessages(true);
+      }
+      return heard() && !process.isForeign();
+    }
+
+    @Override
+    public boolean admits(JoinedGroup group, Origin origin, Message message) {
+      boolean isNews = process.stated(group.identity().groupId(), origin.groupId());
+      if (!heard()) {
+        return false;
+      }
+      if (isNews) {
+        siblings.reviewAddresses();
+      }
+      boolean isForeign = group.origin().isForeignTo(origin);
+      if (isForeign) {
+        leaveSoonIfForeign();
+      }
+      // A host knows the addresses of its nodes without the groups' logs.
+      boolean lacksMembers =
+          group.origin().groupId() == 0 && origin.groupId() != 0 && parts.groups().host() == null;
+      if (lacksMembers && message instanceof IntroductionReply) {
+        // An empty node repeats its introduction until it has entries, and so retries this too.
+        inquire(group);
+      }
+      if (!MemberInquiry.isAnswer(message)) {
+        return true;
+      }
+      if (!isForeign) {
+        parts.groups().addMemberIds(MemberInquiry.memberIds((StatusReply) message));
+      }
+      if (lacksMembers) {
+        siblings.listed(group, MemberInquiry.addresses((StatusReply) message));
+      }
+      return false;
+    }
+  }
+
+  private void opened(Outlet outlet) {
+    LOGGER.log(Level.DEBUG, () -> format("%s: %s stream to %s is open", self, kind, peer));
+    openedAtNanos = System.nanoTime();
+    connects++;
+    lost.connected();
+    isAbsent = false;
+    saidUnknown = false;
+    if (!process.isForeign()) {
+      messageBytesMax = outlet.messageBytesMax();
+    }
+    queue.attach(outlet, process.readsHostMessages());
+    // Set the flag only now, so that a sender that sees it cannot have its message dropped.
+    connected = true;
+    lastOpenAt = peer;
+    missedAt.clear();
+    leaveSoonIfForeign();
+    if (kind == StreamKind.CONTROL) {
+      guard.refusedBy(peer.nodeId(), null);
+      siblings.reviewAddresses();
+    }
+    if (!kind.onDemand()) {
+      outage.opened(kind);
+    }
+    if (kind.onDemand()) {
+      watchIdle();
+    }
+  }
+
+  /** Closes the stream once it has been idle for a while and its queue is empty. */
+  private void watchIdle() {
+    long before = passed();
+    idleTimer =
+        vertx.setTimer(
+            options.getSnapshotIdleTimeoutMs(),
+            id -> {
+              if (passed() == before && queue.isEmpty()) {
+                closeIdle();
+              } else {
+                watchIdle();
+              }
+            });
+  }
+
+  private long passed() {
+    return queue.batchesWritten() + reader.framesRead();
+  }
+
+  private void closeIdle() {
+    LOGGER.log(Level.DEBUG, () -> format("%s: %s stream to %s is idle", self, kind, peer));
+    // Hold first, so that a concurrently sent message waits for the next stream.
+    queue.hold(this::wanted);
+    connected = false;
+    hangUp();
+    backoff.reset();
+  }
+
+  /** Aborts the connection or connection attempt. */
+  private Future<Void> hangUp() {
+    attempt = null;
+    return dialer.hangUp();
+  }
+
+  private void ended(String reason, Dialer.Ending ending) {
+    attempt = null;
+    boolean wasOpen = connected;
+    missed = !wasOpen;
+    isAbsent = ending == Dialer.Ending.NOBODY_LISTENS || ending == Dialer.Ending.UNRESOLVED;
+    if (wasOpen) {
+      backoff.lasted(openMs());
+      // The end of a process that may not be the member says nothing about the member.
+      lost.lost(peer, mayBeMember() ? openMs() : -1);
+    } else if (kind == StreamKind.CONTROL && lost.isGone(peer, ending)) {
+      parts.groups().gone(peer.nodeId());
+    }
+    if (ending == Dialer.Ending.REFUSED || ending == Dialer.Ending.DUPLICATE) {
+      backoff.refused();
+    }
+    boolean reopened = !closed && kind.onDemand() && ending.mayPass();
+    vertx.cancelTimer(idleTimer);
+    // Messages that were queued for this connection are dropped.
+    if (reopened) {
+      queue.clearAndHold(this::wanted);
+    } else {
+      queue.detach();
+    }
+    lastError = located(reason);
+    // Clear the flag last, so that a sender that sees it cannot have its message dropped above.
+    connected = false;
+    logEnd(lastError, wasOpen, ending);
+    if (!closed) {
+      long pauseMs = lost.pauseMs(backoff.nextPauseMs());
+      retryTimer =
+          vertx.setTimer(
+              ending == Dialer.Ending.UNKNOWN_KIND ? UNKNOWN_KIND_PAUSE_MS : pauseMs,
+              id -> retry());
+    }
+  }
+
+  private boolean mayBeMember() {
+    return switch (process.affiliation()) {
+      case CONFIRMED -> true;
+      case FOREIGN -> false;
+      case UNKNOWN -> !finder.isOnlyCandidate(peer);
+    };
+  }
+
+  /** Adds the address to a reason if the peer has several. */
+  private String located(String reason) {
+    return finder.known(peer.nodeId()).size() < 2
+        ? reason
+        : format("at %s:%d: %s", peer.host(), peer.port(), reason);
+  }
+
+  private void retry() {
+    retryTimer = NO_TIMER;
+    if (!kind.onDemand() || !queue.isEmpty()) {
+      connect();
+    } else {
+      // Also needed after a refusal, during which messages were not held.
+      queue.hold(this::wanted);
+    }
+  }
+
+  private void logEnd(String reason, boolean wasOpen, Dialer.Ending ending) {
+    LOGGER.log(
+        Level.DEBUG,
+        () ->
+            format(
+                "%s: %s stream to %s %s: %s",
+                self, kind, peer, wasOpen ? "ended" : "cannot be opened", reason));
+    if (closed) {
+      return;
+    }
+    if (!kind.onDemand()) {
+      outage.failed(kind, reason);
+    } else if (ending == Dialer.Ending.UNKNOWN_KIND && !saidUnknown) {
+      saidUnknown = true;
+      parts
+          .log()
+          .say(
+              Level.WARNING,
+              () ->
+                  format(
+                          "%s does not know the %s stream, because it runs an older version: nothing is",
+                          peer, kind)
+                      + " fetched from it until it is upgraded");
+    }
+  }
+
+  private long openMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - openedAtNanos);
+  }
+}

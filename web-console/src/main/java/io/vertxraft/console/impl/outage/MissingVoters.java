@@ -1,0 +1,69 @@
+package io.vertxraft.console.impl.outage;
+
+import io.vertxraft.RaftEvent;
+import io.vertxraft.RaftEventType;
+import io.vertxraft.impl.quorum.VoterSets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the further failures that kept the other voters from replacing a lost leader. */
+final class MissingVoters {
+  /** A follower that lost the leader this much earlier than the others was partitioned. */
+  private static final long EARLIER_MS = 2_000;
+
+  /** Running followers notice a loss within twice the first one's delay, plus this time. */
+  private static final long NOTICE_MS = 1_000;
+
+  private MissingVoters() {}
+
+  /**
+   * Returns the missing voters other than the leader; empty if the rest were a quorum.
+   *
+   * @param losses the voters' reports of losing the leader
+   * @param silentMs when the leader was last heard
+   * @param untilMs when the next leader was ready; {@link Long#MAX_VALUE} if there is none
+   */
+  static List<String> of(
+      Evidence evidence,
+      VoterSets voters,
+      String leader,
+      Map<String, RaftEvent> losses,
+      long silentMs,
+      long untilMs) {
+    long delayMs = losses.values().stream().mapToLong(RaftEvent::getDurationMs).min().orElse(0);
+    long noticedMs = silentMs + 2 * delayMs + NOTICE_MS;
+    Collection<String> absent = untilMs == Long.MAX_VALUE ? evidence.absent() : null;
+    boolean wasLong = Math.min(untilMs, evidence.nowMs()) > noticedMs;
+    List<String> others = voters.voters().stream().filter(id -> !id.equals(leader)).toList();
+    List<String> missing =
+        others.stream()
+            .filter(
+                id -> {
+                  if (absent != null) {
+                    return absent.contains(id);
+                  }
+                  RaftEvent loss = losses.get(id);
+                  // A late report alone shows only that the member waited for its timeout.
+                  boolean wasAway =
+                      evidence.by(id, silentMs, noticedMs).isEmpty()
+                          && (loss == null || wasPaused(evidence, id, silentMs, untilMs));
+                  boolean wasPartitioned = loss != null && heardMs(loss) < silentMs - EARLIER_MS;
+                  return Downtime.start(evidence, id, silentMs, untilMs) != null
+                      || (wasLong && (wasAway || wasPartitioned));
+                })
+            .toList();
+    List<String> present = others.stream().filter(id -> !missing.contains(id)).toList();
+    return voters.tally(present).isQuorum() ? List.of() : missing;
+  }
+
+  private static boolean wasPaused(Evidence evidence, String id, long fromMs, long toMs) {
+    return evidence.of(RaftEventType.PAUSED, fromMs, toMs).stream()
+        .anyMatch(pause -> pause.getNodeId().equals(id));
+  }
+
+  /** Returns when the reporter of a loss last heard from the leader. */
+  static long heardMs(RaftEvent loss) {
+    return loss.getTimeMs() - loss.getDurationMs();
+  }
+}
