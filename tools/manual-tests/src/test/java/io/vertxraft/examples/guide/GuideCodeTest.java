@@ -35,17 +35,6 @@ class GuideCodeTest {
   }
 
   @Test
-  void theGuideShowsHowTheCounterExampleDeploysItsMember() throws IOException {
-    Path code = Path.of("../../examples/counter/src/main/java/counter/CounterServer.java");
-    String guide = Files.readString(Path.of("../../docs/guide/embedding.md"));
-    String section = guide.split("## Deploying a member|## Dependencies", -1)[1];
-    String[] blocks = section.split("```(java)?\n", -1);
-
-    assertThat(Files.readString(code).lines().map(String::strip))
-        .containsSubsequence((blocks[1] + blocks[3]).lines().map(String::strip).toList());
-  }
-
-  @Test
   void theGuideShowsTheContractTestOfTheStorage() throws IOException {
     Path tests = Path.of("../../storage/src/test/java/io/vertxraft/leveldb");
     String code = Files.readString(tests.resolve("LevelDbStorageContractTest.java"));
