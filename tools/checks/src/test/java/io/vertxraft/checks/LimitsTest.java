@@ -39,8 +39,9 @@ class LimitsTest {
                 "group | %,d by default, at most %,d |",
                 SessionTableOptions.DEFAULT_COUNT_MAX,
                 OptionTable.of(SessionTableOptions.class).describe("countMax").max()),
-            format("host | %,d by default", RaftHostOptions.DEFAULT_GROUPS_MAX),
             format("below %d MiB", LevelDbOptions.DEFAULT_FREE_SPACE_BYTES_MIN >> 20));
+    assertThat(page("hosts.md"))
+        .contains(format("`groupsMax` groups, %,d by default", RaftHostOptions.DEFAULT_GROUPS_MAX));
   }
 
   @Test
@@ -48,8 +49,6 @@ class LimitsTest {
     long stateMiB = Limits.DEFAULT.stateBytesMax() >> 20;
     int valueMiB = Protocol.VALUE_BYTES_MAX >> 20;
 
-    assertThat(page("guarantees.md"))
-        .contains(format("| %d MiB of state by default, and [%d MiB", stateMiB, valueMiB));
     assertThat(page("coordination-setup.md"))
         .contains(
             format(
