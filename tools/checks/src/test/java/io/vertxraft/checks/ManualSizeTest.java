@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Limits the guide. Words are counted as {@code wc -w} does, with code and tables. */
 class ManualSizeTest {
   private static final String GUIDE = "docs/guide/";
-  private static final long GUIDE_WORDS_MAX = 66_000;
+  private static final long GUIDE_WORDS_MAX = 65_900;
   private static final Pattern WORD = Pattern.compile("\\S+");
 
   @Test
