@@ -65,6 +65,10 @@ class OptionsPageTest {
     String heading = "\n## " + options.getSimpleName() + "\n";
     assertThat(page).contains(heading);
     String section = page.substring(page.indexOf(heading) + heading.length()).split("\n## ", 2)[0];
+    String[] tuning = page.split("\n### " + options.getSimpleName() + "\n", 2);
+    if (tuning.length > 1) {
+      section += tuning[1].split("\n#", 2)[0];
+    }
     Map<String, String> rows = new TreeMap<>();
     SoftAssertions softly = new SoftAssertions();
     for (Matcher row = ROW.matcher(section); row.find(); ) {
