@@ -95,14 +95,14 @@
       </dependencies>
       <build>
         <plugins>
-          <!-- For the corpus. The compiler and the Kotlin libraries are under Apache-2.0, and none is shipped. -->
+          <!-- For the tests of Kotlin classes. The compiler and the Kotlin libraries are under Apache-2.0, and none is shipped. -->
           <plugin>
             <groupId>org.jetbrains.kotlin</groupId>
             <artifactId>kotlin-maven-plugin</artifactId>
             <version>${kotlin.version}</version>
             <executions>
               <execution>
-                <id>corpus</id>
+                <id>kotlin-tests</id>
                 <phase>${tests.compile.phase}</phase>
                 <goals>
                   <goal>test-compile</goal>

@@ -66,8 +66,8 @@ public class RaftAlarm {
   public static final String SNAPSHOT_FAILING = "SNAPSHOT_FAILING";
 
   /**
-   * A model's JSON omits a field that is not {@code transient}, or a load has not restored a
-   * constant, so a member loses that data when it restarts.
+   * The JSON of a model's write or query omits a field that is not {@code transient}, so the
+   * handler does not receive its value.
    */
   public static final String DATA_NOT_SAVED = "DATA_NOT_SAVED";
 

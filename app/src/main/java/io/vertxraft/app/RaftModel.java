@@ -2,7 +2,6 @@ package io.vertxraft.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Codec;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
@@ -27,19 +26,17 @@ import java.util.function.ToLongFunction;
  *     .query("balance", Balance.class, (s, q) -> s.balances().getOrDefault(q.account(), 0L));
  * }</pre>
  *
- * <p>Start with {@link #transactional(Class)}. The other kinds exist for earlier programs and
- * special needs; methods that apply only to some kinds say so first, and throw for the others.
+ * <p>Start with {@link #transactional(Class)}. The other kinds exist for special needs; methods
+ * that apply only to some kinds say so first, and throw for the others.
  *
  * <table class="striped">
  *   <caption>The kinds of model</caption>
  *   <tr><th>Kind<th>State<th>Handlers run on<th>Use it for
  *   <tr><td>{@link #transactional(Class) transactional}<td>rows<td>the leader<td>every new model
  *   <tr><td>{@link #managed(Class) managed}<td>rows<td>every member
- *       <td>small writes that change very many rows, and conversions of the kinds below
+ *       <td>small writes that change very many rows, and conversions of the kind below
  *   <tr><td>{@link #of of}<td>any object, which you save<td>every member
  *       <td>a data structure of your own
- *   <tr><td>{@link #json(Class, Supplier) json}<td>objects, saved as JSON<td>every member
- *       <td>existing models only; deprecated
  * </table>
  *
  * <p>A <em>row state</em> is that of the first two kinds: a record of {@link StateMap}s and {@link
@@ -120,37 +117,8 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Creates a model whose state is a graph of objects, which snapshots and checksums read as JSON
-   * while writes wait.
-   *
-   * @param type the state's class
-   * @param initial returns a new initial state, the same each time and on every member
-   * @deprecated A JSON state keeps working, but will not learn to save further types. Use {@link
-   *     #transactional(Class)} for a new model, and {@link #after(RaftModel, BiConsumer)} to
-   *     convert.
-   */
-  @Deprecated
-  static <S> RaftModel<S> json(Class<S> type, Supplier<S> initial) {
-    return Model.json(JsonFormat.standard(), type, initial);
-  }
-
-  /**
-   * Like {@link #json(Class, Supplier)}, with the modules and settings of a mapper, except those
-   * that would drop unknown data.
-   *
-   * @param mapper is copied and not modified; it must write JSON
-   * @deprecated A JSON state keeps working, but will not learn to save further types. Use {@link
-   *     #transactional(Class)} for a new model, and {@link #after(RaftModel, BiConsumer)} to
-   *     convert.
-   */
-  @Deprecated
-  static <S> RaftModel<S> json(ObjectMapper mapper, Class<S> type, Supplier<S> initial) {
-    return Model.json(new JsonFormat(mapper), type, initial);
-  }
-
-  /**
-   * Creates a model whose state has no JSON form. It needs {@link #snapshots}, and should have a
-   * {@link #checksum}.
+   * Creates a model whose state is any object, which the application saves. It needs {@link
+   * #snapshots}, and should have a {@link #checksum}.
    *
    * @param initial returns a new initial state, the same each time and on every member
    */
@@ -279,21 +247,11 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Only for a JSON state: sets the conversion of snapshots that a model with a lower {@link
-   * #version} has written. Older members cannot read the new form, so this model takes no snapshots
-   * until the group has switched to its version.
-   *
-   * @deprecated like {@link #json(Class, Supplier)}
-   */
-  @Deprecated
-  RaftModel<S> migrate(Migration migration);
-
-  /**
-   * Only for {@link #of} and a JSON state; a row state has {@link Index}. Sets the function that
-   * rebuilds derived data, such as an index in a {@code transient} field. It runs once on every new
-   * state object before a handler gets it: on the initial state, and on a worker thread after each
-   * load of a snapshot. It must not change saved fields, because members load at different times.
-   * An exception stops the member.
+   * Only for {@link #of}; a row state has {@link Index}. Sets the function that rebuilds derived
+   * data, such as an index in a {@code transient} field. It runs once on every new state object
+   * before a handler gets it: on the initial state, and on a worker thread after each load of a
+   * snapshot. It must not change saved fields, because members load at different times. An
+   * exception stops the member.
    */
   default RaftModel<S> afterLoad(Consumer<S> rebuild) {
     throw new UnsupportedOperationException("this model does not support afterLoad");
@@ -319,21 +277,8 @@ public interface RaftModel<S> {
       BiFunction<S, SnapshotWriter, Future<Void>> save, Function<SnapshotReader, Future<S>> load);
 
   /**
-   * Only for {@link #of} and a JSON state: sets the checksum by which members detect divergence,
-   * instead of a hash of the state's values. It runs on a worker thread while writes wait. Equal
-   * states must give equal checksums.
+   * Only for {@link #of}: sets the checksum by which members detect divergence. It runs on a worker
+   * thread while writes wait. Equal states must give equal checksums.
    */
   RaftModel<S> checksum(ToLongFunction<S> checksum);
-
-  /** Converts the state in an older snapshot to the current form. */
-  @FunctionalInterface
-  interface Migration {
-    /**
-     * Converts a state, on a worker thread. An exception stops the member.
-     *
-     * @param from the version of the model that wrote the snapshot
-     * @param state the state as that model wrote it; may be modified and returned
-     */
-    JsonObject migrate(int from, JsonObject state);
-  }
 }

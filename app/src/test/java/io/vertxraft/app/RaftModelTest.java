@@ -3,18 +3,15 @@ package io.vertxraft.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Future;
 import io.vertxraft.Codec;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Mistakes in a model are reported when it is built, with the type and the property. */
-@SuppressWarnings("deprecation") // the JSON state
 class RaftModelTest {
   static class State {
     long count;
@@ -44,8 +41,6 @@ class RaftModelTest {
 
   record Grid(Map<Money, String> cells) {}
 
-  record Untyped(Map<String, Object> values) {}
-
   record Maybe(Optional<Random> name) {}
 
   sealed interface Step {}
@@ -54,9 +49,11 @@ class RaftModelTest {
 
   record Plan(Step first) {}
 
-  record Ranked(Set<String> names) {}
-
-  private static final RaftModel<State> EMPTY = RaftModel.json(State.class, State::new);
+  private static final RaftModel<State> EMPTY =
+      RaftModel.of(State::new)
+          .snapshots(
+              (state, writer) -> Future.succeededFuture(),
+              reader -> Future.succeededFuture(new State()));
   private static final RaftModel<State> MODEL =
       EMPTY.write("add", Add.class, (s, add, ctx) -> s.count += add.amount());
 
@@ -88,23 +85,14 @@ class RaftModelTest {
   }
 
   @Test
-  void aStateThatCannotBeReadBackIsNamedWithItsProperty() {
-    assertThatThrownBy(() -> RaftModel.json(Grid.class, () -> new Grid(Map.of())))
+  void anEventThatCannotBeReadBackIsNamedWithItsProperty() {
+    assertThatThrownBy(() -> MODEL.event("grid", Grid.class))
         .hasMessageContainingAll("Grid.cells", "cannot be written as text");
-    assertThatThrownBy(
-            () -> RaftModel.json(Untyped.class, () -> new Untyped(Map.of("a", new int[] {1}))))
-        .hasMessageContainingAll("Untyped.values[*]", "declare its exact type");
-    assertThatThrownBy(() -> RaftModel.json(Maybe.class, () -> new Maybe(Optional.empty())))
+    assertThatThrownBy(() -> MODEL.event("maybe", Maybe.class))
         .hasMessageContainingAll("Maybe.name is", "WriteContext.random()");
-    assertThatThrownBy(() -> RaftModel.json(Plan.class, () -> new Plan(null)))
+    assertThatThrownBy(() -> MODEL.event("plan", Plan.class))
         .hasMessageContaining("Plan.first(Nested).shape");
-    assertThatThrownBy(
-            () ->
-                RaftModel.json(
-                    Ranked.class,
-                    () -> new Ranked(new TreeSet<>(Comparator.comparing(String::length)))))
-        .hasMessageContainingAll("Ranked.names has a comparator", "static final");
-    assertThatThrownBy(() -> RaftModel.json(Dice.class, () -> new Dice(null)))
+    assertThatThrownBy(() -> MODEL.event("dice", Dice.class))
         .hasMessageContainingAll("Dice.random", "use WriteContext.random()");
   }
 
@@ -123,7 +111,5 @@ class RaftModelTest {
     assertThatThrownBy(() -> MODEL.codec(Add.class, Codec.json(Add.class)))
         .hasMessageContaining("call codec before");
     assertThatThrownBy(() -> EMPTY.version(-1)).hasMessageContaining("expected 0 to 65535");
-    assertThatThrownBy(() -> RaftModel.of(State::new).migrate((from, json) -> json))
-        .hasMessageContaining("in the load function");
   }
 }

@@ -9,7 +9,6 @@ import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.testkit.impl.Outcomes;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.state.ObservedState.Container;
-import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -38,7 +37,7 @@ record ConversionCheck<S>(
       }
       requireFilled(converted, replayConvertingAt(0));
       replayConvertingAt(release.log.size() / 2);
-    } catch (AssertionError | IOException e) {
+    } catch (AssertionError e) {
       problems.accept("conversion", "the conversion fails: " + e.getMessage());
     }
   }
@@ -50,17 +49,16 @@ record ConversionCheck<S>(
     return machine;
   }
 
-  /** Delivers the wake-up of the switch; a JSON state is converted with reversed tables too. */
+  /** Delivers the wake-up of the switch. */
   private ModelStateMachine<S> convert(ModelStateMachine<S> machine) {
     RecordedCall wakeUp =
         new RecordedCall(
             release.log.size() + 1L, 0, 0, model.version(), formatVersion(), null, null, List.of());
-    new RestartCheck<>(model)
-        .write(machine, "the conversion", () -> wakeUp.applyTo(model, machine));
+    wakeUp.applyTo(model, machine);
     return machine;
   }
 
-  /** A member refuses a conversion that needs a newer format than its group has. */
+  /** Only rows need the newest format version, in which a conversion keeps containers. */
   private int formatVersion() {
     if (release.hasRows()) {
       return ModelCapability.FORMAT_VERSION;

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -122,7 +121,7 @@ public final class ModelRelease {
   }
 
   /** Returns whether the state after a call is examined, which it is after the last one. */
-  static boolean isSampled(RecordedCall call, List<RecordedCall> log) {
+  private static boolean isSampled(RecordedCall call, List<RecordedCall> log) {
     return (log.get(log.size() - 1).index() - call.index()) % (log.size() / SAMPLES + 1) == 0;
   }
 
@@ -148,11 +147,11 @@ public final class ModelRelease {
 
   private static Description stateOf(Model<?> model) {
     if (!model.hasRows()) {
-      return Objects.requireNonNullElse(model.stateDescription(), Description.OPAQUE);
+      return Description.OPAQUE;
     }
     TreeMap<String, String> kinds = new TreeMap<>(model.schema().kinds());
     kinds.put("", model.isTransactional() ? TRANSACTIONAL : MANAGED);
-    return new Description(kinds, new TreeMap<>(), Map.of());
+    return new Description(kinds, Map.of());
   }
 
   boolean hasRows() {
@@ -254,10 +253,9 @@ public final class ModelRelease {
 
   /**
    * Runs an upgrade to the next release, and a rollback. The next release loads the snapshot and
-   * replays the log. Its replies, events and state checksums are compared with the recorded ones,
-   * and its snapshots must pass the load rules of this release. The types are compared too, which
-   * covers values that no recorded call produces. A {@linkplain RaftModel#after conversion} runs on
-   * the recorded state.
+   * replays the log. Its replies, events and state checksums are compared with the recorded ones.
+   * The types are compared too, which covers values that no recorded call produces. A {@linkplain
+   * RaftModel#after conversion} runs on the recorded state.
    *
    * <p>The handlers of a transactional model may change freely, so other results are no problem.
    * The next release must read the recorded rows, keep them in its indexes, and still have and

@@ -30,10 +30,7 @@ import java.util.List;
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
  * through their codecs, as they do in a group. Not thread-safe.
  *
- * <p>With a row state, a write fails if it changes a value in place without storing it. With a JSON
- * state, it checks after a write that a snapshot would load as the same state, and repeats writes
- * and queries on a loaded copy whose hash tables iterate in reverse. The larger that state, the
- * more calls of one kind pass between these checks.
+ * <p>With a row state, a write fails if it changes a value in place without storing it.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);
@@ -46,7 +43,6 @@ import java.util.List;
  */
 public final class TestModel<S> {
   private final Model<S> model;
-  private final RestartCheck<S> check;
   private final List<Object> events = new ArrayList<>();
   private ModelStateMachine<S> stateMachine;
   private long index;
@@ -62,7 +58,7 @@ public final class TestModel<S> {
 
   private TestModel(Model<S> model) {
     this.model = model;
-    this.check = new RestartCheck<>(model);
+
     this.stateMachine = new ModelStateMachine<>(model, Worker.INLINE).checkingMutations();
     this.version = stateMachine.applicationVersion();
   }
@@ -77,9 +73,7 @@ public final class TestModel<S> {
    *
    * @throws CommandRefusedException if the handler refuses it
    * @throws AssertionError if the handler throws anything else, if the write needs a higher
-   *     version, if the state can no longer be saved, if a field that is not {@code transient}
-   *     loses its value in JSON, or if the results depend on the order of a hash table or on a
-   *     restart
+   *     version, or if a field of the write that is not {@code transient} loses its value in JSON
    */
   public <R> R apply(Write<R> write) {
     Registered<S> registered = model.registered(Kind.WRITE, write);
@@ -90,7 +84,7 @@ public final class TestModel<S> {
           format(
               "%s needs version %d, but the group is at version %d", registered, needed, version));
     }
-    RestartCheck.requireComplete(registered, write);
+    requireComplete(registered, write);
     return Replies.decode(registered, execute(frame, sessionId));
   }
 
@@ -99,19 +93,18 @@ public final class TestModel<S> {
    *
    * @throws io.vertxraft.RaftException.Rejected if the running model, which may be an {@linkplain
    *     #version earlier} one, lacks the query or cannot decode it
-   * @throws AssertionError if the handler changes the state's checksum, or if the result on a
-   *     loaded copy of a JSON state differs in more than its order
+   * @throws AssertionError if the handler changes the state's checksum
    */
   public <R> R read(Query<R> query) {
     Registered<S> registered = model.registered(Kind.QUERY, query);
-    RestartCheck.requireComplete(registered, query);
+    requireComplete(registered, query);
     convertIfDue();
     Frame request = Frame.of(registered, query);
-    Buffer frame = request.toBuffer();
+
     boolean canChange = !stateMachine.running().hasRows();
     long before = canChange ? stateMachine.fullHash() : 0;
     Failure known = stateMachine.queryFailure();
-    Buffer reply = stateMachine.query(frame).result();
+    Buffer reply = stateMachine.query(request.toBuffer()).result();
     Failure failure = stateMachine.queryFailure();
     if (canChange && before != stateMachine.fullHash()) {
       throw new AssertionError(
@@ -119,7 +112,7 @@ public final class TestModel<S> {
               "the handler of %s changed the state, but it runs on only one member: make it a write",
               registered));
     }
-    check.query(stateMachine, registered, frame, reply);
+
     if (log != null && model.isTransactional() && stateMachine.running() == model) {
       reads.add(new Replay.Read(log.size(), request));
     }
@@ -127,6 +120,15 @@ public final class TestModel<S> {
       throw new VertxException(withMessage(failure), failure.cause());
     }
     return Replies.<R>decodeRevised(registered, reply).value();
+  }
+
+  /** Checks that the handler receives all fields of a write or query. */
+  private static void requireComplete(Registered<?> registered, Object value) {
+    String lost =
+        registered.encoding().losses().in(value, () -> registered.decode(registered.encode(value)));
+    if (lost != null) {
+      throw new AssertionError(format("%s loses data in its JSON: %s", registered, lost));
+    }
   }
 
   /** Advances the log time and fires the timers that become due. */
@@ -282,8 +284,7 @@ public final class TestModel<S> {
             null,
             List.of());
     Failure before = stateMachine.handlerFailure();
-    String subject = stateMachine.convertsAt(version) ? "the conversion" : next.subject();
-    Buffer reply = check.write(stateMachine, subject, () -> record(next)).reply();
+    Buffer reply = record(next).reply();
     requireNoFailure(stateMachine, before);
     return reply;
   }

@@ -19,8 +19,6 @@ import io.vertxraft.app.impl.rows.Schema;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.app.testkit.impl.Outcomes;
 import io.vertxraft.app.testkit.impl.RecordedCall;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,9 +43,6 @@ final class UpgradeCheck {
   private final Map<String, Map<String, String>> types;
   private final boolean isRaised;
 
-  /** Whether upgraded members postpone their snapshots until no rollback is possible. */
-  private final boolean postpones;
-
   private final List<String> changes = new ArrayList<>();
   private final Map<String, String> upgrade = new LinkedHashMap<>();
   private final Map<String, String> rollback = new LinkedHashMap<>();
@@ -61,7 +56,6 @@ final class UpgradeCheck {
     this.recordedTypes =
         inJson(release.types, Objects.requireNonNullElse(release.jsonPaths, jsonPaths));
     this.isRaised = next.version() > release.version;
-    this.postpones = isRaised && next.convertsState();
   }
 
   private static Map<String, Map<String, String>> inJson(
@@ -157,17 +151,8 @@ final class UpgradeCheck {
     if (!replay(replayed) || !loads) {
       return;
     }
-    rollBack(loaded);
-    String difference;
-    try {
-      difference = loaded.differenceFrom(replayed);
-      if (difference == null && loaded.repeats() != replayed.repeats()) {
-        difference = "the shared objects";
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    if (difference == null && !model.isJson() && !haveSameOwnState(loaded, replayed)) {
+    String difference = loaded.differenceFrom(replayed);
+    if (difference == null && !haveSameOwnState(loaded, replayed)) {
       difference = "the state";
     }
     if (difference != null) {
@@ -175,8 +160,8 @@ final class UpgradeCheck {
           "replay of " + difference,
           format(
               "a replay of the log and the snapshot differ in %s: make the change depend on"
-                  + " ctx.version()%s",
-              difference, model.hasRows() ? "" : ", and let migrate give what the handlers give"));
+                  + " ctx.version()",
+              difference));
     }
   }
 
@@ -229,8 +214,6 @@ final class UpgradeCheck {
           } else if (name.equals(STATE) && release.hasRows() != next.hasRows()) {
             changes.add("state changes its form");
             both(STATE, "only one of the releases has a row state: convert the state with after");
-          } else if (name.equals(STATE) && hadJsonState() && !next.isJson()) {
-            gainsOwnFormat();
           } else if (types.containsKey(name)) {
             compare(name, before, types.get(name));
           } else if (!name.startsWith(ModelRelease.replyOf(""))) {
@@ -243,26 +226,12 @@ final class UpgradeCheck {
         });
   }
 
-  private boolean hadJsonState() {
-    return !release.hasRows() && !release.types.get(STATE).equals(Description.OPAQUE.types());
-  }
-
-  private void gainsOwnFormat() {
-    changes.add("state changes from JSON to the model's own format");
-    if (!postpones) {
-      rollback.put(
-          STATE,
-          "the recorded release cannot load a snapshot in the model's own format: raise the version,"
-              + " and add a migrate that returns its argument, which postpones snapshots until the group has switched");
-    }
-  }
-
   private void compare(String name, Map<String, String> before, Map<String, String> after) {
     before.forEach(
         (path, from) -> {
           String to = after.get(path);
           if (to == null && isOutermost(path, before, after)) {
-            judge(name, path, format("%s loses %s", name, path), false, false);
+            judge(name, path, format("%s loses %s", name, path), false);
           } else if (to != null && !to.equals(from)) {
             judge(
                 name,
@@ -270,23 +239,16 @@ final class UpgradeCheck {
                 format(
                     "%s changes %s from %s to %s",
                     name, path.isEmpty() ? "its type" : path, from, to),
-                name.equals(STATE) && isReadableAs(from, to),
-                (name.equals(STATE) && next.hasRows())
-                    ? isReadableAs(from, to)
-                    : Description.isReadableAs(to, from));
+                name.equals(STATE) && next.hasRows() && Schema.holds(to, from));
           }
         });
     after.keySet().stream()
         .filter(path -> !before.containsKey(path) && isOutermost(path, after, before))
-        .forEach(path -> judge(name, path, format("%s gains %s", name, path), true, true));
-  }
-
-  private boolean isReadableAs(String from, String to) {
-    return next.hasRows() ? Schema.holds(to, from) : Description.isReadableAs(from, to);
+        .forEach(path -> judge(name, path, format("%s gains %s", name, path), true));
   }
 
   /** Judges a change of a type, whether or not a recorded call reaches it. */
-  private void judge(String type, String path, String change, boolean readsOld, boolean readsNew) {
+  private void judge(String type, String path, String change, boolean readsOld) {
     changes.add(change);
     String name = type + path;
     if (next.isTransactional()) {
@@ -310,7 +272,7 @@ final class UpgradeCheck {
       }
       return;
     }
-    if (type.startsWith(Kind.WRITE.toString()) && readsOld && readsNew) {
+    if (type.startsWith(Kind.WRITE.toString()) && readsOld) {
       both(
           name,
           change
@@ -326,24 +288,12 @@ final class UpgradeCheck {
       both(name, change + ", which readers of the old form expect: keep it, and add a new one");
     } else if (!isRaised) {
       both(name, change + ", so the members no longer agree: raise the version");
-    } else if (!readsOld && !postpones) {
+    } else if (!readsOld) {
       both(
           name,
           change
-              + ", so the two releases cannot load each other's snapshots: convert the state with "
-              + (next.hasRows() ? "after" : "migrate"));
-    } else if (!readsNew && !postpones) {
-      rollback.putIfAbsent(name, cannotLoad(change));
+              + ", so the two releases cannot load each other's snapshots: convert the state with after");
     }
-  }
-
-  private String cannotLoad(String reason) {
-    return format(
-        "the recorded release cannot load the snapshot of an upgraded member, because %s: %s",
-        reason,
-        isRaised
-            ? "add migrate, which postpones snapshots until the group has switched even if it returns its argument"
-            : "raise the version");
   }
 
   /** Returns whether no shorter path of {@code own} is missing from {@code other} too. */
@@ -358,9 +308,6 @@ final class UpgradeCheck {
     try {
       Outcomes.require(
           machine.loadSnapshot(release.snapshot.reader()), "the snapshot cannot be loaded");
-      if (machine.lossOfLoad() != null) {
-        both("constants", machine.lossOfLoad());
-      }
       return true;
     } catch (AssertionError e) {
       upgrade.put("load", e.getMessage());
@@ -389,9 +336,6 @@ final class UpgradeCheck {
         differs(recorded, "events", "other events");
       }
       compareChecksum(recorded, machine);
-      if (ModelRelease.isSampled(recorded, release.log)) {
-        rollBack(machine);
-      }
     }
     return true;
   }
@@ -421,24 +365,6 @@ final class UpgradeCheck {
               call.describe(),
               isRaised ? "make the change depend on ctx.version()" : "raise the version"));
     }
-  }
-
-  /** Saves a snapshot as an upgraded member does, and applies the recorded release's load rules. */
-  private void rollBack(ModelStateMachine<?> machine) {
-    if (postpones || !hadJsonState() || next.stateDescription() == null) {
-      return;
-    }
-    MemorySnapshot snapshot = new MemorySnapshot(release.log.size(), release.version);
-    try {
-      Outcomes.require(machine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
-    } catch (AssertionError e) {
-      upgrade.putIfAbsent("save", e.getMessage());
-      return;
-    }
-    new RecordedLoad(
-            recordedTypes.get(STATE), types.get(STATE), isRaised ? next.stateDescription() : null)
-        .problems(release.types.get(STATE), snapshot.reader())
-        .forEach((path, reason) -> rollback.putIfAbsent(STATE + path, cannotLoad(reason)));
   }
 
   private static String rootMessage(AssertionError failure) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A model that uses every feature of the handler context. */
-@SuppressWarnings("deprecation") // the JSON state
 public final class Shop {
   public record Add(String key, long amount) implements Write<Long> {}
 
@@ -39,7 +38,7 @@ public final class Shop {
   public final Map<String, Holder> seats = new TreeMap<>();
 
   public static final RaftModel<Shop> MODEL =
-      RaftModel.json(Shop.class, Shop::new)
+      OwnState.model(Shop.class, Shop::new)
           .write("add", Add.class, Shop::add)
           .write("hold", Hold.class, Shop::hold)
           .writeVoid("release", Release.class, (s, w, ctx) -> s.release(w.seat(), ctx))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.scenarios.Shop;
 import io.vertxraft.app.scenarios.Shop.Add;
 import io.vertxraft.app.scenarios.Shop.Hold;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation passes a correct model, and finds faults without further configuration. */
-@SuppressWarnings("deprecation") // the JSON state
 class AppSimulationTest {
   record Bump() implements Write<Void> {}
 
@@ -33,7 +33,7 @@ class AppSimulationTest {
 
   private static AppSimulation<Counter> counting(Consumer<Counter> bump) {
     RaftModel<Counter> model =
-        RaftModel.json(Counter.class, Counter::new)
+        OwnState.model(Counter.class, Counter::new)
             .writeVoid("bump", Bump.class, (counter, write, ctx) -> bump.accept(counter));
     return brief(model).writes(random -> new Bump());
   }

@@ -10,21 +10,18 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.impl.compat.JsonState;
+import io.vertxraft.app.scenarios.OwnState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recorded release says whether the next one can be rolled out and back. */
-@SuppressWarnings("deprecation") // the JSON state
 class ModelReleaseTest {
   record Deposit(String account, long amount) implements Write<Receipt> {}
 
@@ -46,15 +42,6 @@ class ModelReleaseTest {
     final Map<String, Long> held = new TreeMap<>();
   }
 
-  static class Counting {
-    final Map<String, Long> held = new TreeMap<>();
-    long deposits;
-  }
-
-  static class Renamed {
-    final Map<String, Long> balances = new TreeMap<>();
-  }
-
   @TempDir Path directory;
   private ModelRelease release;
 
@@ -64,25 +51,13 @@ class ModelReleaseTest {
   }
 
   private static RaftModel<Bank> bank(Consumer<WriteContext> extra) {
-    return RaftModel.json(Bank.class, Bank::new)
+    return OwnState.model(Bank.class, Bank::new)
         .event("deposited", Deposited.class)
         .write(
             "deposit",
             Deposit.class,
             (bank, deposit, ctx) -> {
               extra.accept(ctx);
-              return deposit(bank.held, deposit, ctx);
-            });
-  }
-
-  private static RaftModel<Counting> counting(int fromVersion) {
-    return RaftModel.json(Counting.class, Counting::new)
-        .event("deposited", Deposited.class)
-        .write(
-            "deposit",
-            Deposit.class,
-            (bank, deposit, ctx) -> {
-              bank.deposits += ctx.version() >= fromVersion ? 1 : 0;
               return deposit(bank.held, deposit, ctx);
             });
   }
@@ -99,15 +74,6 @@ class ModelReleaseTest {
   @Test
   void theSameModelHasNoChanges() {
     assertThat(release.check(bank(ctx -> {})).assertSafe().changes()).isEmpty();
-  }
-
-  @Test
-  void anAddedFieldNeedsAVersionAndAHandlerThatWaitsForIt() {
-    assertThat(release.check(counting(1).version(1)).assertSafe().changes())
-        .containsExactly("the version changes from 0 to 1", "state gains .deposits");
-    assertThat(release.check(counting(1)).toString()).contains("raise the version");
-    assertThatThrownBy(release.check(counting(0).version(1))::assertSafe)
-        .hasMessageContainingAll("differ in Counting.deposits", "A rollback is not safe");
   }
 
   @Test
@@ -179,7 +145,7 @@ class ModelReleaseTest {
   @Test
   void aWriteMustKeepItsFormAndStayWhileTheLogHoldsIt() {
     record WithFee(String account, long amount, long fee) implements Write<Receipt> {}
-    RaftModel<Bank> without = RaftModel.json(Bank.class, Bank::new).version(1);
+    RaftModel<Bank> without = OwnState.model(Bank.class, Bank::new).version(1);
 
     assertThat(release.check(without).toString())
         .contains("write 'deposit' is removed", "cannot be replayed", "no write 'deposit'");
@@ -193,7 +159,7 @@ class ModelReleaseTest {
     record Detailed(long id, long balance) {}
     record Same(String account, long amount) implements Write<Detailed> {}
     RaftModel<Bank> next =
-        RaftModel.json(Bank.class, Bank::new)
+        OwnState.model(Bank.class, Bank::new)
             .version(1)
             .write(
                 "deposit",
@@ -205,27 +171,11 @@ class ModelReleaseTest {
         .contains("the reply of write 'deposit' gains .balance");
   }
 
-  @Test
-  void aRenamedFieldNeedsAMigration() {
-    RaftModel<Renamed> next =
-        RaftModel.json(Renamed.class, Renamed::new)
-            .version(1)
-            .write("deposit", Deposit.class, (s, w, ctx) -> deposit(s.balances, w, ctx));
-
-    assertThat(release.check(next).toString())
-        .contains("state loses .held", "no property 'held'", "A rollback is not safe");
-    release
-        .check(next.migrate((from, json) -> json.put("balances", json.remove("held"))))
-        .assertSafe();
-  }
-
   record Add(String name) implements Write<Void> {}
-
-  private static final String ID = new UUID(1, 2).toString();
 
   private static <S> RaftModel<S> adding(
       Class<S> type, Supplier<S> initial, BiConsumer<S, String> add) {
-    return RaftModel.json(type, initial)
+    return OwnState.model(type, initial)
         .writeVoid("add", Add.class, (s, w, ctx) -> add.accept(s, w.name()));
   }
 
@@ -236,164 +186,19 @@ class ModelReleaseTest {
     return ModelRelease.load(directory.resolve("recorded.json"));
   }
 
-  /** Checks a change, and requires that the rollback verdict is what the old classes really do. */
-  private UpgradeReport checkWithRollback(RaftModel<?> old, RaftModel<?> next) {
-    UpgradeReport report = recorded(old, new Add(ID)).check(next);
-    TestModel<?> upgraded = TestModel.of(next).version(0);
-    upgraded.apply(new Add(ID));
-    String failure = null;
-    try {
-      upgraded.upgradeTo(old);
-    } catch (AssertionError e) {
-      failure = e.getMessage();
-    }
-    assertThat(report.toString().contains("cannot load the snapshot of an upgraded member"))
-        .as("%s%s", report, failure)
-        .isEqualTo(failure != null);
-    return report;
-  }
-
   @Test
   void anotherChecksumNeedsAVersionEvenIfTheStateEndsEmpty() {
-    record ByText(Map<String, Long> counts) {}
-    record ById(Map<UUID, Long> counts) {}
-    RaftModel<ByText> old =
-        adding(
-            ByText.class,
-            () -> new ByText(new HashMap<>()),
-            (s, name) -> s.counts().merge(name, 1L, (a, b) -> null));
-    RaftModel<ById> next =
-        adding(
-            ById.class,
-            () -> new ById(new HashMap<>()),
-            (s, name) -> s.counts().merge(UUID.fromString(name), 1L, (a, b) -> null));
-    ModelRelease before = recorded(old, new Add(ID), new Add(ID));
+    LongFunction<RaftModel<Bank>> toggling =
+        amount ->
+            adding(Bank.class, Bank::new, (s, name) -> s.held.merge(name, amount, (a, b) -> null));
+    ModelRelease before = recorded(toggling.apply(1), new Add("ada"), new Add("ada"));
 
-    before.check(old).assertSafe();
-    assertThat(before.check(next).upgradeProblems())
+    before.check(toggling.apply(1)).assertSafe();
+    assertThat(before.check(toggling.apply(2)).upgradeProblems())
         .singleElement()
         .asString()
         .contains("another checksum after write 'add' at log index 1", "[checksum]");
-    before.check(next.version(1)).assertSafe();
-  }
-
-  @Test
-  void aRollbackDropsOnlyPropertiesWithAKnownInitialValue() {
-    record Task(String title) {}
-    record Tasks(List<Task> tasks) {}
-    record Ranked(String title, Integer rank) {
-      Ranked {
-        Objects.requireNonNull(title);
-      }
-    }
-    record RankedTasks(List<Ranked> tasks) {}
-    RaftModel<Tasks> old =
-        adding(
-            Tasks.class,
-            () -> new Tasks(new ArrayList<>()),
-            (s, name) -> s.tasks().add(new Task(name)));
-    Function<Integer, RaftModel<RankedTasks>> next =
-        rank ->
-            adding(
-                    RankedTasks.class,
-                    () -> new RankedTasks(new ArrayList<>()),
-                    (s, name) -> s.tasks().add(new Ranked(name, rank)))
-                .version(1);
-
-    checkWithRollback(old, next.apply(null)).assertSafe();
-    assertThat(checkWithRollback(old, next.apply(5)).rollbackProblems())
-        .anyMatch(problem -> problem.endsWith("[state.tasks[*].rank]"));
-  }
-
-  static final class First {
-    sealed interface Node {}
-
-    record Leaf(String name) implements Node {}
-
-    record Pair(Node left, Node right) implements Node {}
-
-    Node root;
-  }
-
-  static final class Second {
-    sealed interface Node {}
-
-    record Leaf(String name) implements Node {}
-
-    record Pair(Node left, Node right, int weight) implements Node {}
-
-    record Empty() implements Node {}
-
-    Node root;
-  }
-
-  @Test
-  void aRollbackReadsSubtypesAndRecursiveTypes() {
-    RaftModel<First> old =
-        adding(
-            First.class,
-            First::new,
-            (s, name) -> s.root = new First.Pair(new First.Leaf(name), new First.Pair(null, null)));
-    Function<Supplier<Second.Node>, RaftModel<Second>> next =
-        right ->
-            adding(
-                    Second.class,
-                    Second::new,
-                    (s, name) -> s.root = new Second.Pair(new Second.Leaf(name), right.get(), 0))
-                .version(1);
-
-    checkWithRollback(old, next.apply(() -> new Second.Pair(null, null, 0))).assertSafe();
-    assertThat(checkWithRollback(old, next.apply(() -> new Second.Pair(null, null, 1))).toString())
-        .contains("[state.root(Pair).weight]");
-    assertThat(checkWithRollback(old, next.apply(Second.Empty::new)).toString())
-        .contains("unknown value .root(Empty)");
-  }
-
-  @Test
-  void aWiderNumberLoadsButMayPreventARollback() {
-    record Narrow(List<Integer> counts, List<Float> rates) {}
-    record Longs(List<Long> counts, List<Float> rates) {}
-    record Doubles(List<Integer> counts, List<Double> rates) {}
-    RaftModel<Narrow> old =
-        adding(
-            Narrow.class,
-            () -> new Narrow(new ArrayList<>(), new ArrayList<>(List.of(0.5f))),
-            (s, name) -> s.counts().add(1));
-    LongFunction<RaftModel<Longs>> longs =
-        count ->
-            adding(
-                    Longs.class,
-                    () -> new Longs(new ArrayList<>(), new ArrayList<>(List.of(0.5f))),
-                    (s, name) -> s.counts().add(count))
-                .version(1);
-    RaftModel<Doubles> doubles =
-        adding(
-                Doubles.class,
-                () -> new Doubles(new ArrayList<>(), new ArrayList<>(List.of(0.5))),
-                (s, name) -> s.counts().add(1))
-            .version(1);
-
-    checkWithRollback(old, longs.apply(1)).assertSafe();
-    assertThat(checkWithRollback(old, longs.apply(1L << 31)).toString()).contains("is no int");
-    assertThat(checkWithRollback(old, doubles).isUpgradeSafe()).isTrue();
-    recorded(old, new Add(ID)).check(doubles.migrate((from, json) -> json)).assertSafe();
-  }
-
-  @Test
-  void aKeyMayBecomeARecordOfOneComponent() {
-    record Id(String value) {}
-    record ByText(Map<String, Long> counts) {}
-    record ById(Map<Id, Long> counts) {}
-    RaftModel<ByText> old =
-        adding(
-            ByText.class, () -> new ByText(new HashMap<>()), (s, name) -> s.counts().put(name, 1L));
-    RaftModel<ById> next =
-        adding(
-            ById.class,
-            () -> new ById(new HashMap<>()),
-            (s, name) -> s.counts().put(new Id(name), 1L));
-
-    checkWithRollback(old, next.version(1)).assertSafe();
+    before.check(toggling.apply(2).version(1)).assertSafe();
   }
 
   enum Level {
@@ -424,7 +229,7 @@ class ModelReleaseTest {
   }
 
   private static final RaftModel<Ratings> RATINGS =
-      RaftModel.json(Ratings.class, Ratings::new)
+      OwnState.model(Ratings.class, Ratings::new)
           .writeVoid("rate", Rate.class, (s, w, ctx) -> s.levels.put(w.name(), w.level()));
 
   static class RenamedRatings {
@@ -439,7 +244,7 @@ class ModelReleaseTest {
   void aConstantMayBeRenamedIfItKeepsItsJsonName() {
     record RateRenamed(String name, RenamedLevel level) implements Write<Void> {}
     RaftModel<RenamedRatings> next =
-        RaftModel.json(RenamedRatings.class, RenamedRatings::new)
+        OwnState.model(RenamedRatings.class, RenamedRatings::new)
             .version(1)
             .writeVoid("rate", RateRenamed.class, (s, w, ctx) -> s.levels.put(w.name(), w.level()));
 
@@ -454,7 +259,7 @@ class ModelReleaseTest {
     UpgradeReport report =
         recorded(RATINGS, new Rate("ada", Level.LOW))
             .check(
-                RaftModel.json(MoreRatings.class, MoreRatings::new)
+                OwnState.model(MoreRatings.class, MoreRatings::new)
                     .version(1)
                     .writeVoid(
                         "rate", RateMore.class, (s, w, ctx) -> s.levels.put(w.name(), w.level())));
@@ -490,14 +295,11 @@ class ModelReleaseTest {
   }
 
   @Test
-  void aFileWithoutChecksumsIsStillChecked() {
+  void aReleaseWithAJsonStateIsReportedWithTheSteps() {
     ModelRelease earlier = ModelRelease.load(Path.of("src/test/resources/format-1/release.json"));
-    RaftModel<Ratings> idle =
-        RaftModel.json(Ratings.class, Ratings::new)
-            .writeVoid("rate", Rate.class, (s, w, ctx) -> {});
 
-    assertThat(earlier.check(RATINGS).assertSafe().changes()).isEmpty();
-    assertThat(earlier.check(idle).toString()).contains("differ in Ratings.levels");
+    assertThat(earlier.check(RATINGS).upgradeProblems())
+        .anyMatch(problem -> problem.contains(JsonState.STEPS));
   }
 
   @Test

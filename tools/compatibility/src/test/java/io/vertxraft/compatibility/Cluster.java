@@ -17,6 +17,7 @@ import io.vertxraft.ReplicaResult;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.leveldb.SnapshotImport;
 import io.vertxraft.leveldb.SnapshotInspector;
 import io.vertxraft.spi.GroupIdentity;
@@ -162,10 +163,15 @@ abstract class Cluster {
     directory = newDirectory;
     ids.stream().findFirst().map(this::data).ifPresent(Cluster::requestBootstrapIfNew);
     for (String id : ids) {
-      running.put(id, launch(id));
-      announce(id);
+      startWithoutWaiting(id);
     }
     running.values().forEach(member -> member.http().get("/health"));
+  }
+
+  /** Starts a member without waiting until it is healthy. */
+  final void startWithoutWaiting(String id) throws Exception {
+    running.put(id, launch(id));
+    announce(id);
   }
 
   /** Makes the resolver answer for a member, until {@link #withdraw}. */
@@ -204,20 +210,34 @@ abstract class Cluster {
 
   private void restoreFrom(Path old, Path newDirectory) throws Exception {
     Path backup = old.resolve("backup.zip");
-    SnapshotManifest manifest;
-    try (SnapshotInspector inspector = SnapshotInspector.open(old.resolve("n1"))) {
-      SnapshotInspector.Snapshot newest =
+    export(old.resolve("n1"), backup);
+    restoreBackup(backup, newDirectory);
+  }
+
+  /** Writes the newest snapshot of a stopped member to a backup. */
+  static void export(Path data, Path backup) throws IOException {
+    try (SnapshotInspector inspector = SnapshotInspector.open(data)) {
+      inspector.export(
           Collections.max(
               inspector.snapshots(),
-              Comparator.comparingLong(SnapshotInspector.Snapshot::lastIndex));
-      inspector.export(newest, backup);
-      manifest = newest.manifest();
+              Comparator.comparingLong(SnapshotInspector.Snapshot::lastIndex)),
+          backup);
     }
+  }
+
+  /** Starts a new group from a backup. */
+  final void restoreBackup(Path backup, Path newDirectory) throws Exception {
+    importBackup(backup, newDirectory);
+    start(newDirectory, INITIAL_MEMBERS);
+  }
+
+  /** Creates the directories of a new group from a backup. */
+  static void importBackup(Path backup, Path newDirectory) throws IOException {
+    SnapshotManifest manifest = SnapshotArchive.verify(backup);
     for (String id : INITIAL_MEMBERS) {
       GroupIdentity owner = new GroupIdentity(manifest.clusterId(), manifest.groupId(), id);
       SnapshotImport.run(backup, newDirectory.resolve(id), owner, Set.copyOf(INITIAL_MEMBERS));
     }
-    start(newDirectory, INITIAL_MEMBERS);
   }
 
   static void zip(ZipOutputStream zip, Path root, String id) throws IOException {

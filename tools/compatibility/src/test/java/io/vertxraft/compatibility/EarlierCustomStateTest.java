@@ -37,19 +37,19 @@ class EarlierCustomStateTest {
 
     // The second start loads a snapshot of the earlier format that this release has written.
     for (int start = 0; start < 2; start++) {
-      try (CorpusMember member = start()) {
+      try (SingleMember member = start()) {
         assertContent(member, recorded);
         assertThat(result(member.node().status()).getEffectiveFormatVersion())
             .isEqualTo(formatVersion);
         member.snapshot();
       }
     }
-    try (CorpusMember member = start()) {
+    try (SingleMember member = start()) {
       Calls.retried(() -> result(member.node().finalizeUpgrade()));
       member.snapshot();
     }
 
-    try (CorpusMember member = start()) {
+    try (SingleMember member = start()) {
       assertContent(member, recorded);
       for (String id : List.of("snapshot-later", "log-later")) {
         assertThat(result(member.app().apply(new Recall(id)))).as("timer of %s", id).isTrue();
@@ -57,11 +57,11 @@ class EarlierCustomStateTest {
     }
   }
 
-  private CorpusMember start() {
-    return new CorpusMember(vertx, Shipments.MODEL, directory.resolve("n1"));
+  private SingleMember start() {
+    return new SingleMember(vertx, Shipments.MODEL, directory.resolve("n1"));
   }
 
-  private static void assertContent(CorpusMember member, JsonObject recorded) {
+  private static void assertContent(SingleMember member, JsonObject recorded) {
     // A second execution of any of these commands would have another reply.
     for (JsonObject session : Cluster.objects(recorded, "sessions")) {
       assertThat(Sessions.retry(member.node(), session)).isEqualTo(session.getBuffer("reply"));

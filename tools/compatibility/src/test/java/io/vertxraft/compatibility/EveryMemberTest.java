@@ -10,6 +10,7 @@ import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.compatibility.EveryOptionTest.Source;
+import io.vertxraft.compatibility.JsonMigration.Route;
 import io.vertxraft.coordination.CoordinationAccess;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.VoterAccess;
@@ -174,10 +175,14 @@ class EveryMemberTest {
           switch (kind) {
             case APP ->
                 vertx
-                    .deployVerticle(new RaftApp<>(Orders.MODEL, app(source, values)))
+                    .deployVerticle(
+                        new RaftApp<>(
+                            Orders.MIGRATION.migrated(Route.OWN_SNAPSHOTS), app(source, values)))
                     .compose(vertx::undeploy);
             case GROUPS ->
-                AppGroups.start(vertx, Orders.MODEL, app(source, values)).compose(AppGroups::close);
+                AppGroups.start(
+                        vertx, Orders.MIGRATION.migrated(Route.OWN_SNAPSHOTS), app(source, values))
+                    .compose(AppGroups::close);
             case VOTER -> VoterAccess.startAndStop(voter(source, values));
             case KV, COORDINATOR -> server(kind, source, values);
           });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.compatibility.JsonMigration.Route;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.leveldb.SnapshotInspector;
@@ -69,7 +70,10 @@ class LaterReleaseTest {
     return Stream.of(
         new Case(RestoredGroup::new, "manifest has format version 9", version),
         new Case(KeyValueShards::new, "manifest has format version 9", version),
-        new Case(OrderApps::new, "manifest has format version 9", version),
+        new Case(
+            () -> new OrderApps(Orders.MIGRATION.migrated(Route.OWN_SNAPSHOTS)),
+            "manifest has format version 9",
+            version),
         new Case(Coordinators::new, "manifest has format version 9", version),
         new Case(KeyValueGroup::new, "session table of a snapshot has format version 9", sessions),
         new Case(KeyValueGroup::new, "newer version (format 9", LaterReleaseTest::configuration),
@@ -82,7 +86,7 @@ class LaterReleaseTest {
             "its format version is 9",
             files("coordination", content -> content.setByte(5, LATER))),
         new Case(
-            OrderApps::new,
+            () -> new OrderApps(Orders.MIGRATION.migrated(Route.OWN_SNAPSHOTS)),
             "has format 9, but this release reads only formats up to 4",
             files(
                 "raft-app.json",
@@ -109,7 +113,12 @@ class LaterReleaseTest {
   @MethodSource("cases")
   void the_start_fails_and_the_data_stays(Case later) throws Exception {
     cluster = later.kind().get();
-    Cluster.unzip(EarlierRelease.COMMIT_4886CF37.file(cluster.file("members.zip")), directory);
+    EarlierRelease release = EarlierRelease.COMMIT_4886CF37;
+    Cluster.unzip(
+        cluster instanceof OrderApps
+            ? JsonMigration.archive(JsonMigration.RECORDED, release, "app", Route.OWN_SNAPSHOTS)
+            : release.file(cluster.file("members.zip")),
+        directory);
     Path home = directory.resolve("n1");
     List<SnapshotInspector.Snapshot> snapshots = snapshots(home);
     later.edit().apply(home);

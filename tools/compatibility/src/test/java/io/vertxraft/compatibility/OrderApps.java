@@ -13,6 +13,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.EventsLostException;
 import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Revised;
 import io.vertxraft.compatibility.Orders.Announce;
 import io.vertxraft.compatibility.Orders.ArriveUnnamed;
@@ -29,16 +30,44 @@ import java.util.Set;
 
 /** Members of {@link Orders}. Snapshot and log each have timers, events and a session. */
 final class OrderApps extends Applications {
-  OrderApps() {
-    super("app/", Orders.MODEL);
+  private RaftModel<?> model;
+
+  OrderApps(RaftModel<?> model) {
+    super("app/", model);
+    this.model = model;
   }
 
-  /** This release computes no state checksum in format version 0. */
+  @Override
+  RaftModel<?> model(String id) {
+    return model;
+  }
+
+  /** Restarts one member at a time with another model. */
+  void deploy(RaftModel<?> next) throws Exception {
+    model = next;
+    for (String id : runningIds()) {
+      restart(id);
+    }
+  }
+
+  /** The migration takes new snapshots, of another kind of state. */
   @Override
   Set<String> changedByUpgrade(EarlierRelease release) {
-    return release == EarlierRelease.COMMIT_9BDDCFF8 ? Set.of("checksums") : Set.of();
+    return Set.of("snapshots", "checksums");
   }
 
+  /** Returns the state and its revision in a group that was restored from the recorded snapshot. */
+  JsonObject readRestored(String id) {
+    return Calls.retried(
+        () -> {
+          Revised<List<String>> read = result(apps.get(id).readWithRevision(new Describe()));
+          assertThat(read.value())
+              .anyMatch(line -> line.startsWith("history snapshot-soon expired"));
+          return JsonObject.of("revision", read.revision(), "state", new JsonArray(read.value()));
+        });
+  }
+
+  /** The releases up to {@link JsonMigration#BRIDGE} have run this with the JSON model. */
   @Override
   JsonArray write() throws Exception {
     RaftNode node = apps.get("n1").node();

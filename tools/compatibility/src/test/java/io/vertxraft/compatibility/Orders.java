@@ -1,7 +1,11 @@
 package io.vertxraft.compatibility;
 
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Codec;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.SnapshotWriter;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
@@ -25,10 +29,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * The application whose directories are recorded. Its state has the types that need special care in
- * JSON. Names, fields and handlers are part of the baselines: add new ones, and change none.
+ * The application whose directories are recorded with a JSON state, of types that need special care
+ * in that. Names, fields and handlers are part of the baselines: add new ones, and change none.
  */
-@SuppressWarnings("deprecation") // the JSON state
 final class Orders {
   enum Size {
     SMALL,
@@ -65,30 +68,63 @@ final class Orders {
   /** An announcement of this length displaces all earlier events, and the next one displaces it. */
   static final int RETAINED_BYTES = 4_096;
 
-  static final RaftModel<Orders> MODEL =
-      RaftModel.json(Orders.class, Orders::new)
-          .version(2)
-          .migrate(
-              (from, state) -> {
-                throw new IllegalStateException("version 2 was read as version " + from);
-              })
-          .retainEventBytes(RETAINED_BYTES)
-          .write("place", Place.class, Orders::place)
-          .writeVoid("expire", Expire.class, Orders::expire)
-          .write("cancel", Cancel.class, (state, w, ctx) -> state.end(w.id(), "cancelled", ctx))
-          .writeVoid(
-              "announce",
-              Announce.class,
-              (state, w, ctx) -> ctx.emit(new Announced("x".repeat(w.length()))))
-          .writeVoid(
-              "arrive-unnamed",
-              ArriveUnnamed.class,
-              (state, w, ctx) -> state.arrival.put(null, ctx.index()))
-          .query("describe", Describe.class, (state, query) -> state.describe())
-          .event("placed", Placed.class)
-          .event("ended", Ended.class)
-          .event("announced", Announced.class)
-          .onSessionEnd(Orders::sessionEnded);
+  record Arrival(String id, long index) {}
+
+  /** The content of the application's own snapshots. */
+  record Saved(
+      Map<String, Order> open,
+      List<Arrival> arrivals,
+      Map<UUID, BigDecimal> prices,
+      Map<Size, Set<Long>> timers,
+      List<String> history,
+      String settings,
+      Buffer lastPin,
+      String unset) {
+    private static final Codec<Saved> CODEC = Codec.json(Saved.class);
+
+    Buffer encode() {
+      try {
+        return CODEC.encode(this);
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    static Orders decode(Buffer bytes) {
+      try {
+        return CODEC.decode(bytes).toOrders();
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    Orders toOrders() {
+      Orders orders = new Orders();
+      orders.open.putAll(open);
+      arrivals.forEach(each -> orders.arrival.put(each.id(), each.index()));
+      orders.prices.putAll(prices);
+      orders.timers.putAll(timers);
+      orders.history.addAll(history);
+      orders.settings.mergeIn(new JsonObject(settings));
+      orders.lastPin = lastPin.getBytes();
+      orders.unset = unset;
+      return orders;
+    }
+  }
+
+  static final JsonMigration<Orders, OrderRows> MIGRATION =
+      new JsonMigration<>(
+          2,
+          Orders.class,
+          Orders::new,
+          Orders::register,
+          new JsonMigration.Snapshots<>(
+              Orders::save,
+              reader -> reader.read().map(Saved::decode),
+              orders -> orders.describe().hashCode()),
+          OrderRows.class,
+          OrderRows::register,
+          (orders, rows) -> rows.fill(orders));
 
   final Map<String, Order> open = new HashMap<>();
   final Map<String, Long> arrival = new LinkedHashMap<>();
@@ -98,6 +134,27 @@ final class Orders {
   final JsonObject settings = new JsonObject();
   byte[] lastPin = {};
   String unset;
+
+  private static RaftModel<Orders> register(RaftModel<Orders> model) {
+    return model
+        .retainEventBytes(RETAINED_BYTES)
+        .write("place", Place.class, Orders::place)
+        .writeVoid("expire", Expire.class, Orders::expire)
+        .write("cancel", Cancel.class, (state, w, ctx) -> state.end(w.id(), "cancelled", ctx))
+        .writeVoid(
+            "announce",
+            Announce.class,
+            (state, w, ctx) -> ctx.emit(new Announced("x".repeat(w.length()))))
+        .writeVoid(
+            "arrive-unnamed",
+            ArriveUnnamed.class,
+            (state, w, ctx) -> state.arrival.put(null, ctx.index()))
+        .query("describe", Describe.class, (state, query) -> state.describe())
+        .event("placed", Placed.class)
+        .event("ended", Ended.class)
+        .event("announced", Announced.class)
+        .onSessionEnd(Orders::sessionEnded);
+  }
 
   private long place(Place place, WriteContext context) {
     if (arrival.containsKey(place.id())) {
@@ -142,8 +199,24 @@ final class Orders {
             });
   }
 
+  private Future<Void> save(SnapshotWriter writer) {
+    List<Arrival> arrivals = new ArrayList<>();
+    arrival.forEach((id, index) -> arrivals.add(new Arrival(id, index)));
+    Saved saved =
+        new Saved(
+            open,
+            arrivals,
+            prices,
+            timers,
+            List.copyOf(history),
+            settings.encode(),
+            Buffer.buffer(lastPin),
+            unset);
+    return writer.write(saved.encode());
+  }
+
   /** Lists the whole state without the JSON layer, so that a fault there cannot cancel out. */
-  private List<String> describe() {
+  List<String> describe() {
     List<String> lines = new ArrayList<>();
     new TreeMap<>(open).forEach((id, order) -> lines.add("open " + id + " " + order));
     arrival.forEach(

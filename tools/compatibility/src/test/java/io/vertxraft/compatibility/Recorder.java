@@ -45,7 +45,7 @@ public final class Recorder {
     recorder.recordCluster(ForcedGroup::new);
     recorder.recordCluster(WitnessedGroup::new);
     recorder.recordCluster(KeyValueShards::new);
-    recorder.recordCluster(OrderApps::new);
+
     recorder.recordCluster(StockApps::new);
     recorder.recordCluster(ParcelApps::new);
     recorder.recordCluster(Coordinators::new);

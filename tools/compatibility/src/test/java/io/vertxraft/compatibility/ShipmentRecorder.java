@@ -51,7 +51,7 @@ public final class ShipmentRecorder {
     Path root = Path.of(FOLDER);
     JsonArray sessions = new JsonArray();
     long soonSinceNanos;
-    try (CorpusMember member = new CorpusMember(vertx, Shipments.MODEL, root.resolve("n1"))) {
+    try (SingleMember member = new SingleMember(vertx, Shipments.MODEL, root.resolve("n1"))) {
       send(member, "snapshot-later", Sessions.KEPT_MS);
       sessions.add(sendInSession(member, "snapshot-session"));
       soonSinceNanos = System.nanoTime();
@@ -68,13 +68,13 @@ public final class ShipmentRecorder {
         new ZipOutputStream(Files.newOutputStream(folder.resolve("members.zip")))) {
       Cluster.zip(zip, root, "n1");
     }
-    try (CorpusMember member = new CorpusMember(vertx, Shipments.MODEL, root.resolve("n1"))) {
+    try (SingleMember member = new SingleMember(vertx, Shipments.MODEL, root.resolve("n1"))) {
       JsonObject content = read(member.app()).put("sessions", sessions);
       Files.writeString(folder.resolve("members.json"), content.encodePrettily() + "\n");
     }
   }
 
-  private static void send(CorpusMember member, String id, long arrivesInMs) {
+  private static void send(SingleMember member, String id, long arrivesInMs) {
     Map<String, Integer> items = new LinkedHashMap<>();
     List.of("tea", "größe ☃", "apples").forEach(item -> items.put(item, items.size()));
     Carrier carrier =
@@ -90,7 +90,7 @@ public final class ShipmentRecorder {
     result(member.app().apply(new Send(id, load, arrivesInMs)));
   }
 
-  private static JsonObject sendInSession(CorpusMember member, String id) {
+  private static JsonObject sendInSession(SingleMember member, String id) {
     JsonObject write = JsonObject.of("id", id, "load", null, "arrivesInMs", Sessions.KEPT_MS);
     JsonObject session = Sessions.open(member.node());
     Sessions.apply(member.node(), session, new Frame(0, "send", write.toBuffer()).toBuffer());

@@ -3,10 +3,13 @@ package io.vertxraft.app.scenarios.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.testkit.TestModel;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +17,6 @@ import kotlin.Metadata;
 import org.junit.jupiter.api.Test;
 
 /** Classes with the members that Kotlin's compiler generates. */
-@SuppressWarnings("deprecation") // the JSON state
 class KotlinClassesTest {
   /** {@code data class Seat(val row: String, val number: Int) : Write<Int>}. */
   @Metadata
@@ -81,35 +83,28 @@ class KotlinClassesTest {
     private Held() {}
   }
 
-  static class Hall {
-    final Map<Seat, Status> seats = new LinkedHashMap<>();
-  }
-
-  private static final RaftModel<Hall> MODEL =
-      RaftModel.json(Hall.class, Hall::new)
-          .write(
-              "hold",
-              Seat.class,
-              (hall, seat, ctx) -> {
-                hall.seats.put(seat, Held.INSTANCE);
-                return hall.seats.size();
-              });
+  private static final RaftModel<String> MODEL = OwnState.none();
 
   @Test
-  void aDataClassIsAWriteAndAKeyAndAnObjectIsLoadedAsItself() {
-    TestModel<Hall> hall = TestModel.of(MODEL);
-    hall.apply(new Seat("A", 7));
+  void aDataClassIsAWriteAndAKeyAndAnObjectArrivesAsItself() {
+    record Hold(Map<Seat, Status> seats) implements Write<Hold> {}
+    TestModel<String> hall =
+        TestModel.of(
+            MODEL
+                .write("seat", Seat.class, (s, seat, ctx) -> seat.number)
+                .write("hold", Hold.class, (s, hold, ctx) -> hold));
+    Seat seat = new Seat("A", 7);
 
-    assertThat(hall.restart().state().seats.get(new Seat("A", 7))).isSameAs(Held.INSTANCE);
-  }
-
-  static class ByPlain {
-    final Map<Plain, Long> counts = new LinkedHashMap<>();
+    assertThat(hall.apply(seat)).isEqualTo(7);
+    assertThat(hall.apply(new Hold(Map.of(seat, Held.INSTANCE))).seats().get(seat))
+        .isSameAs(Held.INSTANCE);
   }
 
   @Test
   void aKeyThatCannotBeCreatedIsRejectedWhenTheModelIsBuilt() {
-    assertThatThrownBy(() -> RaftModel.json(ByPlain.class, ByPlain::new))
+    record ByPlain(Map<Plain, Long> counts) {}
+
+    assertThatThrownBy(() -> MODEL.event("counted", ByPlain.class))
         .hasMessageContainingAll("ByPlain.counts[key]", "make it a data class");
   }
 
@@ -139,19 +134,13 @@ class KotlinClassesTest {
     }
   }
 
-  static class House {
-    Door door;
-  }
-
   @Test
   void anObjectThatInheritsAFieldStaysSingleAndUnchanged() {
-    TestModel<House> house =
-        TestModel.of(
-            RaftModel.json(House.class, House::new)
-                .write("open", Open.class, (state, open, ctx) -> state.door = open));
+    TestModel<String> house =
+        TestModel.of(MODEL.write("open", Open.class, (state, open, ctx) -> open));
 
     assertThat(house.apply(Open.INSTANCE)).isSameAs(Open.INSTANCE);
-    assertThat(house.restart().state().door).isSameAs(Open.INSTANCE);
+
     assertThat(Open.INSTANCE.label).isSameAs("open");
   }
 
@@ -175,7 +164,7 @@ class KotlinClassesTest {
 
   @Test
   void aDataClassMayHaveInternalMembers() {
-    TestModel<Hall> hall = TestModel.of(MODEL.write("tag", Tag.class, (state, tag, ctx) -> tag));
+    TestModel<String> hall = TestModel.of(MODEL.write("tag", Tag.class, (state, tag, ctx) -> tag));
 
     assertThat(hall.apply(new Tag("new")).text).isEqualTo("new");
   }
@@ -208,22 +197,17 @@ class KotlinClassesTest {
 
   record OldCard(String owner) {}
 
-  static class OldWallet {
-    OldCard card = new OldCard("Ada");
-  }
-
-  static class Wallet {
-    Card card;
-  }
-
   @Test
-  void aPropertyThatASnapshotLacksGetsItsDefaultValue() {
-    Wallet wallet =
-        TestModel.of(RaftModel.json(OldWallet.class, OldWallet::new))
-            .upgradeTo(RaftModel.json(Wallet.class, Wallet::new).version(1))
-            .state();
+  void aPropertyThatAnEventLacksGetsItsDefaultValue() {
+    Buffer older =
+        Model.of(MODEL.event("card", OldCard.class))
+            .tagged(Kind.EVENT, "card")
+            .encode(new OldCard("Ada"));
 
-    assertThat(wallet.card.owner).isEqualTo("Ada");
-    assertThat(wallet.card.limit).isEqualTo(100);
+    Card card =
+        (Card) Model.of(MODEL.event("card", Card.class)).tagged(Kind.EVENT, "card").decode(older);
+
+    assertThat(card.owner).isEqualTo("Ada");
+    assertThat(card.limit).isEqualTo(100);
   }
 }

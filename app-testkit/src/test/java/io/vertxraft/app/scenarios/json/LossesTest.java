@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftApp;
@@ -16,8 +15,8 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.scenarios.Shop;
-import io.vertxraft.app.scenarios.Warnings;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.tools.harness.Await;
@@ -27,24 +26,20 @@ import java.io.Serializable;
 import java.util.AbstractCollection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Data that JSON omits fails a test, and raises an alarm in a group, which keeps running. */
-@SuppressWarnings("deprecation") // the JSON state
+/**
+ * Data that the JSON of a write omits fails a test, and raises an alarm in a group, which keeps
+ * running.
+ */
 class LossesTest {
-  record Register(String name, String hash) implements Write<Void> {}
-
-  record Count() implements Query<Long> {}
 
   static final class User {
     String hash;
@@ -55,19 +50,15 @@ class LossesTest {
     }
   }
 
-  static final class Users {
-    final Map<String, User> users = new TreeMap<>();
-  }
+  record Import(User user) implements Write<Void> {}
 
-  private static final RaftModel<Users> USERS =
-      RaftModel.json(Users.class, Users::new)
-          .writeVoid(
-              "register",
-              Register.class,
-              (s, w, ctx) -> s.users.computeIfAbsent(w.name(), name -> new User()).hash = w.hash())
-          .query("count", Count.class, (s, q) -> (long) s.users.size());
+  private static final RaftModel<String> USERS = taking(Import.class);
 
   @RegisterExtension final TestCluster cluster = TestCluster.of(1, USERS);
+
+  private static <W extends Write<Void>> RaftModel<String> taking(Class<W> type) {
+    return OwnState.none().writeVoid("import", type, (s, w, ctx) -> {});
+  }
 
   private static String alarmOf(RaftModel<?> model) {
     return new ModelStateMachine<>(Model.of(model), Worker.INLINE).loss();
@@ -84,42 +75,25 @@ class LossesTest {
   }
 
   @Test
-  void aTestFailsAtTheWriteThatSetsAHiddenField() {
-    TestModel<Users> test = TestModel.of(USERS);
-    test.apply(new Register("guest", null));
-
-    assertThatThrownBy(() -> test.apply(new Register("ada", "9f86d0")))
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("write 'register' at log index 2", "User.hash is not saved")
-        .hasMessageNotContaining("9f86d0");
-  }
-
-  @Test
   void aMemberKeepsRunningWithAnAlarm() {
     RaftApp<?> member = cluster.leader();
-    member.apply(new Register("ada", "9f86d0")).await();
 
     assertThat(alarmOf(member).getText()).startsWith("User.hash is not saved");
     assertThat(RaftAlarm.isCritical(RaftAlarm.DATA_NOT_SAVED)).isFalse();
-
-    member.node().snapshot().await();
-    RaftApp<?> restarted = cluster.restart(member.node().nodeId());
-    assertThat(restarted.read(new Count()).await()).isEqualTo(1);
-    assertThat(alarmOf(restarted).getText()).startsWith("User.hash is not saved");
+    member.apply(new Import(new User())).await();
   }
 
   @Test
   void aWriteThatHidesAFieldFromItsHandlerFails() {
-    record Import(User user) implements Write<Void> {}
-    RaftModel<Shop> model = Shop.MODEL.writeVoid("import", Import.class, (s, w, ctx) -> {});
-    TestModel<Shop> test = TestModel.of(model);
+    TestModel<String> test = TestModel.of(USERS);
     User user = new User();
     test.apply(new Import(user));
     user.hash = "9f86d0";
 
     assertThatThrownBy(() -> test.apply(new Import(user)))
-        .hasMessageContaining("write 'import' loses data in its JSON: User.hash");
-    assertThat(alarmOf(model)).startsWith("User.hash is not saved");
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("write 'import' loses data in its JSON: User.hash")
+        .hasMessageNotContaining("9f86d0");
   }
 
   @Test
@@ -142,19 +116,15 @@ class LossesTest {
     }
   }
 
-  static final class Bagged {
-    final Bag bag = new Bag();
-  }
-
   @Test
   void aClassThatJavaSerializationSavesIsNotDescribedByItsFields() {
-    RaftModel<Bagged> model =
-        RaftModel.json(Bagged.class, Bagged::new)
-            .writeVoid("register", Register.class, (s, w, ctx) -> s.bag.items.add(w.name()));
+    record Bagged(Bag bag) implements Write<Void> {}
+    Bag bag = new Bag();
+    bag.items.add("ada");
 
-    assertThatThrownBy(() -> TestModel.of(model).apply(new Register("ada", null)))
+    assertThatThrownBy(() -> TestModel.of(taking(Bagged.class)).apply(new Bagged(bag)))
         .hasMessageContainingAll("AbstractBag.items is not saved", "Jackson module");
-    assertThat(alarmOf(model)).startsWith("AbstractBag.items is not saved");
+    assertThat(alarmOf(taking(Bagged.class))).startsWith("AbstractBag.items is not saved");
   }
 
   /** Drops its oldest element when it is full. */
@@ -189,31 +159,15 @@ class LossesTest {
     }
   }
 
-  static final class Recent {
-    final Ring<String> names = new Ring<>(5);
-  }
-
-  static final class RecentByName {
-    final Map<String, Ring<String>> hashes = new TreeMap<>();
-  }
-
   @Test
   void theCapacityOfALibrarysContainerIsALossUnlessItIsTheDefault() {
-    assertThat(alarmOf(RaftModel.json(Recent.class, Recent::new)))
-        .startsWith("Ring.capacity is not saved");
+    record Recent(Map<String, Ring<String>> names) implements Write<Void> {}
+    TestModel<String> test = TestModel.of(taking(Recent.class));
 
-    RaftModel<RecentByName> model =
-        RaftModel.json(RecentByName.class, RecentByName::new)
-            .writeVoid(
-                "register",
-                Register.class,
-                (s, w, ctx) ->
-                    s.hashes.put(w.name(), w.hash() == null ? new Ring<>() : new Ring<>(5)));
-    TestModel<RecentByName> test = TestModel.of(model);
-    test.apply(new Register("guest", null));
+    test.apply(new Recent(Map.of("a", new Ring<>())));
 
-    assertThat(alarmOf(model)).isNull();
-    assertThatThrownBy(() -> test.apply(new Register("ada", "9f86d0")))
+    assertThat(alarmOf(taking(Recent.class))).isNull();
+    assertThatThrownBy(() -> test.apply(new Recent(Map.of("a", new Ring<>(5)))))
         .hasMessageContaining("Ring.capacity is not saved");
   }
 
@@ -236,25 +190,17 @@ class LossesTest {
     }
   }
 
-  static final class Names {
-    final List<Name> names = new ArrayList<>();
-  }
-
   @Test
   void aHiddenFieldThatHoldsNoDataOnlyRaisesTheAlarm() {
-    RaftModel<Names> model =
-        RaftModel.json(Names.class, Names::new)
-            .writeVoid(
-                "register",
-                Register.class,
-                (s, w, ctx) -> {
-                  s.names.add(new Name(w.name()));
-                  s.names.get(0).lookups++;
-                });
+    record Names(List<Name> names) implements Write<Void> {}
+    Name name = new Name("ada");
+    name.lookups++;
 
-    TestModel.of(model).apply(new Register("ada", null));
+    TestModel.of(taking(Names.class)).apply(new Names(List.of(name)));
 
-    assertThat(alarmOf(model)).contains("Name.length", "transient").doesNotContain("lookups");
+    assertThat(alarmOf(taking(Names.class)))
+        .contains("Name.length", "transient")
+        .doesNotContain("lookups");
   }
 
   static final class Cached implements Serializable {
@@ -271,100 +217,14 @@ class LossesTest {
 
   @Test
   void aFieldThatIsDeclaredAsDerivedIsNoLoss() {
-    RaftModel<Cached> model =
-        RaftModel.json(Cached.class, Cached::new)
-            .writeVoid(
-                "register",
-                Register.class,
-                (s, w, ctx) -> {
-                  s.names.add(w.name());
-                  s.last = w.name();
-                  s.first = s.names.get(0);
-                });
+    record Store(Cached cached) implements Write<Void> {}
+    Cached cached = new Cached();
+    cached.names.add("ada");
+    cached.last = "ada";
+    cached.first = "ada";
 
-    TestModel.of(model).apply(new Register("ada", null));
+    TestModel.of(taking(Store.class)).apply(new Store(cached));
 
-    assertThat(alarmOf(model)).isNull();
-  }
-
-  static final class Visits {
-    final Map<String, Long> byName = new HashMap<>();
-  }
-
-  private static final RaftModel<Visits> VISITS =
-      RaftModel.json(Visits.class, Visits::new)
-          .writeVoid(
-              "visit",
-              Register.class,
-              (s, w, ctx) -> {
-                if (w.hash() == null || s.byName.merge(w.name(), 1L, Long::sum) > 1) {
-                  throw new CommandRefusedException("DENIED", "the visit is denied");
-                }
-              });
-
-  @Test
-  void aTestWarnsOnceOfAChangeBeforeARefusal() {
-    TestModel<Visits> test = TestModel.of(VISITS);
-    test.apply(new Register("ada", "9f86d0"));
-
-    try (Warnings warnings = new Warnings()) {
-      for (String hash : Arrays.asList(null, "9f86d0", "9f86d0")) {
-        assertThatThrownBy(() -> test.apply(new Register("ada", hash)))
-            .isInstanceOf(CommandRefusedException.class);
-      }
-
-      assertThat(warnings.containing("write 'visit'"))
-          .singleElement()
-          .asString()
-          .contains("log index 3 was refused after it had changed Visits.byName");
-    }
-  }
-
-  static final class Before {
-    record Agent(String name) {
-      static final Agent NOBODY = new Agent("");
-    }
-
-    final Map<String, Agent> tickets = new TreeMap<>();
-  }
-
-  static final class After {
-    record Agent(String name) {
-      static final Agent UNASSIGNED = new Agent("");
-    }
-
-    final Map<String, Agent> tickets = new TreeMap<>();
-  }
-
-  private static final RaftModel<Before> BEFORE =
-      RaftModel.json(Before.class, Before::new)
-          .writeVoid(
-              "open", Register.class, (s, w, ctx) -> s.tickets.put(w.name(), Before.Agent.NOBODY));
-
-  private static final RaftModel<After> AFTER =
-      RaftModel.json(After.class, After::new)
-          .writeVoid(
-              "open",
-              Register.class,
-              (s, w, ctx) -> s.tickets.put(w.name(), After.Agent.UNASSIGNED));
-
-  @Test
-  void theReleaseCheckNamesARenamedConstant() {
-    TestModel<Before> test = TestModel.of(BEFORE);
-    test.apply(new Register("t1", null));
-
-    assertThat(test.release().check(BEFORE).isUpgradeSafe()).isTrue();
-    assertThat(test.release().check(AFTER).isUpgradeSafe()).isFalse();
-    assertThat(test.release().check(AFTER).toString()).contains("the constant NOBODY");
-  }
-
-  @Test
-  void aMemberThatLoadsARenamedConstantRaisesTheAlarm() {
-    String id = cluster.leader().node().nodeId();
-    RaftApp<?> before = cluster.restart(id, BEFORE);
-    before.apply(new Register("t1", null)).await();
-    before.node().snapshot().await();
-
-    assertThat(alarmOf(cluster.restart(id, AFTER)).getText()).contains("the constant NOBODY");
+    assertThat(alarmOf(taking(Store.class))).isNull();
   }
 }

@@ -1,122 +1,53 @@
 package io.vertxraft.app.scenarios.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertxraft.app.RaftModel;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.vertxraft.app.Query;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.impl.RecordedCall;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Writes keep their order, and a handler must not depend on that of a hash table. */
-@SuppressWarnings("deprecation") // the JSON state
+/** The maps and sets of calls arrive in the order in which they were sent. */
 class OrderTest {
-  static class Pool {
-    final HashMap<Integer, Long> load = new HashMap<>(Map.of(1, 0L, 2, 0L, 3, 0L));
-    final Set<String> zones = Set.of("a", "b");
-    final Map<String, Long> expiring = new ConcurrentHashMap<>(Map.of("a", 1L, "b", 2L));
-    final List<String> history = new ArrayList<>();
-    transient int calls;
-  }
-
-  record Run() implements Write<Map<Integer, Long>> {}
-
-  private static Map<Integer, Long> twice(Consumer<Pool> handler) {
-    TestModel<Pool> model =
-        TestModel.of(
-            RaftModel.json(Pool.class, Pool::new)
-                .write(
-                    "run",
-                    Run.class,
-                    (pool, run, ctx) -> {
-                      handler.accept(pool);
-                      return pool.load;
-                    }));
-    model.apply(new Run());
-    return model.apply(new Run());
-  }
-
-  @Test
-  void aTieThatAHashTableDecidesFailsWithItsProperty() {
-    assertThatThrownBy(
-            () ->
-                twice(
-                    pool ->
-                        Collections.min(pool.load.entrySet(), Map.Entry.comparingByValue())
-                            .setValue(9L)))
-        .hasMessageContainingAll("write 'run'", "in Pool.load,", "its reply");
-    assertThatThrownBy(() -> twice(pool -> pool.history.addAll(pool.zones)))
-        .hasMessageContainingAll("in Pool.zones,", "Pool.history");
-  }
-
-  @Test
-  void iterationWhoseOrderDoesNotMatterPasses() {
-    assertThat(twice(pool -> pool.load.replaceAll((worker, load) -> load + 1)))
-        .containsEntry(1, 2L);
-    assertThat(twice(pool -> pool.expiring.keySet().forEach(pool.expiring::remove))).hasSize(3);
-  }
-
-  @Test
-  void aResultThatARestartWouldChangeFails() {
-    assertThatThrownBy(() -> twice(pool -> pool.history.add("call " + pool.calls++)))
-        .hasMessageContainingAll("log index 2", "Pool.history", "loaded copy");
-  }
-
-  static class Seats {
-    final Map<Integer, Long> taken = new TreeMap<>();
-    Set<Integer> numbers;
-  }
-
-  @Test
-  void aStoredViewFailsOnceItsMapChanges() {
-    TestModel<Seats> model =
-        TestModel.of(
-            RaftModel.json(Seats.class, Seats::new)
-                .write(
-                    "run",
-                    Run.class,
-                    (seats, run, ctx) -> {
-                      seats.taken.put(1, 1L);
-                      return seats.taken;
-                    }));
-    model.state().numbers = model.state().taken.keySet();
-
-    assertThatThrownBy(() -> model.apply(new Run()))
-        .hasMessageContainingAll("Seats.numbers", "no view");
-  }
-
   record Send(String text, List<Map<Long, Long>> maps, Set<Long> set, Queue<Long> queue)
       implements Write<String> {}
 
   @ParameterizedTest
   @CsvSource({"1, 5 5 5 5", "2, 5 1 1 1"})
   void aSortedContainerArrivesSortedFromFormatVersionTwo(int formatVersion, String firstKeys) {
-    Model<Pool> model =
+    Model<String> model =
         Model.of(
-            RaftModel.json(Pool.class, Pool::new)
+            OwnState.none()
                 .write(
                     "send",
                     Send.class,
@@ -146,5 +77,83 @@ class OrderTest {
             .applyTo(model, new ModelStateMachine<>(model, Worker.INLINE));
 
     assertThat(call.reply().toString()).contains(firstKeys);
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION)
+  @JsonSubTypes(@JsonSubTypes.Type(Sets.class))
+  interface Buffered {}
+
+  record Sets(Set<Long> linked, Set<Long> sorted) implements Buffered {}
+
+  @Test
+  void aSortedContainerArrivesSortedWithinASubtypeThatJacksonBuffers() {
+    record Wrap(Buffered content) implements Write<String> {}
+    TestModel<String> model =
+        TestModel.of(
+            OwnState.none()
+                .write(
+                    "wrap",
+                    Wrap.class,
+                    (none, wrap, ctx) -> {
+                      Sets sets = (Sets) wrap.content();
+                      sets.linked().add(1L);
+                      sets.sorted().add(1L);
+                      return sets.toString();
+                    }));
+
+    assertThat(
+            model.apply(
+                new Wrap(new Sets(new LinkedHashSet<>(Set.of(5L)), new TreeSet<>(Set.of(5L))))))
+        .isEqualTo("Sets[linked=[5, 1], sorted=[1, 5]]");
+  }
+
+  record Names(NavigableSet<String> names, SortedMap<Long, Long> bids) {}
+
+  record Sorted(boolean isByLength) implements Query<Names> {}
+
+  @Test
+  void aSortedReplyKeepsItsOrder() {
+    TestModel<String> model =
+        TestModel.of(
+            OwnState.none()
+                .query(
+                    "sorted",
+                    Sorted.class,
+                    (state, query) -> {
+                      Names reply =
+                          new Names(
+                              new TreeSet<>(
+                                  query.isByLength() ? Comparator.comparing(String::length) : null),
+                              new TreeMap<>(Comparator.reverseOrder()));
+                      reply.names().addAll(List.of("b", "aa", "ccc"));
+                      reply.bids().putAll(Map.of(99L, 1L, 101L, 1L));
+                      return reply;
+                    }));
+
+    assertThat(model.read(new Sorted(false)).names()).containsExactly("aa", "b", "ccc");
+    assertThat(model.read(new Sorted(false)).bids().keySet()).containsExactly(101L, 99L);
+    assertThat(model.read(new Sorted(true)).names()).containsExactly("b", "aa", "ccc");
+  }
+
+  record Bids(
+      ConcurrentNavigableMap<Long, Long> sorted,
+      ConcurrentSkipListSet<Long> prices,
+      HashMap<Long, Long> linked) {}
+
+  record Book() implements Query<Bids> {}
+
+  @Test
+  void aReplyOfAnotherDeclaredClassKeepsItsOrder() {
+    NavigableMap<Long, Long> bids = new TreeMap<>(Map.of(1L, 1L, 2L, 1L)).descendingMap();
+    Bids sent =
+        new Bids(
+            new ConcurrentSkipListMap<>(bids),
+            new ConcurrentSkipListSet<>(bids.navigableKeySet()),
+            new LinkedHashMap<>(bids));
+
+    assertThat(
+            TestModel.of(OwnState.none().query("book", Book.class, (state, query) -> sent))
+                .read(new Book()))
+        .hasToString(sent.toString());
   }
 }

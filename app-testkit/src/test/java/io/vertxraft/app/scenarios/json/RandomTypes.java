@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,7 +56,7 @@ public final class RandomTypes {
   /** The other. */
   public record Company(long number) implements Account {}
 
-  /** The classes whose checksums a test records. Only later ones may use further types. */
+  /** The classes of the first recorded checksum. Only later ones may use further types. */
   static final int PINNED = 30;
 
   private static final List<String> COMPARABLE =
@@ -65,17 +64,6 @@ public final class RandomTypes {
   private static final List<String> OTHER_KEYS = List.of("Id", "Point", "Account");
 
   private final Random random;
-
-  /** Whether a value has been made that no snapshot can hold. */
-  boolean isLossy;
-
-  /** The chance of such a value per map. */
-  double lossChance;
-
-  /** The chance that a value is one that was made before. */
-  double shareChance;
-
-  private final Map<Type, List<Object>> made = new HashMap<>();
 
   RandomTypes(long seed) {
     this.random = new Random(seed);
@@ -152,7 +140,7 @@ public final class RandomTypes {
   }
 
   /** Returns the fields of a generated class; reflection promises no order. */
-  static List<Field> fieldsOf(Class<?> type) {
+  private static List<Field> fieldsOf(Class<?> type) {
     List<Field> fields =
         Arrays.stream(type.getDeclaredFields())
             .sorted(Comparator.comparing(Field::getName).reversed())
@@ -162,16 +150,6 @@ public final class RandomTypes {
   }
 
   Object value(Type type) throws ReflectiveOperationException {
-    List<Object> earlier = made.computeIfAbsent(type, first -> new ArrayList<>());
-    if (shareChance > 0 && !earlier.isEmpty() && random.nextDouble() < shareChance) {
-      return pick(earlier);
-    }
-    Object value = newValue(type);
-    earlier.add(value);
-    return value;
-  }
-
-  private Object newValue(Type type) throws ReflectiveOperationException {
     if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
       return Optional.ofNullable(
           random.nextInt(4) == 0 ? null : value(generic.getActualTypeArguments()[0]));
@@ -206,9 +184,9 @@ public final class RandomTypes {
     }
     boolean isComparable =
         COMPARABLE.contains(((Class<?>) type.getActualTypeArguments()[0]).getSimpleName());
-    if (isComparable && raw != Set.class && random.nextDouble() < lossChance) {
-      isLossy = true;
-      return new TreeMap<Object, Object>((a, b) -> Collections.reverseOrder().compare(a, b));
+    if (isComparable && raw != Set.class) {
+      // The recorded checksums depend on this draw.
+      random.nextDouble();
     }
     return switch (raw == TreeMap.class ? 2 : random.nextInt(isComparable ? 3 : 2)) {
       case 0 -> raw == Set.class ? new HashSet<>() : new HashMap<>();
@@ -219,7 +197,8 @@ public final class RandomTypes {
 
   /** Adds up to three elements. */
   @SuppressWarnings("unchecked") // the values have the type's arguments
-  Object fill(Object container, ParameterizedType type) throws ReflectiveOperationException {
+  private Object fill(Object container, ParameterizedType type)
+      throws ReflectiveOperationException {
     Type[] arguments = type.getActualTypeArguments();
     for (int i = random.nextInt(4); i > 0; i--) {
       if (container instanceof Map) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.vertx.core.buffer.Buffer;
@@ -14,7 +15,11 @@ import io.vertxraft.CodecException;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.testkit.TestModel;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -31,7 +36,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Writes, queries and replies arrive as they were sent, or the call says why not. */
-@SuppressWarnings("deprecation") // the JSON state
 class ValuesTest {
   sealed interface Payment {}
 
@@ -64,13 +68,13 @@ class ValuesTest {
   record Raw(String text) implements Write<Buffer> {}
 
   static class Last {
-    Order lastOrder;
+
     int boxes;
   }
 
   private static final RaftModel<Last> MODEL =
-      RaftModel.json(Last.class, Last::new)
-          .write("order", Order.class, (s, order, ctx) -> s.lastOrder = order)
+      OwnState.model(Last.class, Last::new)
+          .write("order", Order.class, (s, order, ctx) -> order)
           .write("reset", Reset.class, (s, reset, ctx) -> true)
           .write("loose", Loose.class, (s, loose, ctx) -> 0L)
           .write("box", MakeBox.class, (s, make, ctx) -> new Box((long) ++s.boxes))
@@ -96,7 +100,7 @@ class ValuesTest {
             Buffer.buffer("bytes"));
 
     assertThat(model.apply(order)).isEqualTo(order);
-    assertThat(model.restart().state().lastOrder).isEqualTo(order);
+
     assertThat(model.apply(Reset.ALL)).isTrue();
     assertThat(model.read(new Find(""))).contains("");
     assertThat(model.read(new Find("no"))).isEmpty();
@@ -117,18 +121,6 @@ class ValuesTest {
     }
     assertThatThrownBy(() -> echo.apply(new Change(null, List.of())))
         .hasMessageContaining(".payment would arrive with another value");
-  }
-
-  @Test
-  void aStateMayGainAnOptionalOrWrapAProperty() {
-    record Before(String name, String note) {}
-    record After(Optional<String> name, Optional<String> note, Optional<Long> limit) {}
-    TestModel<Before> before =
-        TestModel.of(RaftModel.json(Before.class, () -> new Before("Ada", null)));
-    After empty = new After(Optional.empty(), Optional.empty(), Optional.empty());
-
-    assertThat(before.upgradeTo(RaftModel.json(After.class, () -> empty).version(1)).state())
-        .isEqualTo(new After(Optional.of("Ada"), Optional.empty(), Optional.empty()));
   }
 
   @Test
@@ -216,7 +208,7 @@ class ValuesTest {
               return new Raw(bytes.toString());
             });
     RaftModel<Last> custom =
-        RaftModel.json(Last.class, Last::new)
+        OwnState.model(Last.class, Last::new)
             .codec(Raw.class, text)
             .codec(Buffer.class, Codec.buffer())
             .write("raw", Raw.class, (s, raw, ctx) -> Buffer.buffer(raw.text() + "!"));
@@ -227,12 +219,49 @@ class ValuesTest {
 
   @Test
   void anApplicationsMapperDecidesTheNames() {
+    record State(StateValue<String> last) {}
+    record Rename(String newName) implements Write<Void> {}
     ObjectMapper snakes =
-        new ObjectMapper()
-            .registerModule(new io.vertx.core.json.jackson.VertxModule())
-            .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
-    TestModel<Last> old = TestModel.of(RaftModel.json(snakes, Last.class, Last::new));
+        new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+    Model<State> snaked =
+        Model.of(
+            RaftModel.managed(snakes, State.class)
+                .writeVoid("rename", Rename.class, (s, w, ctx) -> {}));
 
-    assertThatThrownBy(() -> old.upgradeTo(MODEL)).hasMessageContaining("no property 'last_order'");
+    assertThat(snaked.tagged(Kind.WRITE, "rename").encode(new Rename("a")))
+        .hasToString("{\"new_name\":\"a\"}");
+  }
+
+  @Test
+  void anEmptyOptionalOfATreeOrAnotherOptionalArrivesEmpty() {
+    record Patch(Optional<JsonNode> tree, Optional<Optional<String>> name)
+        implements Write<Patch> {}
+    Patch empty = new Patch(Optional.empty(), Optional.empty());
+
+    assertThat(TestModel.of(MODEL.write("patch", Patch.class, (s, w, ctx) -> w)).apply(empty))
+        .isEqualTo(empty);
+  }
+
+  @Test
+  void anOlderReaderIgnoresTheFieldsThatAnEventHasGained() {
+    record Job(long id, List<String> tags) {}
+    record Id(long id) {}
+    Buffer newer =
+        Model.of(MODEL.event("job", Job.class))
+            .tagged(Kind.EVENT, "job")
+            .encode(new Job(7, List.of("a")));
+
+    assertThat(Model.of(MODEL.event("job", Id.class)).tagged(Kind.EVENT, "job").decode(newer))
+        .isEqualTo(new Id(7));
+  }
+
+  @Test
+  void aQueryThatChangesTheStateFailsItsTest() {
+    record Next() implements Query<Integer> {}
+    TestModel<Last> changing = TestModel.of(MODEL.query("next", Next.class, (s, q) -> ++s.boxes));
+
+    assertThatThrownBy(() -> changing.read(new Next()))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("query 'next'", "changed the state");
   }
 }

@@ -11,6 +11,7 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Conversions that keep the classes, so that only a recorded fact shows whether they have run. */
-@SuppressWarnings("deprecation") // the JSON state
 class ConversionTest {
   record Deposit(long amount) implements Write<Void> {}
 
@@ -78,20 +78,20 @@ class ConversionTest {
     assertThat(loaded.running().version()).isEqualTo(1);
   }
 
-  static final class JsonTill {
+  static final class OwnTill {
     long total;
   }
 
   @Test
   void theSnapshotOfAVersionThatTheGroupHasNotReachedIsConverted() {
-    RaftModel<JsonTill> json =
-        RaftModel.json(JsonTill.class, JsonTill::new)
+    RaftModel<OwnTill> own =
+        OwnState.model(OwnTill.class, OwnTill::new)
             .writeVoid("deposit", Deposit.class, (s, w, ctx) -> s.total += w.amount());
-    RaftModel<Till> fromJson =
-        PLAIN.version(1).after(json, (old, s) -> s.total().set(old.total * 100));
+    RaftModel<Till> fromOwn =
+        PLAIN.version(1).after(own, (old, s) -> s.total().set(old.total * 100));
 
     assertThat(canaryOf(PLAIN).upgradeTo(CENTS).read(new Total())).isEqualTo(500);
-    assertThat(canaryOf(json).upgradeTo(fromJson).read(new Total())).isEqualTo(500);
+    assertThat(canaryOf(own).upgradeTo(fromOwn).read(new Total())).isEqualTo(500);
     assertThat(canaryOf(PLAIN).upgradeTo(CENTS).restart().read(new Total())).isEqualTo(500);
   }
 

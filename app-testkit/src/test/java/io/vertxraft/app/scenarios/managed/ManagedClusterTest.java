@@ -21,6 +21,7 @@ import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.rx.RxAppClient;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
@@ -39,7 +40,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A managed model on running members, and its snapshots beside writes. */
-@SuppressWarnings("deprecation") // the JSON state
 class ManagedClusterTest {
   record Put(int key, int length) implements Write<Integer> {}
 
@@ -56,7 +56,7 @@ class ManagedClusterTest {
   }
 
   private static final RaftModel<Old> OLD =
-      RaftModel.json(Old.class, Old::new)
+      OwnState.model(Old.class, Old::new)
           .write(
               "put",
               Put.class,

@@ -26,7 +26,7 @@ class ManagedServicesTest {
   @ParameterizedTest
   @MethodSource("services")
   void matchesItsReferenceThroughRefusalsTimersAndRestarts(Service service) {
-    TestModel<?> reference = TestModel.of(service.json());
+    TestModel<?> reference = TestModel.of(service.reference());
     TestModel<?> managed = TestModel.of(service.managed());
     for (int round = 0; round < 3; round++) {
       compare(service, reference, managed);
@@ -37,14 +37,14 @@ class ManagedServicesTest {
   @ParameterizedTest
   @MethodSource("services")
   void continuesAfterAConversion(Service service) {
-    TestModel<?> reference = TestModel.of(service.json());
-    TestModel<?> running = TestModel.of(service.json());
+    TestModel<?> reference = TestModel.of(service.reference());
+    TestModel<?> running = TestModel.of(service.reference());
     compare(service, reference, running);
     running.release().check(service.converting()).assertSafe();
 
     running = running.upgradeTo(service.converting()).version(0);
     compare(service, reference, running);
-    running = running.upgradeTo(service.json());
+    running = running.upgradeTo(service.reference());
     compare(service, reference, running);
     running = running.upgradeTo(service.converting());
     compare(service, reference, running);

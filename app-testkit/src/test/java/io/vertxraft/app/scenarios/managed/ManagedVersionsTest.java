@@ -8,6 +8,7 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.scenarios.services.Service;
 import io.vertxraft.app.scenarios.services.Workflows;
 import io.vertxraft.app.testkit.ModelRelease;
@@ -25,7 +26,6 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Changes of a managed model's classes, as a load and the release check see them. */
-@SuppressWarnings("deprecation") // the JSON state
 class ManagedVersionsTest {
   enum Tier {
     BASIC,
@@ -167,7 +167,7 @@ class ManagedVersionsTest {
   }
 
   private static final RaftModel<Old> OLD =
-      RaftModel.json(Old.class, Old::new)
+      OwnState.model(Old.class, Old::new)
           .writeVoid(
               "open",
               Open.class,
@@ -207,21 +207,10 @@ class ManagedVersionsTest {
   void aFaultyConversionIsFoundBeforeTheSwitch() {
     RaftModel<Bank> throwing =
         BANK.version(1).after(OLD, (old, bank) -> bank.accounts().put(id(null), null));
-    RaftModel<Bank> unordered =
-        BANK.version(1)
-            .after(
-                OLD,
-                (old, bank) ->
-                    old.balances.forEach(
-                        (key, sum) ->
-                            bank.accounts()
-                                .put(id(key), new Account(bank.accounts().size(), null))));
 
     assertThatThrownBy(() -> filled(OLD).upgradeTo(throwing))
         .hasMessageContainingAll("cannot be loaded", "the conversion to version 1 threw");
     assertThat(filled(OLD).release().check(throwing).isUpgradeSafe()).isFalse();
-    assertThat(filled(OLD).release().check(unordered).toString())
-        .contains("depends on the iteration order of the hash table in");
     assertThat(filled(OLD).release().check(BANK.version(1)).toString())
         .contains("convert the state with after");
     assertThatThrownBy(() -> filled(OLD).upgradeTo(BANK.version(1)))
@@ -231,13 +220,14 @@ class ManagedVersionsTest {
   @Test
   void theReleaseCheckFindsAConversionThatLosesOrInventsData() {
     Service workflows = new Workflows();
-    TestModel<?> recording = TestModel.of(workflows.json());
+    TestModel<?> recording = TestModel.of(workflows.reference());
     Random random = new Random(1);
     for (int i = 0; i < 60; i++) {
       Write<?> write = workflows.write(random::nextInt);
       ManagedServicesTest.outcome(recording, write);
     }
-    RaftModel<?> forgetful = workflows.managed().version(1).after(workflows.json(), (old, s) -> {});
+    RaftModel<?> forgetful =
+        workflows.managed().version(1).after(workflows.reference(), (old, s) -> {});
     RaftModel<Bank> inventive =
         BANK.version(1)
             .after(

@@ -18,7 +18,9 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.Event;
+import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.RemoteApp;
+import io.vertxraft.app.impl.compat.JsonState;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
@@ -36,6 +38,7 @@ import io.vertxraft.spi.Transport;
 import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
+import io.vertxraft.tools.harness.Await;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +59,10 @@ class AppGroupsTest {
   }
 
   private RaftHost start(int port, Transport transport) throws Exception {
+    return start(port, transport, Shop.MODEL);
+  }
+
+  private RaftHost start(int port, Transport transport, RaftModel<?> model) throws Exception {
     RaftHostOptions options =
         new RaftHostOptions()
             .setGroupDefaults(new RaftOptions().setBootstrap(Bootstrap.AUTO))
@@ -63,11 +70,7 @@ class AppGroupsTest {
             .addNode(new Member("n1", "127.0.0.1", port));
     RaftHost host =
         RaftHost.create(
-            vertx,
-            options,
-            new MemoryStorage(),
-            transport,
-            AppGroups.stateMachines(vertx, Shop.MODEL));
+            vertx, options, new MemoryStorage(), transport, AppGroups.stateMachines(vertx, model));
     host.start().await();
     return host;
   }
@@ -95,6 +98,31 @@ class AppGroupsTest {
     assertThat(shops.group("g7").read(new Total("k")).await()).isEqualTo(7);
     assertThat(RxAppClient.of(shops.group("g3")).rxApply(new Add("k", 1)).blockingGet())
         .isEqualTo(4);
+  }
+
+  @Test
+  void aReplicaWithAJsonStateFailsWithTheStepsAndTheOthersContinue() throws Exception {
+    RaftModel<Shop> savingJson =
+        Shop.MODEL.snapshots(
+            (shop, writer) -> writer.write(JsonState.FILE, Buffer.buffer("{}")),
+            reader -> Future.succeededFuture(new Shop()));
+    RaftHost host = start(1, new LocalNetwork().transport(), savingJson);
+    AppGroups shops = AppGroups.of(vertx, Shop.MODEL, host);
+    create(host, "json");
+    create(host, "other");
+    shops.group("json").apply(new Add("k", 1)).await();
+    host.replica("json").snapshot().await();
+
+    // The second start shows that the first has kept the snapshot.
+    for (int start = 0; start < 2; start++) {
+      host.stopReplica("json").await();
+      host.startReplica("json").await();
+      assertThat(
+              Await.value("the failure", () -> host.replica("json").status().await().getFailure()))
+          .contains(JsonState.STEPS);
+    }
+
+    assertThat(shops.group("other").apply(new Add("k", 2)).await()).isEqualTo(2);
   }
 
   private static long snapshotThreads() {

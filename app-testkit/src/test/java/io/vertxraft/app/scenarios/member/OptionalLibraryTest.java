@@ -15,7 +15,10 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs with a JSON model on the module path do not require the persistent collections. */
+/**
+ * Programs with a model from {@code RaftModel.of} on the module path do not require the persistent
+ * collections.
+ */
 @Tag("integration")
 class OptionalLibraryTest {
   /** Schedules a timer, restarts, and counts the events when it fires. */
@@ -30,7 +33,7 @@ class OptionalLibraryTest {
   }
 
   @Test
-  void aJsonModelRunsWithoutThem() throws Exception {
+  void aModelWithItsOwnSnapshotsRunsWithoutThem() throws Exception {
     List<URL> path = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       path.add(Path.of(entry).toUri().toURL());

@@ -2,11 +2,10 @@ package io.vertxraft.app.scenarios.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.testkit.TestModel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The order in which the containers of timers and replies arrive. */
-@SuppressWarnings("deprecation") // the JSON state
 class ArrivalOrderTest {
   record Remind() implements Write<Void> {}
 
@@ -35,7 +33,7 @@ class ArrivalOrderTest {
   }
 
   private static final RaftModel<Teams> MODEL =
-      RaftModel.json(Teams.class, Teams::new)
+      OwnState.model(Teams.class, Teams::new)
           .writeVoid(
               "remind",
               Remind.class,
@@ -63,18 +61,13 @@ class ArrivalOrderTest {
   }
 
   @Test
-  void aTimerGetsTheSameSetWhetherOrNotItWasLoadedWithoutMarks() {
-    JsonObject members = new JsonObject().put("red", JsonArray.of("bob"));
-    TestModel<Teams> loaded =
-        TestModel.of(MODEL)
-            .upgradeTo(MODEL.version(1).migrate((from, json) -> json.put("members", members)));
-    List<String> expected = notified(loaded);
-
+  void aTimerGetsTheSameSetWhetherOrNotItWasSorted() {
     for (Set<String> live : List.<Set<String>>of(new HashSet<>(), new TreeSet<>())) {
-      TestModel<Teams> replayed = TestModel.of(MODEL);
+      TestModel<Teams> teams = TestModel.of(MODEL);
       live.add("bob");
-      replayed.state().members.put("red", live);
-      assertThat(notified(replayed)).isEqualTo(expected);
+      teams.state().members.put("red", live);
+
+      assertThat(notified(teams)).containsExactly("bob", "admin");
     }
   }
 

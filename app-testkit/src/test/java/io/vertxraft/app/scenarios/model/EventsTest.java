@@ -18,11 +18,11 @@ import io.vertxraft.app.Event;
 import io.vertxraft.app.EventCodecException;
 import io.vertxraft.app.EventsLostException;
 import io.vertxraft.app.RaftApp;
-import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.RemoteApp;
 import io.vertxraft.app.Revised;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.rx.RxAppClient;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.scenarios.Received;
 import io.vertxraft.app.scenarios.Shop;
 import io.vertxraft.app.scenarios.Shop.Add;
@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Event streams deliver every event once, or report the gap. */
-@SuppressWarnings("deprecation") // the JSON state
 class EventsTest {
   record Burst(int count) implements Write<Void> {}
 
@@ -201,7 +200,7 @@ class EventsTest {
     }
     record HeldSeat(Seat seat) {}
     AppClient older =
-        cluster.connect(RaftModel.json(Shop.class, Shop::new).event("held", HeldSeat.class));
+        cluster.connect(OwnState.model(Shop.class, Shop::new).event("held", HeldSeat.class));
     Received all = new Received(cluster.client().events(Held.class));
     cluster
         .client()

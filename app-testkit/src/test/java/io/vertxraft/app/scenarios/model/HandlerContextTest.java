@@ -7,6 +7,7 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.scenarios.Shop;
 import io.vertxraft.app.scenarios.Shop.Add;
 import io.vertxraft.app.scenarios.Shop.Held;
@@ -22,7 +23,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Time, timers, revisions, randomness and events, in virtual time. */
-@SuppressWarnings("deprecation") // the JSON state
 class HandlerContextTest {
   record Tick(long everyMs, int left) implements Write<Void> {}
 
@@ -35,7 +35,7 @@ class HandlerContextTest {
   }
 
   private static final RaftModel<Clock> CLOCK =
-      RaftModel.json(Clock.class, Clock::new)
+      OwnState.model(Clock.class, Clock::new)
           .writeVoid(
               "tick",
               Tick.class,

@@ -21,7 +21,6 @@ import io.vertxraft.app.testkit.TestModel;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No value or map key of a payload or a state appears in an error, its causes or the log. */
-@SuppressWarnings("deprecation") // the JSON state
 class PayloadsInErrorsTest {
   record Deposit(long amount, LocalDate day, Map<String, Integer> shares)
       implements Write<Deposit> {}
@@ -54,14 +52,6 @@ class PayloadsInErrorsTest {
   record Note(long amount) {}
 
   record Notes(StateMap<Integer, Note> notes) {}
-
-  static final class Texts {
-    Map<String, String> byOwner = new HashMap<>();
-  }
-
-  static final class Numbers {
-    Map<String, Long> byOwner = new HashMap<>();
-  }
 
   private static final RaftModel<Notes> NOTES =
       RaftModel.managed(Notes.class)
@@ -159,21 +149,5 @@ class PayloadsInErrorsTest {
                 (state, store, ctx) -> state.locales().put(1, new Locale("en", store.text())));
 
     assertRedacted(() -> TestModel.of(model).apply(new Store("SECRET")), "locale is ill-formed");
-  }
-
-  @Test
-  void aJsonStateThatDoesNotFitIsDescribed() {
-    TestModel<Texts> test =
-        TestModel.of(
-            RaftModel.json(Texts.class, Texts::new)
-                .writeVoid(
-                    "store",
-                    Store.class,
-                    (state, store, ctx) -> state.byOwner.put(store.text(), store.text())));
-    test.apply(new Store("SECRET"));
-    RaftModel<Numbers> numbers =
-        RaftModel.json(Numbers.class, Numbers::new).version(1).migrate((version, state) -> state);
-
-    assertRedacted(() -> test.upgradeTo(numbers), "expected Long (at Numbers.byOwner[*])");
   }
 }

@@ -1,14 +1,13 @@
 package io.vertxraft.app.scenarios.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
@@ -19,77 +18,30 @@ import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.scenarios.Shop;
 import io.vertxraft.app.scenarios.Shop.Add;
 import io.vertxraft.app.scenarios.Shop.Hold;
-import io.vertxraft.app.scenarios.Warnings;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
+import io.vertxraft.impl.state.Thrown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots and checksums are canonical and consistent, and keep their format. */
-@SuppressWarnings("deprecation") // the JSON state
+/**
+ * The snapshots and checksums of a model with its own format are consistent, and keep their format.
+ */
 class SnapshotTest {
   private static final Path GOLDEN = Path.of("src/test/resources/format-1");
   private static final String STATE = "raft-app-state.json";
   private static final String HEAD = "raft-app.json";
 
-  enum Color {
-    RED,
-    GREEN,
-    BLUE
-  }
-
-  record Cell(int x, Set<Color> colors) {}
-
-  static class Hashed {
-    final Map<String, Set<Long>> groups = new HashMap<>();
-    final Set<Cell> cells = new HashSet<>();
-    final Map<UUID, Map<Color, Integer>> counts = new HashMap<>();
-  }
-
-  static class Ordered {
-    final Map<String, Integer> arrival = new LinkedHashMap<>();
-    final Map<LocalDate, Set<String>> days = new TreeMap<>();
-    final Queue<String> queue = new ArrayDeque<>();
-  }
-
-  static class Animal {}
-
-  static class Dog extends Animal {
-    String name = "rex";
-  }
-
-  static class Zoo {
-    final List<Animal> animals = new ArrayList<>();
-  }
-
   private static <S> ModelStateMachine<S> machine(RaftModel<S> model) {
     return new ModelStateMachine<>(Model.of(model), Worker.INLINE);
-  }
-
-  /** Returns a state machine of a group that has switched to the current format version. */
-  private static <S> ModelStateMachine<S> current(RaftModel<S> model) {
-    ModelStateMachine<S> machine = machine(model);
-    machine.apply(List.of(Command.wakeUp(1, 0).withFormatVersion(machine.formatVersion())));
-    return machine;
   }
 
   private static MemorySnapshot save(ModelStateMachine<?> machine) {
@@ -105,106 +57,6 @@ class SnapshotTest {
   private static List<Command> batch(long index, long timeMs, Write<?> write) {
     Frame frame = Frame.of(Model.of(Shop.MODEL).registered(Kind.WRITE, write), write);
     return List.of(Command.of(index, frame.toBuffer()).withTimeMs(timeMs));
-  }
-
-  /** The keys collide, so their iteration order depends on the order of insertion. */
-  private static void fill(Hashed state, List<Integer> order) {
-    for (int i : order) {
-      String key = List.of("AaAa", "AaBB", "BBAa", "BBBB").get(i % 4);
-      state.groups.computeIfAbsent(key, k -> new HashSet<>()).add(i * 1024L);
-      state.cells.add(new Cell(i * 1024, Set.of(Color.values())));
-      state.counts.put(new UUID(i, i), Map.of(Color.RED, i, Color.BLUE, i));
-    }
-  }
-
-  @Test
-  void hashedContainersGiveEqualChecksumsHoweverTheyWereBuilt() {
-    RaftModel<Hashed> model = RaftModel.json(Hashed.class, Hashed::new);
-    ModelStateMachine<Hashed> forwards = current(model);
-    ModelStateMachine<Hashed> backwards = current(model);
-    ModelStateMachine<Hashed> loaded = current(model);
-    fill(forwards.state(), List.of(0, 1, 2, 3, 4, 5, 6, 7));
-    fill(backwards.state(), List.of(7, 6, 5, 4, 3, 2, 1, 0));
-    fill(loaded.state(), List.of(6, 1, 3, 7));
-    loaded.loadSnapshot(save(loaded).reader()).await();
-    assertThat(loaded.stateChecksum().await()).isNotEqualTo(forwards.stateChecksum().await());
-    fill(loaded.state(), List.of(5, 0, 4, 2));
-
-    assertThat(forwards.state().groups.toString())
-        .isNotEqualTo(backwards.state().groups.toString());
-    for (ModelStateMachine<Hashed> other : List.of(backwards, loaded)) {
-      assertThat(other.stateChecksum().await()).isEqualTo(forwards.stateChecksum().await());
-    }
-  }
-
-  @Test
-  void aReplyThatHoldsALoadedContainerEqualsThatOfAMemberWhichNeverLoaded() {
-    record Paint(Color color) implements Write<Map<Color, Integer>> {}
-    RaftModel<Hashed> model =
-        RaftModel.json(Hashed.class, Hashed::new)
-            .write(
-                "paint",
-                Paint.class,
-                (s, paint, ctx) -> {
-                  var counts = s.counts.computeIfAbsent(new UUID(0, 0), id -> new HashMap<>());
-                  counts.merge(paint.color(), 1, Integer::sum);
-                  return counts;
-                });
-    TestModel<Hashed> steady = TestModel.of(model);
-    TestModel<Hashed> restarting = TestModel.of(model);
-
-    try (Warnings warnings = new Warnings()) {
-      for (Color color : Color.values()) {
-        assertThat(restarting.restart().apply(new Paint(color)))
-            .hasToString(steady.apply(new Paint(color)).toString());
-      }
-      assertThat(warnings.containing("")).isEmpty();
-    }
-  }
-
-  @Test
-  void orderedContainersBehaveAsBeforeAfterALoad() {
-    TestModel<Ordered> model = TestModel.of(RaftModel.json(Ordered.class, Ordered::new));
-    LocalDate day = LocalDate.of(2030, 1, 2);
-    model.state().arrival.put("z", 1);
-    model.state().arrival.put("m".repeat(60_000), 2);
-    model.state().days.put(day, new TreeSet<>(List.of("zz", "mm")));
-
-    Ordered state = model.restart().state();
-    state.arrival.put("a", 3);
-    state.days.put(day.minusDays(1), new TreeSet<>());
-    state.days.get(day).add("nn");
-
-    assertThat(state.arrival.values()).containsExactly(1, 2, 3);
-    assertThat(state.days.keySet()).containsExactly(day.minusDays(1), day);
-    assertThat(state.days.get(day)).containsExactly("mm", "nn", "zz");
-    assertThat(state.queue).isInstanceOf(ArrayDeque.class);
-  }
-
-  @Test
-  void eachNestedContainerKeepsItsOwnOrder() {
-    RaftModel<Hashed> first = RaftModel.json(Hashed.class, Hashed::new);
-    TestModel<Hashed> model = TestModel.of(first);
-    model.state().groups.put("linked", new LinkedHashSet<>(List.of(2L, 3L)));
-    model.state().groups.put("sorted", new TreeSet<>(List.of(2L, 3L)));
-
-    for (Hashed state :
-        List.of(
-            model.upgradeTo(first.version(1).migrate((from, json) -> json)).state(),
-            model.restart().restart().state())) {
-      state.groups.values().forEach(group -> group.add(1L));
-      assertThat(state.groups.get("linked")).containsExactly(2L, 3L, 1L);
-      assertThat(state.groups.get("sorted")).containsExactly(1L, 2L, 3L);
-    }
-  }
-
-  @Test
-  void aStateThatCouldNotBeLoadedIsNotSaved() {
-    TestModel<Zoo> zoo = TestModel.of(RaftModel.json(Zoo.class, Zoo::new));
-    zoo.state().animals.add(new Dog());
-
-    assertThatThrownBy(zoo::restart)
-        .hasMessageContainingAll("cannot be saved", "Animal has no property 'name'", "sealed");
   }
 
   private static Worker heldIn(ArrayDeque<Runnable> tasks) {
@@ -264,51 +116,15 @@ class SnapshotTest {
   }
 
   @Test
-  void formatVersionZeroHasNoChecksumThatAnEarlierReleaseWouldContradict() {
-    assertThat(machine(Shop.MODEL).stateChecksum().await()).isNull();
-    assertThat(current(Shop.MODEL).stateChecksum().await()).isNotNull();
-  }
-
-  @Test
-  void theChecksumDoesNotDependOnTheOrderOfFieldsOrTheNamesOfClasses() {
-    record Before(long count, String name) {}
-    record After(String name, @JsonProperty("count") long total) {}
-
-    assertThat(
-            current(RaftModel.json(Before.class, () -> new Before(1, "a"))).stateChecksum().await())
-        .isEqualTo(
-            current(RaftModel.json(After.class, () -> new After("a", 1))).stateChecksum().await())
-        .isNotEqualTo(
-            current(RaftModel.json(After.class, () -> new After("a", 2))).stateChecksum().await());
-  }
-
-  @Test
-  void theRecordKeysThatAnEarlierReleaseSavedAsTextAreRecovered() {
-    record Id(String value) {}
-    record Balances(Map<Id, Long> byId) {}
-    RaftModel<Balances> model = RaftModel.json(Balances.class, () -> new Balances(Map.of()));
-    MemorySnapshot earlier = new MemorySnapshot(1, 0);
-    earlier.writer().write(HEAD, Buffer.buffer(text(save(machine(model)), HEAD)));
-    earlier.writer().write(STATE, Buffer.buffer("{\"byId\":{\"Id[value=ada]\":7}}"));
-    ModelStateMachine<Balances> loaded = machine(model);
-
-    loaded.loadSnapshot(earlier.reader()).await();
-
-    assertThat(loaded.state().byId()).containsExactly(Map.entry(new Id("ada"), 7L));
-  }
-
-  @Test
   void theFormatsOfSnapshotsAndWritesAreThoseOfTheGoldenFiles() throws IOException {
     ModelStateMachine<Shop> machine = machine(Shop.MODEL.version(3).retainEventBytes(200));
     machine.apply(batch(4, 100, new Add("b", 2)));
     machine.apply(batch(5, 110, new Add("a", 1)));
     machine.apply(batch(6, 120, new Hold("A1", 500)));
     MemorySnapshot golden = new MemorySnapshot(6, 3);
-    for (String file : List.of(HEAD, STATE)) {
-      String content = Files.readString(GOLDEN.resolve(file)).strip();
-      assertThat(text(save(machine), file)).isEqualTo(content);
-      golden.writer().write(file, Buffer.buffer(content));
-    }
+    assertThat(text(save(machine), HEAD)).isEqualTo(golden(HEAD).toString());
+    golden.writer().write(HEAD, golden(HEAD));
+    golden.writer().write(golden(STATE));
 
     ModelStateMachine<Shop> loaded = machine(Shop.MODEL.version(3));
     loaded.loadSnapshot(golden.reader()).await();
@@ -317,6 +133,28 @@ class SnapshotTest {
     assertThat(loaded.wakeAtMs()).isEqualTo(620);
     assertThat(batch(1, 0, new Add("a", 1)).get(0).payload())
         .hasToString("\1\0\0\3add{\"key\":\"a\",\"amount\":1}");
+  }
+
+  private static Buffer golden(String file) throws IOException {
+    return Buffer.buffer(Files.readString(GOLDEN.resolve(file)).strip());
+  }
+
+  @Test
+  void everyKindOfModelRefusesAJsonStateWithTheSteps() throws IOException {
+    record Rows(StateValue<Long> total) {}
+    MemorySnapshot json = new MemorySnapshot(6, 3);
+    json.writer().write(HEAD, golden(HEAD));
+    json.writer().write(STATE, golden(STATE));
+
+    for (RaftModel<?> model :
+        List.of(Shop.MODEL, RaftModel.managed(Rows.class), RaftModel.transactional(Rows.class))) {
+      assertThat(machine(model.version(3)).loadSnapshot(json.reader()).cause())
+          .isInstanceOf(Thrown.Public.class)
+          .hasMessageContainingAll(
+              "log index 6 has a JSON state",
+              "0.0.9",
+              "\"Migrating a JSON state\" in UPGRADING.md");
+    }
   }
 
   @Test
@@ -331,7 +169,7 @@ class SnapshotTest {
   }
 
   @Test
-  void ownSnapshotsKeepTimersAndFollowJsonSnapshots() {
+  void ownSnapshotsKeepTimers() {
     RaftModel<Shop> own =
         Shop.MODEL.snapshots(
             (shop, writer) -> writer.write(Buffer.buffer().appendLong(shop.totals.get("a"))),
@@ -345,11 +183,11 @@ class SnapshotTest {
                           shop.seats.put("A1", new Shop.Holder(0, 0, 0));
                           return shop;
                         }));
-    TestModel<Shop> json = TestModel.of(Shop.MODEL);
-    json.apply(new Add("a", 7));
-    json.apply(new Hold("A1", 500));
+    TestModel<Shop> model = TestModel.of(own);
+    model.apply(new Add("a", 7));
+    model.apply(new Hold("A1", 500));
 
-    TestModel<Shop> model = json.upgradeTo(own).restart();
+    model.restart().takeEvents();
 
     assertThat(model.state().totals).containsEntry("a", 107L);
     assertThat(model.advance(Duration.ofMillis(500)).takeEvents())

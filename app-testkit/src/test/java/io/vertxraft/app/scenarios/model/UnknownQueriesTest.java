@@ -19,6 +19,7 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.impl.member.HttpOutcome;
 import io.vertxraft.app.rx.RxAppClient;
+import io.vertxraft.app.scenarios.OwnState;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.impl.context.PausingClock;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A member rejects a query that its model does not know, like such a write. */
-@SuppressWarnings("deprecation") // the JSON state
 class UnknownQueriesTest {
   record State(StateMap<String, Long> stock) {}
 
@@ -83,7 +83,7 @@ class UnknownQueriesTest {
 
   @Test
   void aMemberRejectsAnUnknownTagOrComponentButNotTheExceptionOfAHandler() {
-    for (RaftModel<?> model : List.of(OLDER, older(RaftModel.json(Counter.class, Counter::new)))) {
+    for (RaftModel<?> model : List.of(OLDER, older(OwnState.model(Counter.class, Counter::new)))) {
       try (TestCluster cluster = TestCluster.start(vertx, 1, model)) {
         assertRejectsOnlyUnknownQueries(cluster.connect(NEWER));
       }

@@ -7,6 +7,7 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.scenarios.OwnState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /** Keeps stock per article and warehouse, with reservations of several lines that expire. */
-@SuppressWarnings("deprecation") // the JSON state
 public final class Inventory implements Service {
   record Bin(String sku, String warehouse) {}
 
@@ -40,15 +40,15 @@ public final class Inventory implements Service {
 
   private static final Duration HOLD = Duration.ofMinutes(30);
 
-  static final class Json {
-    static final RaftModel<Json> MODEL =
-        RaftModel.json(Json.class, Json::new)
+  static final class Reference {
+    static final RaftModel<Reference> MODEL =
+        OwnState.model(Reference.class, Reference::new)
             .write("receive", Receive.class, (s, receive, ctx) -> s.add(receive.line(), 1))
-            .writeVoid("reserve", Reserve.class, Json::reserve)
-            .writeVoid("release", Release.class, Json::release)
-            .write("ship", Ship.class, Json::ship)
-            .query("stock", Stock.class, Json::stock)
-            .query("open", Open.class, Json::open)
+            .writeVoid("reserve", Reserve.class, Reference::reserve)
+            .writeVoid("release", Release.class, Reference::release)
+            .write("ship", Ship.class, Reference::ship)
+            .query("stock", Stock.class, Reference::stock)
+            .query("open", Open.class, Reference::open)
             .event("shipped", Shipped.class);
 
     final Map<String, Map<String, Integer>> stock = new HashMap<>();
@@ -158,7 +158,7 @@ public final class Inventory implements Service {
       return open;
     }
 
-    static void convert(Json old, Managed state) {
+    static void convert(Reference old, Managed state) {
       old.stock.forEach(
           (sku, counts) -> counts.forEach((at, count) -> state.stock.put(new Bin(sku, at), count)));
       old.reservations.forEach(state.reservations::put);
@@ -173,8 +173,8 @@ public final class Inventory implements Service {
   }
 
   @Override
-  public RaftModel<?> json() {
-    return Json.MODEL;
+  public RaftModel<?> reference() {
+    return Reference.MODEL;
   }
 
   @Override
@@ -184,7 +184,7 @@ public final class Inventory implements Service {
 
   @Override
   public RaftModel<?> converting() {
-    return Managed.MODEL.version(1).after(Json.MODEL, Managed::convert);
+    return Managed.MODEL.version(1).after(Reference.MODEL, Managed::convert);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.scenarios.OwnState;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /** Matches limit orders by price, and then by the time of their arrival. */
-@SuppressWarnings("deprecation") // the JSON state
 public final class OrderBook implements Service {
   enum Side {
     BUY,
@@ -46,12 +46,13 @@ public final class OrderBook implements Service {
 
   record Book(Side side) implements Query<List<Resting>> {}
 
-  static final class Json {
-    static final RaftModel<Json> MODEL =
-        RaftModel.json(Json.class, Json::new)
-            .write("place", Place.class, Json::place)
+  static final class Reference {
+    static final RaftModel<Reference> MODEL =
+        OwnState.model(Reference.class, Reference::new)
+            .write("place", Place.class, Reference::place)
             .write("cancel", Cancel.class, (s, cancel, ctx) -> s.remove(cancel.id()).quantity)
-            .query("book", Book.class, Json::book);
+            .query("book", Book.class, Reference::book)
+            .afterLoad(Reference::index);
 
     static final class Order {
       String id;
@@ -62,7 +63,13 @@ public final class OrderBook implements Service {
 
     final NavigableMap<BigDecimal, Deque<Order>> bids = new TreeMap<>();
     final NavigableMap<BigDecimal, Deque<Order>> asks = new TreeMap<>();
-    final Map<String, Order> byId = new HashMap<>();
+    final transient Map<String, Order> byId = new HashMap<>();
+
+    void index() {
+      for (Side side : Side.values()) {
+        levels(side).values().forEach(level -> level.forEach(order -> byId.put(order.id, order)));
+      }
+    }
 
     NavigableMap<BigDecimal, Deque<Order>> levels(Side side) {
       return side == Side.BUY ? bids : asks;
@@ -166,7 +173,7 @@ public final class OrderBook implements Service {
     }
 
     /** The existing orders get numbers below every revision. */
-    static void convert(Json old, Managed state) {
+    static void convert(Reference old, Managed state) {
       for (Side side : Side.values()) {
         for (Resting order : old.book(new Book(side))) {
           state.rest(side, order, Long.MIN_VALUE + state.byId.size());
@@ -176,8 +183,8 @@ public final class OrderBook implements Service {
   }
 
   @Override
-  public RaftModel<?> json() {
-    return Json.MODEL;
+  public RaftModel<?> reference() {
+    return Reference.MODEL;
   }
 
   @Override
@@ -187,7 +194,7 @@ public final class OrderBook implements Service {
 
   @Override
   public RaftModel<?> converting() {
-    return Managed.MODEL.version(1).after(Json.MODEL, Managed::convert);
+    return Managed.MODEL.version(1).after(Reference.MODEL, Managed::convert);
   }
 
   @Override

@@ -12,12 +12,12 @@ public interface Service {
   List<Service> ALL = List.of(new Inventory(), new Workflows(), new OrderBook());
 
   /** Returns the reference, which needs nothing of the managed API. */
-  RaftModel<?> json();
+  RaftModel<?> reference();
 
   /** Returns the managed model. */
   RaftModel<?> managed();
 
-  /** Returns the managed model at version 1, as the successor of {@link #json}. */
+  /** Returns the managed model at version 1, as the successor of {@link #reference}. */
   RaftModel<?> converting();
 
   /**

@@ -7,6 +7,7 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.scenarios.OwnState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /** Runs workflows of several steps. Workers claim a step from its queue, under a lease. */
-@SuppressWarnings("deprecation") // the JSON state
 public final class Workflows implements Service {
   sealed interface Stage {}
 
@@ -47,15 +47,15 @@ public final class Workflows implements Service {
   private static final List<String> QUEUES = List.of("bill", "bill-later", "pack");
   private static final int IDS = 8;
 
-  static final class Json {
-    static final RaftModel<Json> MODEL =
-        RaftModel.json(Json.class, Json::new)
-            .writeVoid("start", Start.class, Json::start)
-            .write("claim", Claim.class, Json::claim)
-            .write("complete", Complete.class, Json::complete)
+  static final class Reference {
+    static final RaftModel<Reference> MODEL =
+        OwnState.model(Reference.class, Reference::new)
+            .writeVoid("start", Start.class, Reference::start)
+            .write("claim", Claim.class, Reference::claim)
+            .write("complete", Complete.class, Reference::complete)
             .writeVoid("expire", Expire.class, (s, expire, ctx) -> s.enqueue(expire.id()))
-            .writeVoid("forget", Forget.class, Json::forget)
-            .query("history", History.class, Json::history)
+            .writeVoid("forget", Forget.class, Reference::forget)
+            .query("history", History.class, Reference::history)
             .query("waiting", Waiting.class, (s, q) -> s.queues.getOrDefault(q.queue(), List.of()))
             .event("finished", Finished.class);
 
@@ -186,7 +186,7 @@ public final class Workflows implements Service {
       history.withPrefix(forget.id()).clear();
     }
 
-    static void convert(Json old, Managed state) {
+    static void convert(Reference old, Managed state) {
       old.runs.forEach(
           (id, run) -> {
             state.runs.put(id, new Run(run.steps, run.step, run.stage));
@@ -202,8 +202,8 @@ public final class Workflows implements Service {
   }
 
   @Override
-  public RaftModel<?> json() {
-    return Json.MODEL;
+  public RaftModel<?> reference() {
+    return Reference.MODEL;
   }
 
   @Override
@@ -213,7 +213,7 @@ public final class Workflows implements Service {
 
   @Override
   public RaftModel<?> converting() {
-    return Managed.MODEL.version(1).after(Json.MODEL, Managed::convert);
+    return Managed.MODEL.version(1).after(Reference.MODEL, Managed::convert);
   }
 
   @Override

@@ -209,11 +209,6 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
         .orElse(null);
   }
 
-  /** Returns whether this release declares a container or index. */
-  public boolean declares(String name) {
-    return state.schema().positionOf(name) >= 0 || index(name) != null;
-  }
-
   /** Returns the form of a container's values, which takes anything if it is not declared. */
   public Form valuesOf(String name) {
     int position = state.schema().positionOf(name);

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -27,8 +26,6 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
@@ -38,16 +35,13 @@ import io.vertxraft.Codec;
 import io.vertxraft.app.impl.browse.Form;
 import io.vertxraft.app.impl.json.graph.Containers;
 import io.vertxraft.app.impl.json.graph.Containers.Use;
-import io.vertxraft.app.impl.json.graph.GraphReader;
 import io.vertxraft.app.impl.json.graph.Optionals;
 import io.vertxraft.app.impl.json.graph.OrderedContainers;
 import io.vertxraft.app.impl.json.graph.SortedInputs;
 import io.vertxraft.app.impl.json.graph.ValueKeys;
 import io.vertxraft.app.impl.json.values.BuilderMethods;
-import io.vertxraft.app.impl.json.values.Fingerprint;
 import io.vertxraft.app.impl.json.values.JsonText;
 import io.vertxraft.app.impl.json.values.KotlinData;
-import io.vertxraft.app.impl.json.values.Shapes;
 import io.vertxraft.app.impl.json.values.Singletons;
 import io.vertxraft.app.impl.types.StoredClass;
 import io.vertxraft.impl.json.JsonMapping;
@@ -86,14 +80,14 @@ public final class JsonFormat {
   /** The classes whose annotations are overridden; see {@link #withStored}. */
   private final Map<Class<?>, StoredClass> stored;
 
-  /** For values that may become part of the state, whose containers must survive a snapshot. */
+  /** For values that may become part of the state, which must iterate alike on every member. */
   private final JsonMapping<Object> inputs;
 
   /** For values that leave the state, whose containers keep the order that a handler gave them. */
   private final JsonMapping<Object> outputs;
 
-  private final Shapes inputShapes;
-  private final Shapes outputShapes;
+  private final ValueWalk inputWalk;
+  private final ValueWalk outputWalk;
 
   /** The mappings that few models need, or that need not delay the first one. */
   private final Map<String, JsonMapping<Object>> others = new ConcurrentHashMap<>();
@@ -114,8 +108,8 @@ public final class JsonFormat {
                 .addHandler(new UnsetProperties(stored)),
             new Containers(Use.INPUT));
     this.outputs = mapping(current(base.copy()).registerModule(sortedProperties()), orderedSets());
-    this.inputShapes = new Shapes(inputs);
-    this.outputShapes = new Shapes(outputs);
+    this.inputWalk = new ValueWalk(inputs);
+    this.outputWalk = new ValueWalk(outputs);
   }
 
   /** Returns the format that knows the types of the JDK and Vert.x. */
@@ -153,8 +147,7 @@ public final class JsonFormat {
     if (mapper.findMixInClassFor(BitSet.class) == null) {
       mapper.addMixIn(BitSet.class, Bits.class);
     }
-    return mapper.registerModule(
-        new ValueKeys(mapper.registerModule(new Optionals()).copy(), false));
+    return mapper.registerModule(new ValueKeys(mapper.registerModule(new Optionals()).copy()));
   }
 
   /** Maps a {@code BitSet} to its words, unless the application has a serializer for it. */
@@ -249,9 +242,7 @@ public final class JsonFormat {
 
   /** Passes each record or other object with fields in a write to a consumer. */
   void forEachObject(Object write, Consumer<Object> consumer) {
-    Fingerprint walk = new Fingerprint(inputShapes, Fingerprint.Mode.VALUES);
-    walk.objects = consumer;
-    walk.of(write);
+    inputWalk.forEachObject(write, consumer);
   }
 
   /** Returns the mapper of writes and queries, or that of replies and events; do not modify. */
@@ -297,7 +288,7 @@ public final class JsonFormat {
           new SimpleModule("vertx-raft-sorted")
               .setDeserializerModifier(new OrderedContainers(true));
       sortingReader =
-          GraphReader.extend(inputs.extendedMapper().copy().registerModule(module))
+          SortedInputs.extend(inputs.extendedMapper().copy().registerModule(module))
               .reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
     return sortingReader;
@@ -373,48 +364,19 @@ public final class JsonFormat {
    * @param inRows the classes whose ignored fields are not derived, because a row holds them
    */
   public Losses lossesOf(JavaType type, Set<Class<?>> inRows) {
-    return new Losses(inputShapes, new Description.Builder(inputs.extendedMapper(), type), inRows);
+    return new Losses(
+        inputs, inputWalk, new Description.Builder(inputs.extendedMapper(), type), inRows);
   }
 
   /** Returns whether encoding a reply would keep an event loop busy for long. Takes little time. */
   public boolean isLarge(Object reply) {
     return !(reply instanceof Number || reply instanceof Boolean)
-        && Fingerprint.exceeds(outputShapes, reply, SMALL_OBJECTS_MAX);
-  }
-
-  /**
-   * Returns the JSON form of a state.
-   *
-   * @throws IllegalArgumentException if the type or the initial state cannot be read back
-   */
-  public <S> StateJson<S> state(Class<S> type, S initial) {
-    JsonMapping<Object> states = others.computeIfAbsent("states", name -> stateMapping());
-    require(states.extendedMapper(), typeOf(type), "the state", true);
-    return new StateJson<>(states, typeOf(type), initial);
-  }
-
-  @SuppressWarnings("serial")
-  private JsonMapping<Object> stateMapping() {
-    ObjectMapper mapper =
-        strict(current(base.copy())).registerModule(new ValueKeys(base.copy(), true));
-    // An omitted null or empty value would be loaded as its field's initial value.
-    mapper.setDefaultPropertyInclusion(JsonInclude.Include.ALWAYS);
-    AnnotationIntrospector always =
-        new NopAnnotationIntrospector() {
-          @Override
-          public JsonInclude.Value findPropertyInclusion(Annotated member) {
-            return JsonInclude.Value.construct(
-                JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS);
-          }
-        };
-    mapper.setConfig(mapper.getSerializationConfig().withInsertedAnnotationIntrospector(always));
-    mapper.getFactory().setStreamWriteConstraints(JsonText.anyDepth());
-    return mapping(mapper, new Containers(Use.STATE));
+        && outputWalk.exceeds(reply, SMALL_OBJECTS_MAX);
   }
 
   private static Codec<Object> codec(JsonMapping<Object> family, JavaType type, String what) {
     ObjectMapper mapper = family.extendedMapper();
-    require(mapper, type, what, false);
+    require(mapper, type, what);
     ObjectReader reader =
         mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     Codec.Step<Buffer, Object> decoder =
@@ -427,9 +389,8 @@ public final class JsonFormat {
     return Codec.of(checked::encode, decoder);
   }
 
-  private static void require(ObjectMapper mapper, JavaType type, String what, boolean isState) {
-    String problem =
-        new TypeCheck(mapper, isState).problem(type, type.getRawClass().getSimpleName());
+  private static void require(ObjectMapper mapper, JavaType type, String what) {
+    String problem = new TypeCheck(mapper).problem(type, type.getRawClass().getSimpleName());
     if (problem != null) {
       throw new IllegalArgumentException(
           format("%s cannot be read back from JSON: %s", what, problem));

@@ -4,11 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.vertxraft.app.impl.json.values.DeepStack;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.vertxraft.app.impl.json.values.Fields;
-import io.vertxraft.app.impl.json.values.Fingerprint;
-import io.vertxraft.app.impl.json.values.Shapes;
-import java.io.IOException;
+import io.vertxraft.impl.json.JsonMapping;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
@@ -19,50 +17,45 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The fields of a type that its JSON omits, although they are not declared as derived: by {@code
- * transient}, or by {@code JsonIgnore} on the field, as earlier releases have recommended. Neither
- * the verification nor the checksum covers them. Thread-safe once it is built.
+ * The fields of a write or query that its JSON omits, although they are not declared as derived: by
+ * {@code transient}, or by {@code JsonIgnore} on the field. Thread-safe.
  */
 public final class Losses {
   /** For a value that has a codec of the application. */
-  public static final Losses NONE = new Losses(null);
+  public static final Losses NONE = new Losses(null, null);
 
   private static final Set<String> SERIALIZATION_METHODS =
       Set.of("writeObject", "writeReplace", "writeExternal");
 
   private static final int NAMED_MAX = 5;
 
-  /** Creates copies of a value through its JSON. */
-  public interface Loader {
-    /** Returns a new copy. */
-    Object load() throws IOException;
-  }
-
-  private final Shapes shapes;
+  private final JsonMapping<Object> mapping;
+  private final ValueWalk walk;
 
   /** The reason and the remedy for each field. */
   private final Map<Field, String> omitted = new LinkedHashMap<>();
 
-  /** The texts of the fields that the classes or a {@link #sample} show to be omitted. */
+  /** The texts of the fields that are omitted whatever the value. */
   private final Set<String> certain = new LinkedHashSet<>();
 
-  private Losses(Shapes shapes) {
-    this.shapes = shapes;
+  private Losses(JsonMapping<Object> mapping, ValueWalk walk) {
+    this.mapping = mapping;
+    this.walk = walk;
   }
 
   /** Inspects the classes that a type declares. */
-  Losses(Shapes shapes, Description.Builder type, Set<Class<?>> inRows) {
-    this(shapes);
+  Losses(
+      JsonMapping<Object> mapping, ValueWalk walk, Description.Builder type, Set<Class<?>> inRows) {
+    this(mapping, walk);
     type.plainClasses().forEach(each -> inspect(each, inRows.contains(each)));
     certain.addAll(omitted.values());
     type.containers().forEach(this::addSettings);
   }
 
-  /** JSON has only the elements of a container, so a load gives it the default settings. */
+  /** JSON has only the elements of a container, so it arrives with the default settings. */
   private void addSettings(Class<?> container) {
     for (Field field : Fields.fieldsOf(container).toList()) {
       if (isSetting(field)
@@ -81,23 +74,8 @@ public final class Losses {
     return field.getType().isPrimitive() && Modifier.isFinal(field.getModifiers());
   }
 
-  /**
-   * Finds the settings that a new instance loses. Runs on the calling thread, before this object is
-   * shared.
-   *
-   * @param instances returns null if there is none
-   * @param reload returns null if it fails
-   */
-  void sample(Supplier<Object> instances, UnaryOperator<Object> reload) {
-    Object instance = certain.containsAll(omitted.values()) ? null : instances.get();
-    Object loaded = instance == null ? null : reload.apply(instance);
-    if (loaded != null) {
-      differing(contentOf(instance), contentOf(loaded)).map(omitted::get).forEach(certain::add);
-    }
-  }
-
   private void inspect(Class<?> type, boolean isInRows) {
-    List<Field> saved = shapes.fieldsOf(type);
+    List<Field> saved = mapping.fieldsOf(type);
     // Beside saved content, a transient field is derived, even in a class that serializes itself.
     boolean savesNoContent = saved.stream().allMatch(Losses::isSetting);
     for (Field field : Fields.fieldsOf(type).toList()) {
@@ -143,54 +121,48 @@ public final class Losses {
   }
 
   /**
-   * Names a field whose content a value loses in a load, or returns null. It passes over a field
-   * that differs between any two loads, such as a lock.
+   * Names a field whose content a value loses on its way to the handler, or returns null. It passes
+   * over a field that differs between any two copies.
+   *
+   * @param copies returns a new copy of the value, from its JSON
    */
-  public String in(Object value, Loader copies) throws IOException {
+  public String in(Object value, Supplier<Object> copies) {
     if (omitted.isEmpty()) {
       return null;
     }
-    Map<Field, Set<Long>> original = DeepStack.call(() -> contentOf(value));
-    Map<Field, Set<Long>> loaded = contentOfCopy(copies);
-    Map<Field, Set<Long>> again = original.equals(loaded) ? loaded : contentOfCopy(copies);
-    return differing(original, loaded)
-        .filter(field -> loaded.get(field).equals(again.get(field)))
+    Map<Field, Set<String>> sent = contentOf(value);
+    Map<Field, Set<String>> received = contentOf(copies.get());
+    Map<Field, Set<String>> again = contentOf(copies.get());
+    return omitted.keySet().stream()
+        .filter(field -> !sent.get(field).equals(received.get(field)))
+        .filter(field -> received.get(field).equals(again.get(field)))
         .map(omitted::get)
         .findFirst()
         .orElse(null);
   }
 
-  private Stream<Field> differing(Map<Field, Set<Long>> one, Map<Field, Set<Long>> other) {
-    return omitted.keySet().stream().filter(field -> !one.get(field).equals(other.get(field)));
-  }
-
-  private Map<Field, Set<Long>> contentOfCopy(Loader copies) throws IOException {
-    Object copy = copies.load();
-    return DeepStack.call(() -> contentOf(copy));
-  }
-
-  /** Returns the hashes of the values that each omitted field has in a graph. */
-  private Map<Field, Set<Long>> contentOf(Object root) {
-    Map<Field, Set<Long>> content = new HashMap<>();
+  /** Returns the JSON of the values that each omitted field has within a value. */
+  private Map<Field, Set<String>> contentOf(Object root) {
+    Map<Field, Set<String>> content = new HashMap<>();
     omitted.keySet().forEach(field -> content.put(field, new HashSet<>()));
-    Fingerprint walk = new Fingerprint(shapes, Fingerprint.Mode.VALUES);
-    walk.objects =
+    walk.forEachObject(
+        root,
         object ->
             content.forEach(
-                (field, hashes) -> {
+                (field, texts) -> {
                   if (field.getDeclaringClass().isInstance(object)) {
-                    hashes.add(hashOf(Fields.valueOf(field, object)));
+                    texts.add(jsonOf(Fields.valueOf(field, object)));
                   }
-                });
-    walk.of(root);
+                }));
     return content;
   }
 
-  private long hashOf(Object value) {
+  /** Returns an empty text for a value that has no JSON, such as a lock. */
+  private String jsonOf(Object value) {
     try {
-      return new Fingerprint(shapes, Fingerprint.Mode.VALUES).of(value);
-    } catch (RuntimeException hasNoJson) {
-      return 0;
+      return mapping.extendedMapper().writeValueAsString(value);
+    } catch (JsonProcessingException | RuntimeException hasNoJson) {
+      return "";
     }
   }
 }

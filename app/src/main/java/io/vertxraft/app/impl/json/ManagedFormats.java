@@ -40,11 +40,11 @@ public final class ManagedFormats {
    */
   public JsonFormat of(JavaType type, boolean isInput, String what) {
     String name = type.getRawClass().getSimpleName();
-    TypeCheck check = new TypeCheck(plain.mapper(isInput), false);
+    TypeCheck check = new TypeCheck(plain.mapper(isInput));
     if (check.problem(type, name) == null && check.seen().stream().noneMatch(keys::areIn)) {
       return plain;
     }
-    String problem = new TypeCheck(extended().mapper(isInput), false).problem(type, name);
+    String problem = new TypeCheck(extended().mapper(isInput)).problem(type, name);
     if (problem != null) {
       throw new IllegalArgumentException(
           format(
@@ -78,6 +78,6 @@ public final class ManagedFormats {
   }
 
   private boolean isRefused(Class<?> type) {
-    return new TypeCheck(plain.mapper(true), false).problem(plain.typeOf(type), "") != null;
+    return new TypeCheck(plain.mapper(true)).problem(plain.typeOf(type), "") != null;
   }
 }

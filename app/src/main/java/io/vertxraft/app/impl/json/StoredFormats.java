@@ -60,7 +60,7 @@ public final class StoredFormats {
 
   /** Returns the stored classes that the JSON of a type can hold. */
   private List<JavaType> within(JsonFormat format, JavaType type) {
-    TypeCheck check = new TypeCheck(format.mapper(true), false);
+    TypeCheck check = new TypeCheck(format.mapper(true));
     check.problem(type, "");
     return check.seen().stream().filter(each -> classes.containsKey(each.getRawClass())).toList();
   }

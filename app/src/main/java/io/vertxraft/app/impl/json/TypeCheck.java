@@ -25,7 +25,6 @@ import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import io.vertxraft.app.impl.json.graph.ValueKeys;
 import io.vertxraft.app.impl.json.values.Fields;
 import io.vertxraft.app.impl.json.values.KotlinData;
-import io.vertxraft.app.impl.json.values.ValueTypes;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,21 +65,14 @@ final class TypeCheck {
   private final DeserializationConfig config;
   private final DeserializationContext context;
   private final SerializerProvider serializers;
-  private final boolean isState;
   private final Set<JavaType> seen = new HashSet<>();
 
-  /**
-   * Creates a check.
-   *
-   * @param isState whether to reject untyped keys, which are loaded as strings
-   */
-  TypeCheck(ObjectMapper mapper, boolean isState) {
+  TypeCheck(ObjectMapper mapper) {
     this.config = mapper.getDeserializationConfig();
     this.context =
         ((DefaultDeserializationContext) mapper.getDeserializationContext())
             .createDummyInstance(config);
     this.serializers = mapper.getSerializerProviderInstance();
-    this.isState = isState;
   }
 
   /** Returns the first problem with its path and remedy, or null. */
@@ -89,7 +81,7 @@ final class TypeCheck {
       return null;
     }
     if (type.isJavaLangObject() || type.hasRawClass(Number.class)) {
-      // Each value is compared with its decoded form when it is sent or saved.
+      // Each value is compared with its decoded form when it is sent.
       return null;
     }
     String ofKey = type.isMapLikeType() ? ofKey(type, path) : null;
@@ -103,10 +95,8 @@ final class TypeCheck {
       return describe(
           path, type, "which is computed: annotate the property with @delegate:Transient");
     }
-    if (Fields.isOfJdk(type.getRawClass())
-        && ValueTypes.of(type.getRawClass()) == null
-        && type.isConcrete()
-        && isWrittenAsObject(type)) {
+    if (Fields.isOfJdk(type.getRawClass()) && type.isConcrete() && isWrittenAsObject(type)) {
+
       return closed(type, path);
     }
     if (Fields.isOfJdk(type.getRawClass()) && type.isTypeOrSubTypeOf(Map.Entry.class)) {
@@ -119,11 +109,6 @@ final class TypeCheck {
     try {
       JsonDeserializer<?> deserializer = context.findNonContextualValueDeserializer(type);
       if (deserializer instanceof BeanDeserializerBase bean) {
-        if (isState
-            && SUBSTITUTES.containsKey(type.getRawClass())
-            && !bean.getValueInstantiator().canCreateUsingDelegate()) {
-          return closed(type, path);
-        }
         if (!canCreate(bean.getValueInstantiator(), type)) {
           return noCreator(type, path);
         }
@@ -166,7 +151,7 @@ final class TypeCheck {
 
   private KeyDeserializer keyReader(JavaType key) {
     try {
-      return isState && key.isJavaLangObject() ? null : context.findKeyDeserializer(key, null);
+      return context.findKeyDeserializer(key, null);
     } catch (JsonMappingException none) {
       return null;
     }

@@ -24,7 +24,6 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.console.impl.http.RowService;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.rows.RowJson;
 import java.util.Base64;
@@ -35,7 +34,7 @@ import java.util.function.Function;
 /**
  * Turns the console's requests for rows into calls of a model.
  *
- * <p>A member of an earlier release may answer, so this one checks the operator's input, compares
+ * <p>A member with other classes may answer, so this one checks the operator's input, compares
  * values and completes the rows.
  *
  * @param model has the {@link OperatorCalls}
@@ -64,9 +63,7 @@ record ConsoleRows(
         .map(
             read -> {
               JsonObject body = read.value().put("revision", read.revision());
-              if (body.remove(OperatorCalls.TYPED) == null) {
-                makeUpForEarlierRelease(request, body);
-              }
+              body.remove(OperatorCalls.TYPED);
               if (body.containsKey("containers")) {
                 return describeModel(body);
               }
@@ -78,34 +75,6 @@ record ConsoleRows(
 
   private RowBrowser forms() {
     return RowBrowser.of(model.schema());
-  }
-
-  /** Adds the forms that the reply lacks, and refuses a request that the member has misread. */
-  private void makeUpForEarlierRelease(JsonObject request, JsonObject reply) {
-    String name = request.getString("container");
-    if (name == null) {
-      for (Object own : forms().containers().getJsonArray("containers")) {
-        for (Object other : reply.getJsonArray("containers")) {
-          addMissing((JsonObject) own, (JsonObject) other);
-        }
-      }
-      return;
-    }
-    RowFilter filter = RowFilter.of(request);
-    if (filter.from() != null || filter.to() != null || filter.onlyDuplicates()) {
-      throw new CommandRefusedException(
-          NOT_SERVED,
-          "the member that has answered cannot select a range or duplicates: upgrade all members");
-    } else if (forms().declares(name)) {
-      // Throws for a mistyped key.
-      forms().page(name, filter);
-    }
-  }
-
-  private static void addMissing(JsonObject own, JsonObject container) {
-    if (own.getString("name").equals(container.getString("name"))) {
-      own.getMap().forEach(container.getMap()::putIfAbsent);
-    }
   }
 
   private static JsonObject complete(JsonObject row, Form form) {
@@ -301,8 +270,8 @@ record ConsoleRows(
         ? new CommandRefusedException(
             NOT_SERVED,
             format(
-                "%s does not serve rows, and nothing was changed: upgrade all members, and set"
-                    + " console.rows without console.rowsReadOnly on each",
+                "%s does not serve rows, and nothing was changed: set console.rows without"
+                    + " console.rowsReadOnly on every member",
                 who))
         : cause;
   }

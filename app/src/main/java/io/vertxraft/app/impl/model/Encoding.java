@@ -40,7 +40,7 @@ public record Encoding(
   static Encoding json(
       JsonFormat json, JavaType type, boolean isInput, String what, Set<Class<?>> inRows) {
     Codec<Object> codec = isInput ? json.inputCodec(type, what) : json.outputCodec(type, what);
-    // A timer must hold the same bytes as on a member of an earlier release.
+    // A timer must hold the same bytes in a replay of an earlier format version.
     Codec<Object> unmarked =
         Codec.of(
             value -> SortedInputs.withoutMarks(codec.encode(value)),

@@ -121,7 +121,7 @@ final class HandlerCall implements WriteContext {
   public long schedule(Duration delay, Write<?> write) {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.WRITE, write);
-    // A container that an earlier release has loaded may be sorted on one member only.
+    // The same container may be sorted on one member, and not on another that has loaded it.
     byte[] payload =
         registered
             .encode(write, ModelCapability.SORTED_INPUTS.withheldFrom(at.formatVersion()))

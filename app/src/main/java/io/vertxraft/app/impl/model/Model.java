@@ -17,11 +17,8 @@ import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.evolution.Discard;
 import io.vertxraft.app.impl.evolution.StoredTypes;
-import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
-import io.vertxraft.app.impl.json.Losses;
 import io.vertxraft.app.impl.json.ManagedFormats;
-import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.StoredFormats;
 import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -58,9 +55,6 @@ public final class Model<S> implements RaftModel<S> {
   private final JsonFormat json;
   private final Supplier<S> initial;
 
-  /** Null unless the state is saved as JSON, or was. */
-  private final StateJson<S> stateJson;
-
   /** Null unless the state has rows. */
   private final Class<S> managedType;
 
@@ -89,52 +83,37 @@ public final class Model<S> implements RaftModel<S> {
   private boolean hasThreadSafeQueries;
   private int retainEventBytes = DEFAULT_RETAIN_EVENT_BYTES;
   private BiConsumer<S, WriteContext> sessionEnd;
-  private Migration migration;
   private Consumer<S> afterLoad = state -> {};
   private BiFunction<S, SnapshotWriter, Future<Void>> save;
   private Function<SnapshotReader, Future<S>> load;
   private ToLongFunction<S> checksum;
 
-  private Model(
-      ModelKind modelKind,
-      JsonFormat json,
-      Supplier<S> initial,
-      StateJson<S> stateJson,
-      Class<S> managedType) {
+  private Model(ModelKind modelKind, JsonFormat json, Supplier<S> initial, Class<S> managedType) {
+
     this.modelKind = modelKind;
     this.json = json;
     this.initial = initial;
     this.managedType = managedType;
-    this.stateJson = stateJson;
+
     for (Kind kind : Kind.values()) {
       byClass.put(kind, new HashMap<>());
     }
   }
 
-  /** See {@link RaftModel#json(Class, Supplier)}. */
-  public static <S> Model<S> json(JsonFormat json, Class<S> type, Supplier<S> initial) {
-    return new Model<>(
-        ModelKind.JSON,
-        json,
-        initial,
-        json.state(requireNonNull(type, "type"), newState(initial)),
-        null);
-  }
-
   /** See {@link RaftModel#of}. */
   public static <S> Model<S> custom(Supplier<S> initial) {
     return new Model<>(
-        ModelKind.CUSTOM, JsonFormat.standard(), requireNonNull(initial, "initial"), null, null);
+        ModelKind.CUSTOM, JsonFormat.standard(), requireNonNull(initial, "initial"), null);
   }
 
   /** See {@link RaftModel#managed(Class)}. */
   public static <S> Model<S> managed(JsonFormat json, Class<S> type) {
-    return new Model<>(ModelKind.MANAGED, json, null, null, requireNonNull(type, "type"));
+    return new Model<>(ModelKind.MANAGED, json, null, requireNonNull(type, "type"));
   }
 
   /** See {@link RaftModel#transactional(Class)}. */
   public static <S> Model<S> transactional(JsonFormat json, Class<S> type) {
-    return new Model<>(ModelKind.TRANSACTIONAL, json, null, null, requireNonNull(type, "type"));
+    return new Model<>(ModelKind.TRANSACTIONAL, json, null, requireNonNull(type, "type"));
   }
 
   /**
@@ -221,7 +200,7 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   private Model<S> with(Consumer<Model<S>> change) {
-    Model<S> copy = new Model<>(modelKind, json, initial, stateJson, managedType);
+    Model<S> copy = new Model<>(modelKind, json, initial, managedType);
     byTag.values().forEach(copy::put);
     copy.codecs.putAll(codecs);
     copy.encoded.addAll(encoded);
@@ -235,7 +214,7 @@ public final class Model<S> implements RaftModel<S> {
     copy.hasThreadSafeQueries = hasThreadSafeQueries;
     copy.retainEventBytes = retainEventBytes;
     copy.sessionEnd = sessionEnd;
-    copy.migration = migration;
+
     copy.afterLoad = afterLoad;
     copy.save = save;
     copy.load = load;
@@ -355,7 +334,7 @@ public final class Model<S> implements RaftModel<S> {
       return encodingOf(type.containedTypeOrUnknown(0), isInput, what).optional();
     }
     return switch (modelKind) {
-      case CUSTOM, JSON -> Encoding.json(json, type, isInput, what, Set.of());
+      case CUSTOM -> Encoding.json(json, type, isInput, what, Set.of());
       case MANAGED ->
           Encoding.json(
               formats.of(type, isInput, what), type, isInput, what, schema.classes().keySet());
@@ -501,22 +480,6 @@ public final class Model<S> implements RaftModel<S> {
               "%s does not apply to a %s model: %s",
               method, isTransactional() ? "transactional" : "managed", remedy));
     }
-  }
-
-  @Override
-  @Deprecated
-  public RaftModel<S> migrate(Migration newMigration) {
-    requireNoRows(
-        "migrate",
-        isTransactional()
-            ? "change its records, and fill them by a backfill"
-            : "convert it with after");
-    if (modelKind != ModelKind.JSON) {
-      throw new IllegalArgumentException(
-          "migrate converts JSON snapshots, which this model does not have: convert older"
-              + " snapshots in the load function");
-    }
-    return with(copy -> copy.migration = requireNonNull(newMigration, "migration"));
   }
 
   @Override
@@ -667,36 +630,15 @@ public final class Model<S> implements RaftModel<S> {
     return modelKind == ModelKind.MANAGED || isTransactional();
   }
 
-  /** Returns whether the state is saved as JSON. */
-  public boolean isJson() {
-    return modelKind == ModelKind.JSON && save == null;
-  }
-
   /** Returns the types of a row state; otherwise null. */
   public Schema<S> schema() {
     return schema;
   }
 
-  /** Returns the structure of a JSON state; otherwise null. */
-  public Description stateDescription() {
-    return isJson() ? stateJson.description() : null;
-  }
-
-  /** Returns whether older members may be unable to load this model's snapshots. */
-  public boolean convertsState() {
-    return migration != null || (isJson() && stateJson.hasAliases());
-  }
-
-  /** Returns the fields that the snapshots of a JSON state omit. */
-  public Losses stateLosses() {
-    return isJson() ? stateJson.losses() : Losses.NONE;
-  }
-
-  /** Names the fields that the state, or else a write or query, omits; null if there are none. */
+  /** Names the fields that the JSON of a write or query omits; null if there are none. */
   String loss() {
-    return Stream.concat(
-            Stream.of(stateLosses()), all().stream().map(each -> each.encoding().losses()))
-        .map(Losses::text)
+    return all().stream()
+        .map(each -> each.encoding().losses().text())
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
@@ -704,7 +646,8 @@ public final class Model<S> implements RaftModel<S> {
 
   Replica.State<S> newState() {
     if (!hasRows()) {
-      return prepared(newState(initial));
+      return prepared(
+          requireNonNull(initial.get(), "the supplier of the initial state returned null"));
     }
     ManagedState<S> rows = new ManagedState<>(schema);
     return new Replica.State<>(this, rows.state(), rows);
@@ -714,12 +657,6 @@ public final class Model<S> implements RaftModel<S> {
   Replica.State<S> prepared(S state) {
     afterLoad.accept(state);
     return new Replica.State<>(this, state, null);
-  }
-
-  private static <S> S newState(Supplier<S> initial) {
-    return requireNonNull(
-        requireNonNull(initial, "initial").get(),
-        "the supplier of the initial state returned null");
   }
 
   /** Returns whether a query may run on its caller's thread. */
@@ -755,17 +692,8 @@ public final class Model<S> implements RaftModel<S> {
     return sessionEnd == null ? (state, context) -> {} : sessionEnd;
   }
 
-  /** Returns the JSON form of the state; null if it has none. */
-  public StateJson<S> stateJson() {
-    return stateJson;
-  }
-
   Conversion<?, S> conversion() {
     return conversion;
-  }
-
-  Migration migration() {
-    return migration;
   }
 
   BiFunction<S, SnapshotWriter, Future<Void>> save() {

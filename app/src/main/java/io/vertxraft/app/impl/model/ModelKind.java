@@ -5,9 +5,6 @@ enum ModelKind {
   /** {@code of}: the application saves its state. */
   CUSTOM,
 
-  /** {@code json}: the state is a graph of objects. */
-  JSON,
-
   /** {@code managed}: the state consists of rows, and every member runs the handlers. */
   MANAGED,
 

@@ -6,24 +6,24 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.WriteStream;
-import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.app.impl.compat.HeadFormat;
+import io.vertxraft.app.impl.compat.JsonState;
 import io.vertxraft.app.impl.compat.ModelCapability;
-import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.values.Chunks;
 import io.vertxraft.app.impl.model.SnapshotFiles.Details;
 import io.vertxraft.app.impl.model.SnapshotFiles.Head;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.rows.RowIndex;
+import io.vertxraft.impl.state.Thrown;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Saves and loads a replica, whether its state has rows, JSON or in the model's own format. */
+/** Saves and loads a replica, whether its state has rows or the model's own format. */
 record ModelSnapshots(Worker worker) {
   /**
    * Captures a replica and writes it.
@@ -32,14 +32,6 @@ record ModelSnapshots(Worker worker) {
    */
   <S> Future<Void> save(Replica<S> replica, SnapshotWriter writer, Worker pausing) {
     Model<S> model = replica.model();
-    if (model.convertsState() && writer.applicationVersion() < model.version()) {
-      return Future.failedFuture(
-          new SnapshotPostponedException(
-              format(
-                  "the snapshot is postponed, because the group is at version %d and such members"
-                      + " cannot read the converted state: run version %d on all members",
-                  writer.applicationVersion(), model.version())));
-    }
     Details details = Details.of(replica, writer.applicationVersion());
     if (model.hasRows()) {
       Head head = Head.of(replica);
@@ -47,42 +39,17 @@ record ModelSnapshots(Worker worker) {
           .save(replica, writer)
           .compose(saved -> saveDetails(details, writer))
           .compose(saved -> saveHead(head, writer));
-    } else if (model.save() != null) {
-      Future<Void> saved =
-          Objects.requireNonNull(model.save().apply(replica.state(), writer), "save returned null");
-      return pausing
-          .run(() -> Head.of(replica))
-          .compose(head -> saved.compose(done -> saveRest(head, details, writer)));
     }
-    Future<Head> head = pausing.run(() -> Head.of(replica));
-    return saveJson(replica, writer, pausing)
-        .compose(
-            saved ->
-                head.map(plain -> plain.forState(saved, details.formatVersion()))
-                    .compose(last -> saveRest(last, details.withMarks(saved.marks()), writer)));
-  }
-
-  /** Writes wait only until the state is captured. */
-  private <S> Future<StateJson.Saved> saveJson(
-      Replica<S> replica, SnapshotWriter writer, Worker pausing) {
-    StateJson<S> json = replica.model().stateJson();
-    S state = replica.state();
-    int formatVersion = replica.snapshotFormat();
+    Future<Void> saved =
+        Objects.requireNonNull(model.save().apply(replica.state(), writer), "save returned null");
     return pausing
-        .run(() -> json.save(state, formatVersion))
-        .compose(
-            saved ->
-                worker.runAside(
-                    () -> {
-                      json.verify(saved);
-                      return saved;
-                    }))
-        .compose(saved -> write(saved.json(), writer.file(SnapshotFiles.STATE_FILE)).map(saved));
+        .run(() -> Head.of(replica))
+        .compose(head -> saved.compose(done -> saveRest(head, details, writer)));
   }
 
   private Future<Void> saveRest(Head head, Details details, SnapshotWriter writer) {
     Future<Void> detailsSaved =
-        details.state() == null && !ModelCapability.MODEL_FILE.isIn(details.formatVersion())
+        !ModelCapability.MODEL_FILE.isIn(details.formatVersion())
             ? Future.succeededFuture()
             : saveDetails(details, writer);
     return detailsSaved.compose(saved -> saveHead(head, writer));
@@ -113,11 +80,16 @@ record ModelSnapshots(Worker worker) {
   /**
    * Loads a replica of a model, or of the predecessor that runs at the snapshot's group version.
    * The writer's own version may be higher, and may have been rolled back since.
-   *
-   * @param lost is told what the load of a JSON state has not restored
    */
-  Future<Replica<?>> load(Model<?> model, SnapshotReader reader, Consumer<String> lost) {
-    if (!reader.files().contains(SnapshotFiles.HEAD_FILE)) {
+  Future<Replica<?>> load(Model<?> model, SnapshotReader reader) {
+    if (reader.files().contains(JsonState.FILE)) {
+      return Future.failedFuture(
+          new Thrown.Redacted(
+              format(
+                  "the snapshot at log index %d has a JSON state (%s), which this release cannot load; the data is unchanged: %s",
+                  reader.lastIndex(), JsonState.FILE, JsonState.STEPS),
+              null));
+    } else if (!reader.files().contains(SnapshotFiles.HEAD_FILE)) {
       return failure(
           format(
               "the snapshot has no file %s, so no RaftModel has written it: use the data directory of"
@@ -129,7 +101,7 @@ record ModelSnapshots(Worker worker) {
         .compose(
             head ->
                 readDetails(reader)
-                    .compose(details -> rehearseAndLoad(model, head, details, reader, lost)));
+                    .compose(details -> rehearseAndLoad(model, head, details, reader)));
   }
 
   private Future<Details> readDetails(SnapshotReader reader) {
@@ -140,13 +112,13 @@ record ModelSnapshots(Worker worker) {
   }
 
   private Future<Replica<?>> rehearseAndLoad(
-      Model<?> model, Head head, Details details, SnapshotReader reader, Consumer<String> lost) {
+      Model<?> model, Head head, Details details, SnapshotReader reader) {
     Model<?> running = model.at(details.groupVersion());
     Future<?> rehearsed =
         running == model
             ? Future.succeededFuture()
-            : load(running, head, details, reader, lost).compose(old -> rehearse(model, old));
-    return rehearsed.compose(done -> load(running, head, details, reader, lost));
+            : load(running, head, details, reader).compose(old -> rehearse(model, old));
+    return rehearsed.compose(done -> load(running, head, details, reader));
   }
 
   private Future<Void> rehearse(Model<?> model, Replica<?> copy) {
@@ -158,7 +130,7 @@ record ModelSnapshots(Worker worker) {
   }
 
   private <S> Future<Replica<?>> load(
-      Model<S> model, Head head, Details details, SnapshotReader reader, Consumer<String> lost) {
+      Model<S> model, Head head, Details details, SnapshotReader reader) {
     if (model.isTransactional() != (head.format() == HeadFormat.TRANSACTIONAL)) {
       return failure(
           model.isTransactional()
@@ -169,7 +141,7 @@ record ModelSnapshots(Worker worker) {
               : "the snapshot has a transactional state: create the model with RaftModel.transactional");
     }
     List<Timer> timers = new ArrayList<>(head.timers());
-    return loadState(model, head.version(), details, reader, timers::add, lost)
+    return loadState(model, head.version(), reader, timers::add)
         .compose(
             state ->
                 worker.run(
@@ -179,14 +151,8 @@ record ModelSnapshots(Worker worker) {
                     }));
   }
 
-  /** Chooses by the files, so that a model can move from JSON to its own snapshots. */
   private <S> Future<Replica.State<S>> loadState(
-      Model<S> model,
-      int writtenBy,
-      Details details,
-      SnapshotReader reader,
-      Consumer<Timer> timers,
-      Consumer<String> lost) {
+      Model<S> model, int writtenBy, SnapshotReader reader, Consumer<Timer> timers) {
     boolean hasRows = reader.files().contains(RowIndex.FILE);
     if (hasRows && model.hasRows()) {
       return new RowSnapshots(worker)
@@ -204,26 +170,11 @@ record ModelSnapshots(Worker worker) {
                   + " and pass the earlier model to after",
               writtenBy));
     }
-    Future<S> state;
-    if (reader.files().contains(SnapshotFiles.STATE_FILE)) {
-      state =
-          collect(reader, SnapshotFiles.STATE_FILE)
-              .compose(
-                  file ->
-                      worker.run(
-                          () -> SnapshotFiles.readState(model, writtenBy, details, file, lost)));
-    } else if (model.load() != null) {
-      state =
-          model
-              .load()
-              .apply(new OwnFiles(reader))
-              .map(own -> Objects.requireNonNull(own, "load returned no state"));
-    } else {
-      return failure(
-          "the snapshot was written by a model with its own format: call snapshots(save, load) on"
-              + " this model too");
-    }
-    return state.compose(loaded -> worker.run(() -> model.prepared(loaded)));
+    return model
+        .load()
+        .apply(new OwnFiles(reader))
+        .map(own -> Objects.requireNonNull(own, "load returned no state"))
+        .compose(loaded -> worker.run(() -> model.prepared(loaded)));
   }
 
   private static <T> Future<T> failure(String message) {

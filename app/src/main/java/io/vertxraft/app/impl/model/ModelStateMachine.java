@@ -13,8 +13,6 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.compat.ModelCapability;
-import io.vertxraft.app.impl.json.StateJson;
-import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
@@ -24,7 +22,6 @@ import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.impl.state.PublishedState;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +56,8 @@ public final class ModelStateMachine<S>
   /** Null unless the running model is transactional. */
   private volatile Transactions transactions;
 
-  /** Names the fields that the JSON of the running model omits, or is null. */
+  /** Names the fields that the calls of the running model omit, or is null. */
   private volatile String lossOfModel;
-
-  /** Names what the latest load has not restored; null if it was complete. */
-  private volatile String lossOfLoad;
 
   /** The log index of the last command or snapshot. */
   private volatile long lastIndex;
@@ -172,7 +166,7 @@ public final class ModelStateMachine<S>
   public boolean explains(Throwable failure) {
     boolean isOfRow =
         failure.getCause() instanceof StateLoad.Misfit misfit && misfit.getCause() != null;
-    return (running().hasRows() || running().isJson()) && !isOfRow;
+    return running().hasRows() && !isOfRow;
   }
 
   @Override
@@ -200,13 +194,7 @@ public final class ModelStateMachine<S>
 
   @Override
   public String loss() {
-    String ofLoad = lossOfLoad;
-    return ofLoad == null ? lossOfModel : ofLoad;
-  }
-
-  /** Names a constant that the latest load has not restored, or returns null. */
-  public String lossOfLoad() {
-    return lossOfLoad;
+    return lossOfModel;
   }
 
   @Override
@@ -264,22 +252,20 @@ public final class ModelStateMachine<S>
     } catch (ConversionFailure misfit) {
       return Future.failedFuture(misfit);
     }
-    Model<?> running = running();
-    if (running == model || !(running.hasRows() || running.isJson())) {
+    if (running() == model || !running().hasRows()) {
       return Future.succeededFuture();
     }
-    return read(() -> convertCopy(formatVersion)).recover(ModelStateMachine::failedConversion);
+    Replica<?> current = replica;
+    return this.<Void>read(
+            () -> {
+              Conversion.rehearsePending(model, current, formatVersion);
+              return null;
+            })
+        .recover(ModelStateMachine::failedConversion);
   }
 
   private ManagedState<?> transactionalRows() {
     return running().isTransactional() ? replica.managed() : null;
-  }
-
-  /** The conversion may drain a JSON state, but cannot change a row state. */
-  private Void convertCopy(int formatVersion) throws IOException {
-    Replica<?> copy = running().isJson() ? copies().load(null).replica : replica;
-    Conversion.rehearsePending(model, copy, formatVersion);
-    return null;
   }
 
   private Future<?> convert(int version, int formatVersion) {
@@ -289,7 +275,6 @@ public final class ModelStateMachine<S>
             .<Replica<?>>run(() -> Conversion.to(model.at(version), old, formatVersion))
             .map(
                 converted -> {
-                  lossOfLoad = null;
                   use(converted);
                   return null;
                 });
@@ -453,7 +438,7 @@ public final class ModelStateMachine<S>
     if (running().hasRows()) {
       return Future.succeededFuture(StateChecks.checksumOfRows(current));
     }
-    return StateChecks.hasChecksum(current)
+    return running().checksum() != null
         ? read(() -> StateChecks.checksum(current))
         : Future.succeededFuture();
   }
@@ -464,10 +449,10 @@ public final class ModelStateMachine<S>
   }
 
   /**
-   * Names what differs from another state machine of the same model: the timers, a container, or a
-   * property of a JSON state. Returns null if nothing does.
+   * Names what differs from another state machine of the same model: the timers, the revisions or a
+   * container. Returns null if nothing does.
    */
-  public String differenceFrom(ModelStateMachine<S> other) throws IOException {
+  public String differenceFrom(ModelStateMachine<S> other) {
     return StateChecks.difference(replica, other.replica);
   }
 
@@ -487,41 +472,6 @@ public final class ModelStateMachine<S>
     return named;
   }
 
-  /** Returns how often a JSON state refers again to a mutable object. */
-  public long repeats() throws IOException {
-    return StateChecks.repeats(replica);
-  }
-
-  /**
-   * Checks on the calling thread that a JSON state would load as it is.
-   *
-   * @return the approximate size of its JSON and its timers; 0 for any other state
-   * @throws IOException if it would not
-   */
-  public long verifyState() throws IOException {
-    return StateChecks.verify(replica);
-  }
-
-  /** Loads copies of a state machine as it was at one time. */
-  public interface Copies<S> {
-    /** Returns a copy; {@code order} is null to keep its hash tables as they are. */
-    ModelStateMachine<S> load(HashOrder order) throws IOException;
-  }
-
-  /** Saves a JSON state on the calling thread; returns null for any other state. */
-  public Copies<S> copies() throws IOException {
-    return running().isJson() ? copiesOf(replica) : null;
-  }
-
-  private <T> Copies<S> copiesOf(Replica<T> current) throws IOException {
-    Model<T> json = current.model();
-    StateJson.Saved saved = json.stateJson().save(current.state(), formatVersion());
-    Replica<T> rest = current.with(new Replica.State<>(json, null, null));
-    return order ->
-        new ModelStateMachine<>(
-            model, rest.with(json.prepared(json.stateJson().copy(saved, order))), worker);
-  }
-
   // --- snapshots --------------------------------------------------------------------------------
 
   @Override
@@ -535,9 +485,9 @@ public final class ModelStateMachine<S>
     loads++;
     replica.dropState();
     transactions = null;
-    lossOfLoad = null;
+
     return new ModelSnapshots(worker)
-        .load(model, reader, lost -> lossOfLoad = lost)
+        .load(model, reader)
         .map(
             loaded -> {
               lastIndex = reader.lastIndex();

@@ -21,18 +21,14 @@ import java.util.function.Supplier;
 
 /**
  * The calls with which an operator browses and corrects rows, and deletes discarded values. Only a
- * member with {@code console.rows} registers the first two, so any other rejects them like an
- * earlier release. They have tags that no application can use, and the log holds only their
- * effects.
+ * member with {@code console.rows} registers the first two, so any other rejects them. They have
+ * tags that no application can use, and the log holds only their effects.
  */
 public final class OperatorCalls {
   /** The kind of the refusal of an invalid request. */
   public static final String INVALID = "INVALID_REQUEST";
 
-  /**
-   * Marks a reply of {@link Browse}. Earlier releases lack it: they ignore a range and the filter
-   * of duplicates, and send no templates.
-   */
+  /** Marks a reply of {@link Browse}. Without it, the console of 0.0.9 refuses to show a range. */
   public static final String TYPED = "typed";
 
   /**

@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
-import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
@@ -168,11 +167,6 @@ final class Replica<S> {
     }
   }
 
-  /** Returns a replica with the same numbers and timers, another state and no events. */
-  <T> Replica<T> with(State<T> other) {
-    return new Replica<>(other, revisions.copy(), timers.all(), new EventLog.Lost(0, 0));
-  }
-
   /** Returns a copy of a replica with rows, but not its events, in constant time. */
   Replica<S> fork() {
     ManagedState<S> rows = managed.fork(ReadBudget.UNLIMITED);
@@ -186,14 +180,6 @@ final class Replica<S> {
         new Replica<>(later.newState(), revisions.copy(), timers.all(), events.lost());
     events.retained().forEach(next.events::add);
     return next;
-  }
-
-  /**
-   * Returns the format version that limits what a snapshot may hold. No earlier release accepts an
-   * initial state that needs a newer one.
-   */
-  int snapshotFormat() {
-    return revisions.revision() == 0 ? ModelCapability.FORMAT_VERSION : revisions.formatVersion();
   }
 
   Revisions revisions() {

@@ -7,13 +7,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.compat.HeadFormat;
-import io.vertxraft.app.impl.json.Description;
-import io.vertxraft.app.impl.json.StateJson;
-import io.vertxraft.app.impl.json.graph.Marks;
 import io.vertxraft.app.impl.json.values.Chunks;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
@@ -22,12 +18,10 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The snapshot format. All methods block for a time that is proportional to the state. */
 final class SnapshotFiles {
   static final String HEAD_FILE = "raft-app.json";
-  static final String STATE_FILE = "raft-app-state.json";
 
   /** Absent from the snapshots of format version 0 that earlier releases have written. */
   static final String MODEL_FILE = "raft-app-model.json";
@@ -65,12 +59,6 @@ final class SnapshotFiles {
           List.copyOf(replica.events().retained()));
     }
 
-    /** Returns this head in the format that keeps out every release that would misread a state. */
-    Head forState(StateJson.Saved saved, int groupFormat) {
-      int needed = HeadFormat.ofJson(saved.needsMarks(), saved.marks().hasNullKeys(), groupFormat);
-      return new Head(needed, version, revision, timers, lostEvent, events);
-    }
-
     void writeTo(OutputStream out) throws IOException {
       MAPPER.writeValue(out, this);
     }
@@ -87,26 +75,14 @@ final class SnapshotFiles {
    *
    * @param groupVersion the group's application version, which determines the conversions that a
    *     row state has been through; 0 for any other state, which has been through none
-   * @param state the structure of the state's JSON; null for a state in the model's own format
-   * @param containers the kinds of the state's maps and collections
-   * @param graph the identities and classes of its values; see {@link Marks}
-   * @param writableArguments see {@link Marks#hasWritableArguments}
-   * @param separated see {@link Marks#separated}
-   * @param nullKeys see {@link Marks#hasNullKeys}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Details(
       int formatVersion,
       long lastCall,
       long lastTimer,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int groupVersion,
-      Description state,
-      byte[] containers,
-      byte[] graph,
-      boolean writableArguments,
-      List<String> separated,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nullKeys) {
-    static final Details NONE = new Details(0, 0, 0, 0, null, null, null, false, null, false);
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int groupVersion) {
+    static final Details NONE = new Details(0, 0, 0, 0);
 
     static Details of(Replica<?> replica, int groupVersion) {
       Revisions revisions = replica.revisions();
@@ -114,31 +90,7 @@ final class SnapshotFiles {
           revisions.formatVersion(),
           revisions.lastCall(),
           revisions.lastTimer(),
-          replica.model().hasRows() ? replica.model().nearestOwn(groupVersion) : 0,
-          replica.model().stateDescription(),
-          null,
-          null,
-          false,
-          null,
-          false);
-    }
-
-    Details withMarks(Marks marks) {
-      return new Details(
-          formatVersion,
-          lastCall,
-          lastTimer,
-          groupVersion,
-          state,
-          marks.kinds(),
-          marks.graph(),
-          marks.hasWritableArguments(),
-          marks.separated(),
-          marks.hasNullKeys());
-    }
-
-    Marks marks() {
-      return new Marks(containers, graph, writableArguments, separated, nullKeys);
+          replica.model().hasRows() ? replica.model().nearestOwn(groupVersion) : 0);
     }
 
     Chunks toFile() throws IOException {
@@ -215,57 +167,14 @@ final class SnapshotFiles {
     }
   }
 
-  static <S> S readState(
-      Model<S> model, int writtenBy, Details details, Chunks file, Consumer<String> lost)
-      throws IOException {
-    StateJson<S> json = model.stateJson();
-    if (json == null) {
-      throw new IOException(
-          "the snapshot holds a JSON state, but the model has no JSON form: create it with"
-              + " RaftModel.json until all snapshots are replaced");
-    }
-    boolean migrates = writtenBy < model.version() && model.migration() != null;
-    String narrowed =
-        migrates || details.state() == null ? null : details.state().narrowedIn(json.description());
-    if (narrowed != null) {
-      throw misfit(model, writtenBy, json.name(narrowed), null);
-    }
-    String removed =
-        writtenBy > model.version() && details.state() != null
-            ? json.description().removedIn(details.state())
-            : null;
-    if (removed != null) {
-      throw misfit(model, writtenBy, "it has no " + json.name(removed), null);
-    }
-    try {
-      if (migrates) {
-        return json.readConverted(
-            file, details.marks(), state -> model.migration().migrate(writtenBy, state), lost);
-      }
-      return writtenBy > model.version()
-          ? json.readNewer(file, details.marks(), details.state(), lost)
-          : json.read(file, details.marks(), lost);
-    } catch (JsonMappingException e) {
-      throw misfit(model, writtenBy, json.describe(e, ""), json.redact(e));
-    } catch (IOException e) {
-      throw json.redact(e);
-    }
-  }
-
   static IOException misfit(Model<?> model, int writtenBy, String problem, Throwable cause) {
     String remedy;
     if (model.isTransactional()) {
       return new IOException("the state does not fit this release, because " + problem, cause);
     } else if (writtenBy > model.version()) {
       remedy = format("this version would lose that data, so run version %d again", writtenBy);
-    } else if (model.hasRows()) {
-      remedy = "restore the classes, or raise the model's version and convert the state with after";
-    } else if (writtenBy == model.version()) {
-      remedy =
-          "restore the classes, or raise the model's version if you have changed them on purpose";
     } else {
-      remedy =
-          model.migration() == null ? "convert the state with migrate" : "correct the migration";
+      remedy = "restore the classes, or raise the model's version and convert the state with after";
     }
     return new IOException(
         format(

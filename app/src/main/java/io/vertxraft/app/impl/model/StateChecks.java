@@ -1,8 +1,6 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.compat.ModelCapability;
-import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.io.IOException;
@@ -12,7 +10,6 @@ import java.util.List;
 
 /** Hashes and compares replicas, for divergence detection and for the test tools. */
 final class StateChecks {
-  private static final long TIMER_BYTES = 256;
 
   private StateChecks() {}
 
@@ -25,21 +22,15 @@ final class StateChecks {
     return checksum.value();
   }
 
-  static boolean hasChecksum(Replica<?> replica) {
-    return replica.model().checksum() != null
-        || (replica.model().stateJson() != null
-            && ModelCapability.STATE_CHECKSUM.isIn(replica.revisions().formatVersion()));
-  }
-
   /** Returns the checksum of a replica without rows, by reading all of it. */
-  static long checksum(Replica<?> replica) throws IOException {
+  static long checksum(Replica<?> replica) {
     Checksum checksum = new Checksum();
     checksum.add(replica.revisions().lastCall());
     for (Timers.Timer timer : replica.timers().all()) {
       checksum.add(timer.id());
       checksum.add(timer.dueMs());
     }
-    addState(replica, replica.revisions().formatVersion(), checksum);
+    addState(replica, checksum);
     return checksum.value();
   }
 
@@ -50,38 +41,32 @@ final class StateChecks {
       checksum.add(replica.revisions().lastCall());
       checksum.add(replica.revisions().lastTimer());
       checksum.add(replica.timers().checksum());
-      addState(replica, ModelCapability.FORMAT_VERSION, checksum);
+      addState(replica, checksum);
       return checksum.value();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static <S> void addState(Replica<S> replica, int formatVersion, Checksum checksum)
-      throws IOException {
+  private static <S> void addState(Replica<S> replica, Checksum checksum) {
     Model<S> model = replica.model();
     if (model.hasRows()) {
       checksum.add(replica.managed().checksum());
     } else if (model.checksum() != null) {
       checksum.add(model.checksum().applyAsLong(replica.state()));
-    } else if (model.stateJson() != null) {
-      checksum.add(model.stateJson().checksum(replica.state(), formatVersion));
     }
   }
 
-  @SuppressWarnings("unchecked") // the replicas have the same model
-  static <S> String difference(Replica<S> one, Replica<?> other) throws IOException {
-    Model<S> model = one.model();
+  static String difference(Replica<?> one, Replica<?> other) {
+    Model<?> model = one.model();
     if (model != other.model()) {
       return "the version";
     } else if (!pendingWrites(one).equals(pendingWrites(other))) {
       return "the pending timers";
     } else if (one.revisions().lastCall() != other.revisions().lastCall()) {
       return "the revisions";
-    } else if (model.hasRows()) {
-      return one.managed().differenceFrom(other.managed());
     }
-    return model.isJson() ? model.stateJson().difference(one.state(), (S) other.state()) : null;
+    return model.hasRows() ? one.managed().differenceFrom(other.managed()) : null;
   }
 
   /** Encodes the writes again, because a timer keeps the bytes of the release that created it. */
@@ -93,19 +78,5 @@ final class StateChecks {
       writes.add(List.of(timer.id(), timer.dueMs(), timer.tag(), payload));
     }
     return writes;
-  }
-
-  static <S> long repeats(Replica<S> replica) throws IOException {
-    return replica.model().isJson() ? replica.model().stateJson().repeats(replica.state()) : 0;
-  }
-
-  static <S> long verify(Replica<S> replica) throws IOException {
-    if (!replica.model().isJson()) {
-      return 0;
-    }
-    StateJson<S> json = replica.model().stateJson();
-    StateJson.Saved saved = json.save(replica.state(), replica.snapshotFormat());
-    json.verify(saved);
-    return saved.json().bytes() + replica.timers().all().size() * TIMER_BYTES;
   }
 }

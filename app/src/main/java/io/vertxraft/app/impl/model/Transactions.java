@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
+import io.vertxraft.app.impl.compat.JsonState;
 import io.vertxraft.app.impl.evolution.DiscardedValues;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
@@ -89,7 +90,8 @@ final class Transactions {
       throw new ConversionFailure(
           "the log has the writes of a model that runs on every member, but this one is"
               + " transactional: give it a higher version, and pass the managed model to after; the"
-              + " data is unchanged",
+              + " data is unchanged. If that model was created by RaftModel.json: "
+              + JsonState.STEPS,
           null);
     }
     ManagedState.Version rows = evaluator == null ? null : evaluator.take(command);

@@ -10,8 +10,7 @@
  * state's record. {@code docs/managed-format.md} specifies the bytes.
  *
  * <p>The price of storing bytes is encoding in every write. The alternative, saving arbitrary
- * object graphs, needs a pause and cannot notice what the serializer omits, so the JSON state gains
- * no further types.
+ * object graphs, needs a pause and cannot notice what the serializer omits.
  *
  * <p><b>The rows stay on the heap</b>, because handlers would block on a disk, and LevelDB has no
  * checkpoints.

@@ -2,6 +2,7 @@ package io.vertxraft.app.scenarios.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Changes;
 import io.vertxraft.Command;
 import io.vertxraft.app.RaftModel;
@@ -22,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The revisions of a restored or force-recovered group follow its term. */
-@SuppressWarnings("deprecation") // the JSON state
 class RestoredRevisionsTest {
   record Grant() implements Write<Void> {}
 
@@ -30,12 +30,21 @@ class RestoredRevisionsTest {
 
   static class Tokens {
     long last;
+
+    static Tokens of(Buffer saved) {
+      Tokens tokens = new Tokens();
+      tokens.last = saved.getLong(0);
+      return tokens;
+    }
   }
 
   private static final long NOW_MS = 1_800_000_000_000L;
   private static final Model<Tokens> MODEL =
       Model.of(
-          RaftModel.json(Tokens.class, Tokens::new)
+          RaftModel.of(Tokens::new)
+              .snapshots(
+                  (tokens, writer) -> writer.write(Buffer.buffer().appendLong(tokens.last)),
+                  reader -> reader.read().map(Tokens::of))
               .event("granted", Granted.class)
               .writeVoid(
                   "grant",

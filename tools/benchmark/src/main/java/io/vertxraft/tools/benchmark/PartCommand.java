@@ -43,7 +43,7 @@ abstract class PartCommand implements Callable<Integer> {
   @Command(
       name = "bank",
       description = {
-        "Snapshot pause, restart, heap and throughput of a row state, relative to a JSON state.",
+        "Snapshot pause, restart, heap and throughput of a row state.",
         "Arguments: DIRECTORY [ENTRIES] [SECONDS-OF-LOAD]"
       })
   static final class Bank extends PartCommand {

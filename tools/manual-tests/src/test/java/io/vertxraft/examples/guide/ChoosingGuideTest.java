@@ -6,6 +6,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.rx.RxAppClient;
 import io.vertxraft.app.testkit.TestCluster;
@@ -13,20 +14,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The application API accepts the argument order of the low-level API. */
-@SuppressWarnings("deprecation") // the JSON state
 class ChoosingGuideTest {
   record Increment() implements Write<Long> {}
 
   record Total() implements Query<Long> {}
 
-  static class Count {
-    long total;
-  }
+  record Count(StateMap<String, Long> totals) {}
 
   private static final RaftModel<Count> MODEL =
-      RaftModel.json(Count.class, Count::new)
-          .write("increment", Increment.class, (count, write, ctx) -> ++count.total)
-          .query("total", Total.class, (count, query) -> count.total);
+      RaftModel.transactional(Count.class)
+          .write(
+              "increment",
+              Increment.class,
+              (count, write, ctx) -> count.totals().merge("all", 1L, Long::sum))
+          .query("total", Total.class, (count, query) -> count.totals().get("all"));
 
   @RegisterExtension final TestCluster cluster = TestCluster.of(3, MODEL);
 

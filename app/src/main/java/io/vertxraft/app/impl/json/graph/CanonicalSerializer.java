@@ -10,32 +10,24 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.graph.Containers.Use;
 import io.vertxraft.app.impl.json.values.ContainerKind;
 import io.vertxraft.app.impl.json.values.ContainerRules;
 import io.vertxraft.app.impl.json.values.JsonText;
-import io.vertxraft.app.impl.json.values.Shapes;
 import io.vertxraft.app.impl.json.values.Unordered;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Writes a map or collection in its own order. In a write or query, one that promises no order is
- * sorted.
+ * Writes a map or collection of a write or query in its own order, or sorted if it promises none.
  */
 final class CanonicalSerializer extends JsonSerializer<Object> {
   private static final JsonFactory TEXT = JsonText.textFactory();
@@ -55,7 +47,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   private final JavaType type;
   private final JavaType content;
 
-  /** The kind of container that a load creates without a mark. */
+  /** The kind of container that arrives without a mark. */
   private final ContainerKind loaded;
 
   private final BeanProperty property;
@@ -65,28 +57,16 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private volatile Resolved last;
 
-  CanonicalSerializer(Use use, JavaType type, ContainerKind loaded, BeanProperty property) {
+  CanonicalSerializer(Use use, JavaType type, BeanProperty property) {
     this.use = use;
     this.type = type;
-    this.loaded = loaded;
+    this.loaded = ContainerKind.ofClass(type.getRawClass());
     this.property = property;
-    this.content = type.hasContentType() ? type.getContentType() : type.containedTypeOrUnknown(1);
+    this.content = type.getContentType();
     this.nested =
-        writes(use, content, property)
-            ? new CanonicalSerializer(
-                use, content, ContainerKind.ofClass(content.getRawClass()), property)
+        ContainerRules.isContainer(content)
+            ? new CanonicalSerializer(use, content, property)
             : null;
-  }
-
-  /** In a state, arrays, entries and references to containers hold values that need marks too. */
-  static boolean writes(Use use, JavaType type, BeanProperty property) {
-    return ContainerRules.isContainer(type)
-        || (use == Use.STATE
-            && property.getAnnotation(com.fasterxml.jackson.annotation.JsonFormat.class) == null
-            && (type.hasRawClass(Map.Entry.class)
-                || ((type.hasRawClass(Optional.class) || type.hasRawClass(AtomicReference.class))
-                    && writes(use, type.containedTypeOrUnknown(0), property))
-                || (type.isArrayType() && !Shapes.isScalar(type.getContentType()))));
   }
 
   @Override
@@ -99,26 +79,11 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   @Override
   public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
       throws IOException {
-    if (type.isReferenceType()) {
-      // It is one JSON value with its content, whose mark has been announced.
-      Object held =
-          value instanceof Optional<?> optional
-              ? optional.orElse(null)
-              : ((AtomicReference<?>) value).get();
-      (held == null ? provider.getDefaultNullValueSerializer() : nested)
-          .serialize(held, out, provider);
-      return;
-    }
     if (value instanceof Map<?, ?> map) {
       writeMap(map, out, provider);
       return;
     }
-    if (value instanceof Map.Entry<?, ?> entry) {
-      writeMap(Collections.singletonMap(entry.getKey(), entry.getValue()), out, provider);
-      return;
-    }
-    Collection<?> elements =
-        value instanceof Object[] array ? Arrays.asList(array) : (Collection<?>) value;
+    Collection<?> elements = (Collection<?>) value;
     if (mustSort(elements, elements.size(), provider)) {
       List<Object> sorted = new ArrayList<>(elements);
       if (ContainerRules.hasSimpleKeys(type)) {
@@ -138,8 +103,8 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private void writeMap(Map<?, ?> map, JsonGenerator out, SerializerProvider provider)
       throws IOException {
-    JavaType key = type.isMapLikeType() ? type.getKeyType() : type.containedTypeOrUnknown(0);
-    JsonSerializer<Object> keys = provider.findKeySerializer(key, property);
+
+    JsonSerializer<Object> keys = provider.findKeySerializer(type.getKeyType(), property);
     Collection<? extends Map.Entry<?, ?>> entries = map.entrySet();
     if (mustSort(map, map.size(), provider)) {
       List<Map.Entry<?, ?>> sorted = new ArrayList<>(entries);
@@ -160,16 +125,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     out.writeStartObject();
     mark(map, out);
     for (Map.Entry<?, ?> entry : entries) {
-      if (entry.getKey() == null && use == Use.STATE && out instanceof Marks.Output marks) {
-        if (!marks.mayHaveNullKeys) {
-          throw problem(
-              provider, "has a null key, which needs " + ModelCapability.NULL_KEYS.remedy());
-        }
-        marks.hasNullKeys = true;
-        out.writeFieldName(NullKeys.NAME);
-      } else {
-        keys.serialize(keyOf(entry, provider), out, provider);
-      }
+      keys.serialize(keyOf(entry, provider), out, provider);
       writeValue(entry.getValue(), out, provider);
     }
     out.writeEndObject();
@@ -185,10 +141,6 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   private boolean mustSort(Object container, int size, SerializerProvider provider)
       throws IOException {
     Comparator<?> comparator = ContainerKind.comparatorOf(container);
-    if (use == Use.STATE) {
-      requirePlainPolicy(container, provider);
-      return false;
-    }
     if (comparator != null && comparator != ContainerRules.KEY_ORDER) {
       throw problem(
           provider, "has a comparator, which JSON cannot hold: make the keys Comparable instead");
@@ -218,41 +170,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   private void mark(Object container, JsonGenerator out) throws IOException {
     if (use == Use.INPUT) {
       SortedInputs.mark(container, type, out);
-    } else if (out instanceof Marks.Output marks) {
-      ContainerKind kind = marks.writer.kindOf(container);
-      marks.mark(kind == loaded ? null : kind);
     }
-  }
-
-  /** Rejects a map of a state that would return or evict other entries after a load. */
-  private void requirePlainPolicy(Object container, SerializerProvider provider)
-      throws IOException {
-    if (!(container instanceof LinkedHashMap<?, ?> map) || map instanceof Unordered.Entries) {
-      return;
-    }
-    if (map.getClass() != LinkedHashMap.class) {
-      throw problem(
-          provider,
-          "holds a subclass of LinkedHashMap, whose methods a snapshot loses: use a plain"
-              + " LinkedHashMap, and evict entries in the handler");
-    }
-    if (isInAccessOrder(map.clone())) {
-      throw problem(
-          provider,
-          "is in access order, so a query would change it: use insertion order, and remove and put"
-              + " an entry to move it to the end");
-    }
-  }
-
-  /** Probes the clone of a {@link LinkedHashMap}, which has no accessor for its order. */
-  @SuppressWarnings("unchecked") // the clone is private
-  private static boolean isInAccessOrder(Object clone) {
-    Map<Object, Object> probe = (Map<Object, Object>) clone;
-    probe.clear();
-    probe.put(1, "first");
-    probe.put(2, "second");
-    probe.put(1, "accessed");
-    return probe.keySet().iterator().next().equals(2);
   }
 
   private <T> void sortByText(List<T> items, JsonGenerator target, ItemWriter<T> writer)
@@ -273,15 +191,8 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private void writeValue(Object value, JsonGenerator out, SerializerProvider provider)
       throws IOException {
-    if (!GraphWriter.announce(value, content, property, out)) {
-      return;
-    }
     if (value == null) {
       out.writeNull();
-    } else if (use == Use.STATE
-        && content.isJavaLangObject()
-        && provider.findTypeSerializer(content) == null) {
-      GraphWriter.writeTree(value, out, provider);
     } else if (nested != null) {
       nested.serialize(value, out, provider);
     } else {

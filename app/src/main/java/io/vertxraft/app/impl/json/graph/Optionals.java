@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.deser.Deserializers;
@@ -21,19 +20,17 @@ import com.fasterxml.jackson.databind.type.TypeBindings;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.type.TypeModifier;
 import com.fasterxml.jackson.databind.util.NameTransformer;
-import io.vertxraft.app.impl.json.graph.Marks.Mark;
-import io.vertxraft.app.impl.json.values.Sharing;
-import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Optional;
 
 /**
- * Maps an {@code Optional} to its content, and an empty one to null. In a state, a mark tells a
- * null variable from an empty one.
+ * Maps an {@code Optional} to its content, and an empty one to null.
+ *
+ * <p>Jackson's {@code Jdk8Module} reads that null as a present value if the content is a {@code
+ * JsonNode} or another {@code Optional}, so logged writes would replay differently with it.
  */
 @SuppressWarnings("serial")
 public final class Optionals extends SimpleModule {
-  static final Mark UNSET = new Mark("null", 0, 0, Sharing.Role.COPY, null);
 
   public Optionals() {
     super("vertx-raft-optionals");
@@ -135,15 +132,8 @@ public final class Optionals extends SimpleModule {
     }
 
     @Override
-    @SuppressWarnings("NullOptional") // as it was saved
-    public Optional<?> getNullValue(DeserializationContext context) throws JsonMappingException {
-      try {
-        return context.getParser() != null && UNSET.equals(GraphReader.markAt(context.getParser()))
-            ? null
-            : Optional.empty();
-      } catch (IOException e) {
-        throw JsonMappingException.fromUnexpectedIOE(e);
-      }
+    public Optional<?> getNullValue(DeserializationContext context) {
+      return Optional.empty();
     }
 
     @Override

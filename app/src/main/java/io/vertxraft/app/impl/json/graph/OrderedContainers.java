@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.std.CollectionDeserializer;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.deser.std.MapDeserializer;
+import com.fasterxml.jackson.databind.deser.std.StringCollectionDeserializer;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.MapType;
 import io.vertxraft.app.impl.json.values.ContainerKind;
@@ -74,7 +77,11 @@ public final class OrderedContainers extends BeanDeserializerModifier {
   }
 
   private JsonDeserializer<?> inOrder(JsonDeserializer<?> own, JavaType type) {
-    return StateContainers.fills(own) && (isInput || REORDERING.contains(type.getRawClass()))
+    boolean fillsAnyContainer =
+        own instanceof MapDeserializer
+            || own.getClass() == CollectionDeserializer.class
+            || own instanceof StringCollectionDeserializer;
+    return fillsAnyContainer && (isInput || REORDERING.contains(type.getRawClass()))
         ? new InOrder(own, type)
         : own;
   }
@@ -96,7 +103,7 @@ public final class OrderedContainers extends BeanDeserializerModifier {
     public Object deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
       boolean isMap = type.isMapLikeType();
-      if (GraphReader.markAt(parser).kind() != null) {
+      if (SortedInputs.isMarked(parser)) {
         return super.deserialize(
             parser,
             context,

@@ -5,8 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
@@ -22,16 +20,15 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.Serializers;
 import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.values.Fields;
 import io.vertxraft.app.impl.json.values.JsonText;
 import io.vertxraft.app.impl.json.values.KotlinData;
-import io.vertxraft.app.impl.json.values.Shapes;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
@@ -47,18 +44,11 @@ public final class ValueKeys extends SimpleModule {
   private static final List<Class<?>> PLAIN =
       List.of(String.class, long.class, int.class, UUID.class);
 
-  /** A key has no marks, so this white space follows an untyped {@code Long} in that of a state. */
-  private static final char LONG = '\t';
-
   /** A copy of the application's mapper, whose own mappings of keys take precedence. */
   private final ObjectMapper probe;
 
-  /** Whether to take over from the text of Vert.x's trees, which loses the classes of numbers. */
-  private final boolean takesTrees;
-
-  public ValueKeys(ObjectMapper probe, boolean takesTrees) {
-    super(takesTrees ? "vertx-raft-tree-keys" : "vertx-raft-keys");
-    this.takesTrees = takesTrees;
+  public ValueKeys(ObjectMapper probe) {
+    super("vertx-raft-keys");
     this.probe = probe;
   }
 
@@ -86,7 +76,7 @@ public final class ValueKeys extends SimpleModule {
     boolean isValue =
         Fields.isOfJdk(raw)
             ? raw == List.class
-            : !raw.isEnum() && (raw.isSealed() || Shapes.overrides(raw, "hashCode"));
+            : !raw.isEnum() && (raw.isSealed() || Fields.overrides(raw, "hashCode"));
     try {
       if (!isValue
           || !(probe.getSerializerProviderInstance().findKeySerializer(type, null)
@@ -97,10 +87,7 @@ public final class ValueKeys extends SimpleModule {
       return false;
     }
     KeyDeserializer standard = readerOf(type);
-    return standard == null
-        || (standard instanceof StdKeyDeserializer
-            && (hasGeneratedText(raw)
-                || (takesTrees && (raw == JsonObject.class || raw == JsonArray.class))));
+    return standard == null || (standard instanceof StdKeyDeserializer && hasGeneratedText(raw));
   }
 
   private KeyDeserializer readerOf(JavaType type) {
@@ -114,9 +101,17 @@ public final class ValueKeys extends SimpleModule {
   }
 
   private static boolean hasGeneratedText(Class<?> type) {
-    return !Shapes.overrides(type, "toString")
+    return !Fields.overrides(type, "toString")
         || KotlinData.isDataClass(type)
-        || Shapes.isGenerated(type, "toString");
+        || hasRecordText(type);
+  }
+
+  /** Returns whether a record has the compiler's {@code toString}, which is final. */
+  private static boolean hasRecordText(Class<?> type) {
+    return type.isRecord()
+        && Arrays.stream(type.getDeclaredMethods())
+            .anyMatch(
+                each -> each.getName().equals("toString") && Modifier.isFinal(each.getModifiers()));
   }
 
   /** Returns the field of a record with one string or whole number, or null. */
@@ -124,41 +119,6 @@ public final class ValueKeys extends SimpleModule {
     List<Field> fields = Fields.fieldsOf(type.getRawClass()).toList();
     Field only = type.isRecordType() && fields.size() == 1 ? fields.get(0) : null;
     return only != null && PLAIN.contains(only.getType()) && only.trySetAccessible() ? only : null;
-  }
-
-  /** Notes the class of an untyped value that has just been written, if it is within a key. */
-  static void markLong(Object value, JsonGenerator out) throws IOException {
-    if (value instanceof Long number
-        && number == number.intValue()
-        && out.getOutputTarget() instanceof Text) {
-      out.writeRaw(LONG);
-    }
-  }
-
-  private static final class Text extends StringWriter {}
-
-  private static final class WithLongs extends JsonParserDelegate {
-    private final String key;
-
-    WithLongs(String key) throws IOException {
-      super(TEXT.createParser(key));
-      this.key = key;
-    }
-
-    private boolean isLong() {
-      int end = (int) currentLocation().getCharOffset();
-      return hasToken(JsonToken.VALUE_NUMBER_INT) && end < key.length() && key.charAt(end) == LONG;
-    }
-
-    @Override
-    public NumberType getNumberType() throws IOException {
-      return isLong() ? NumberType.LONG : super.getNumberType();
-    }
-
-    @Override
-    public Number getNumberValue() throws IOException {
-      return isLong() ? (Number) getLongValue() : super.getNumberValue();
-    }
   }
 
   private static final class Writer extends JsonSerializer<Object> {
@@ -185,7 +145,7 @@ public final class ValueKeys extends SimpleModule {
         out.writeFieldName(component.toString());
         return;
       }
-      StringWriter text = new Text();
+      StringWriter text = new StringWriter();
       try (JsonGenerator inner = TEXT.createGenerator(text)) {
         JsonSerializer<Object> values =
             provider.findValueSerializer(provider.constructSpecializedType(type, key.getClass()));
@@ -223,24 +183,13 @@ public final class ValueKeys extends SimpleModule {
     @Override
     public Object deserializeKey(String key, DeserializationContext context) throws IOException {
       if (only != null) {
-        return create(unwrapped(key, context), context);
+        return create(key, context);
       }
-      try (JsonParser inner = key.indexOf(LONG) < 0 ? TEXT.createParser(key) : new WithLongs(key)) {
+      try (JsonParser inner = TEXT.createParser(key)) {
         inner.setCodec(context.getParser().getCodec());
         inner.nextToken();
         return context.readValue(inner, type);
       }
-    }
-
-    /** Earlier releases have saved large states with keys such as {@code Id[value=a]}. */
-    private String unwrapped(String key, DeserializationContext context) {
-      if (context.getParser() instanceof Marks.Input in && in.isOfEarlierRelease()) {
-        String start = type.getRawClass().getSimpleName() + "[" + only.getName() + "=";
-        if (key.startsWith(start) && key.endsWith("]")) {
-          return key.substring(start.length(), key.length() - 1);
-        }
-      }
-      return key;
     }
 
     private Object create(String text, DeserializationContext context) throws IOException {

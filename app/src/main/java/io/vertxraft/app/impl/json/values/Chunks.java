@@ -11,7 +11,6 @@ public final class Chunks extends OutputStream {
   private static final int CHUNK_BYTES = 128 * 1024;
 
   private final ArrayDeque<Buffer> chunks = new ArrayDeque<>();
-  private long bytes;
 
   @Override
   public void write(int value) {
@@ -24,18 +23,11 @@ public final class Chunks extends OutputStream {
       chunks.add(Buffer.buffer(chunks.isEmpty() ? length : CHUNK_BYTES));
     }
     chunks.getLast().appendBytes(data, offset, length);
-    bytes += length;
   }
 
   /** Appends a chunk without copying it. */
   public void add(Buffer chunk) {
     chunks.add(chunk);
-    bytes += chunk.length();
-  }
-
-  /** Returns the number of bytes that were written. */
-  public long bytes() {
-    return bytes;
   }
 
   /** Removes and returns the first chunk; null if there is none. */

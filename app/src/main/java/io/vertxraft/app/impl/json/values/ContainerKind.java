@@ -1,6 +1,5 @@
 package io.vertxraft.app.impl.json.values;
 
-import com.fasterxml.jackson.databind.JavaType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -15,14 +14,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.Spliterator;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.stream.Stream;
 
-/** The order of a map or collection, beyond its content. The ordinals are part of snapshots. */
+/** The order of a map or collection, beyond its content. */
 public enum ContainerKind {
   /** A list or queue, or a map or set that promises no order. */
   PLAIN,
@@ -43,7 +40,7 @@ public enum ContainerKind {
   }
 
   /** Returns whether a class forwards to a mutable container that cannot be inspected. */
-  public static boolean isWrapper(Class<?> type) {
+  private static boolean isWrapper(Class<?> type) {
     return Stream.of("Synchronized", "Checked", "SetFromMap", "AsLIFOQueue")
             .anyMatch(name -> type.getName().startsWith("java.util.Collections$" + name))
         || type.getName().equals("kotlin.collections.MutableMapWithDefaultImpl");
@@ -107,27 +104,5 @@ public enum ContainerKind {
       return queue.comparator();
     }
     return container instanceof PriorityQueue<?> queue ? queue.comparator() : null;
-  }
-
-  /** Returns an empty container of this kind for a type; null if the type cannot have the kind. */
-  public Object create(JavaType type) {
-    boolean isMap = type.isMapLikeType();
-    if (!isMap && !type.isTypeOrSubTypeOf(Set.class)) {
-      return this == HEAP ? new PriorityQueue<>() : null;
-    }
-    JavaType key = isMap ? type.getKeyType() : type.getContentType();
-    return switch (this) {
-      case PLAIN -> isMap ? new HashMap<>() : new HashSet<>();
-      case LINKED -> isMap ? new LinkedHashMap<>() : new LinkedHashSet<>();
-      case SORTED -> isMap ? new TreeMap<>() : new TreeSet<>();
-      case ENUM -> key.isEnumType() ? ofEnum(key.getRawClass(), isMap) : null;
-      case HEAP -> null;
-      case CONCURRENT -> isMap ? new ConcurrentHashMap<>() : ConcurrentHashMap.newKeySet();
-    };
-  }
-
-  @SuppressWarnings("unchecked") // the caller has checked that the class is an enum
-  private static <E extends Enum<E>> Object ofEnum(Class<?> key, boolean isMap) {
-    return isMap ? new EnumMap<E, Object>((Class<E>) key) : EnumSet.noneOf((Class<E>) key);
   }
 }

@@ -1,7 +1,6 @@
 package io.vertxraft.app.impl.json.values;
 
 import com.fasterxml.jackson.databind.JavaType;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
@@ -36,13 +35,6 @@ public final class ContainerRules {
     }
   }
 
-  /** Returns whether a class is one that stands in for {@code Map} or {@code Set}. */
-  public static boolean isDefault(Class<?> type) {
-    return type == SortedKeys.class
-        || type == SortedElements.class
-        || type.getEnclosingClass() == Unordered.class;
-  }
-
   /** Returns whether this is a map or collection of the JDK. */
   public static boolean isContainer(JavaType type) {
     return (type.isMapLikeType() || type.isCollectionLikeType())
@@ -60,10 +52,5 @@ public final class ContainerRules {
   /** Returns whether a container of this type is loaded in {@link #KEY_ORDER}. */
   public static boolean loadsSorted(JavaType type) {
     return (type.hasRawClass(Map.class) || type.hasRawClass(Set.class)) && hasSimpleKeys(type);
-  }
-
-  public static Object cleared(Object container) {
-    (container instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>) container).clear();
-    return container;
   }
 }

@@ -39,6 +39,15 @@ public final class Fields {
                 .filter(field -> !Modifier.isStatic(field.getModifiers())));
   }
 
+  /** Returns whether a class overrides a method of {@code Object} that has no parameters. */
+  public static boolean overrides(Class<?> type, String method) {
+    try {
+      return type.getMethod(method).getDeclaringClass() != Object.class;
+    } catch (NoSuchMethodException isInterface) {
+      return false;
+    }
+  }
+
   public static boolean isUnsaved(Field field) {
     return Modifier.isTransient(field.getModifiers())
         || field.isAnnotationPresent(JsonIgnore.class);

@@ -22,13 +22,10 @@ public final class JsonText {
   public static JsonFactory textFactory() {
     return JsonFactory.builder()
         .streamReadConstraints(UNLIMITED.rebuild().maxNestingDepth(Integer.MAX_VALUE).build())
-        .streamWriteConstraints(anyDepth())
+        .streamWriteConstraints(
+            StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
         .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER)
         .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
         .build();
-  }
-
-  public static StreamWriteConstraints anyDepth() {
-    return StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build();
   }
 }

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Loads a singleton, such as a Kotlin {@code object}, as its only instance. Jackson alone creates
+ * Decodes a singleton, such as a Kotlin {@code object}, as its only instance. Jackson alone creates
  * another, which neither {@code ==} nor {@code when} recognizes. Also applies the default values of
  * Kotlin's data classes.
  */
@@ -38,7 +38,7 @@ public final class Singletons extends SimpleModule {
               return builder;
             }
             builder.setValueInstantiator(new Only(only));
-            // The instance is in use, so a load must not set the fields of its superclass.
+            // The instance is in use, so decoding must not set the fields of its superclass.
             for (BeanPropertyDefinition property : bean.findProperties()) {
               builder.removeProperty(property.getFullName());
               builder.addIgnorable(property.getName());

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.concurrent.ConcurrentMap;
 
 /**
  * Decoded containers that promise no order, like the hash tables that they stand for. They still
@@ -27,7 +26,7 @@ public final class Unordered {
   }
 
   /** A map. */
-  public static class Entries<K, V> extends LinkedHashMap<K, V> {
+  public static final class Entries<K, V> extends LinkedHashMap<K, V> {
     @Override
     public Set<K> keySet() {
       return new View<>(super.keySet());
@@ -38,9 +37,6 @@ public final class Unordered {
       return new View<>(super.entrySet());
     }
   }
-
-  /** Stands for a concurrent map in a test, which has one thread. */
-  public static final class Concurrent<K, V> extends Entries<K, V> implements ConcurrentMap<K, V> {}
 
   private static final class View<E> extends AbstractSet<E> {
     private final Set<E> elements;

@@ -5,25 +5,10 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** The same sorted accounts in each kind of state. */
-@SuppressWarnings("deprecation") // the JSON state
 enum Bank {
-  JSON {
-    @Override
-    RaftModel<?> model() {
-      return RaftModel.json(JsonAccounts.class, JsonAccounts::new)
-          .write("open", Open.class, (s, open, ctx) -> open.into(s.accounts::put))
-          .write(
-              "deposit",
-              Deposit.class,
-              (s, d, ctx) -> s.accounts.compute(d.id(), (id, old) -> old.plus(1)).balance());
-    }
-  },
-
   MANAGED {
     @Override
     RaftModel<?> model() {
@@ -68,10 +53,6 @@ enum Bank {
       }
       return state.deposit(id);
     }
-  }
-
-  static final class JsonAccounts {
-    final Map<String, Account> accounts = new TreeMap<>();
   }
 
   record ManagedAccounts(StateMap<String, Account> accounts) {

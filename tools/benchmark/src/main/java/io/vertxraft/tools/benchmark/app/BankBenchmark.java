@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Compares a row state with a JSON state. Each measurement is a group of one member with LevelDB
- * and fsync, in a JVM of its own, so that heaps and compiled code are not shared.
+ * Measures a row state at several sizes. Each measurement is a group of one member with LevelDB and
+ * fsync, in a JVM of its own, so that heaps and compiled code are not shared.
  */
 public final class BankBenchmark {
   private static final List<String> JVM = List.of("-Xmx3g", "-Dvertx.disableDnsResolver=true");
@@ -44,23 +44,21 @@ public final class BankBenchmark {
         .run(args.length > 1 ? Integer.parseInt(args[1]) : 1_000_000);
   }
 
-  /** Measures at this size, the throughput also at a tenth, and the managed pause at ten times. */
+  /** Measures at this size, the throughput also at a tenth, and the pause at ten times. */
   void run(int entries) throws IOException, InterruptedException {
-    JsonObject json = measure(Bank.JSON, entries, Phase.FILL, Phase.RESTART);
     JsonObject managed = measure(Bank.MANAGED, entries, Phase.FILL, Phase.RESTART);
-    header(entries, "JSON", "managed");
-    row("longest write in a snapshot, ms", "pauseMs", json, managed, Target.atMost(0.1));
-    row("  in the worst of five", "worstPauseMs", json, managed, null);
-    row("restart in a new JVM, ms", "restartMs", json, managed, Target.atMost(0.5));
-    row("restart in the same JVM, ms", "warmRestartMs", json, managed, Target.atMost(0.5));
-    row("heap, MiB", "heapMiB", json, managed, Target.atMost(1));
-    row("writes per second", "writesPerSecond", json, managed, Target.atLeast(0.8));
+    header(entries);
+    figure("longest write in a snapshot, ms", managed.getDouble("pauseMs"));
+    figure("  in the worst of five", managed.getDouble("worstPauseMs"));
+    figure("restart in a new JVM, ms", managed.getDouble("restartMs"));
+    figure("restart in the same JVM, ms", managed.getDouble("warmRestartMs"));
+    figure("heap, MiB", managed.getDouble("heapMiB"));
+    figure("writes per second", managed.getDouble("writesPerSecond"));
 
     int few = Math.max(1, entries / 10);
-    JsonObject smallJson = measure(Bank.JSON, few, Phase.FILL, Phase.RESTART);
-    JsonObject smallManaged = measure(Bank.MANAGED, few, Phase.FILL, Phase.RESTART);
-    header(few, "JSON", "managed");
-    row("writes per second", "writesPerSecond", smallJson, smallManaged, Target.atLeast(0.8));
+    JsonObject small = measure(Bank.MANAGED, few, Phase.FILL, Phase.RESTART);
+    header(few);
+    figure("writes per second", small.getDouble("writesPerSecond"));
 
     JsonObject large = measure(Bank.MANAGED, 10 * entries, Phase.FILL);
     header(10 * entries, "a tenth", "managed");
@@ -106,6 +104,14 @@ public final class BankBenchmark {
     }
   }
 
+  private void figure(String title, double value) {
+    out.printf(Locale.ROOT, "%-32s %,9.0f%n", title, value);
+  }
+
+  private void header(int entries) {
+    out.printf(Locale.ROOT, "%n%,d entries%n", entries);
+  }
+
   private void header(int entries, String base, String subject) {
     String size = String.format(Locale.ROOT, "%,d entries", entries);
     out.printf(Locale.ROOT, "%n%-32s %9s %9s %6s%n", size, base, subject, "ratio");
@@ -125,19 +131,14 @@ public final class BankBenchmark {
         target == null ? "" : "  " + target.judge(ratio));
   }
 
-  /** A bound of a ratio. */
-  record Target(double bound, boolean isUpper) {
+  /** An upper bound of a ratio. */
+  record Target(double bound) {
     static Target atMost(double bound) {
-      return new Target(bound, true);
-    }
-
-    static Target atLeast(double bound) {
-      return new Target(bound, false);
+      return new Target(bound);
     }
 
     String judge(double ratio) {
-      boolean isMet = isUpper ? ratio <= bound : ratio >= bound;
-      return (isUpper ? "at most " : "at least ") + bound + (isMet ? ": met" : ": MISSED");
+      return "at most " + bound + (ratio <= bound ? ": met" : ": MISSED");
     }
   }
 }

@@ -83,7 +83,7 @@ public final class BankMember {
   }
 
   private void fill() {
-    // A replica check would pause a JSON state too.
+    // Only the snapshots may delay a write.
     start(new RaftOptions().setReplicaCheckIntervalMs(0));
     long empty = heap();
     open();

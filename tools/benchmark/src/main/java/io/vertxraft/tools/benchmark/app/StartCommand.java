@@ -47,10 +47,9 @@ public final class StartCommand implements Callable<Integer> {
 
   @Option(
       names = "--state",
-      defaultValue = "JSON",
+      defaultValue = "TRANSACTIONAL",
       paramLabel = "KIND",
-      description =
-          "JSON, or MANAGED or TRANSACTIONAL, which earlier builds may lack (${DEFAULT-VALUE}).")
+      description = "MANAGED or TRANSACTIONAL (${DEFAULT-VALUE}).")
   private Bank bank;
 
   @Spec private CommandSpec spec;

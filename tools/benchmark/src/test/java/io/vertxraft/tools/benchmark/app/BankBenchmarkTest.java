@@ -15,10 +15,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class BankBenchmarkTest {
   @Test
-  void aTargetBoundsARatioFromOneSide() {
+  void aTargetBoundsARatioFromAbove() {
     assertThat(Target.atMost(0.5).judge(0.5)).isEqualTo("at most 0.5: met");
     assertThat(Target.atMost(0.5).judge(0.6)).isEqualTo("at most 0.5: MISSED");
-    assertThat(Target.atLeast(0.8).judge(0.7)).isEqualTo("at least 0.8: MISSED");
   }
 
   @Tag("long")

@@ -49,7 +49,7 @@ final class Deployment {
     SHARDS,
     CLUSTER;
 
-    /** Returns the models that succeed the JSON state after the upgrade, in order. */
+    /** Returns the models that succeed the first one after the upgrade, in order. */
     List<String> models() {
       return switch (this) {
         case APP -> List.of(StoreMain.MANAGED);

@@ -3,6 +3,9 @@ package io.vertxraft.tools.endurance.store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Codec;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
@@ -14,7 +17,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A store in a {@link RaftApp}. Each write also emits an event and replaces its key's timer. */
-@SuppressWarnings("deprecation") // the JSON state
 final class AppStore implements Store {
   /** How long after a key's last write its timer fires. */
   static final Duration IDLE = Duration.ofSeconds(10);
@@ -23,7 +25,9 @@ final class AppStore implements Store {
   static final int RETAINED_EVENT_BYTES = 256 * 1024;
 
   static final RaftModel<State> MODEL =
-      RaftModel.json(State.class, State::new)
+      RaftModel.of(State::new)
+          .snapshots(State::save, State::load)
+          .checksum(State::checksum)
           .retainEventBytes(RETAINED_EVENT_BYTES)
           .write("put", Put.class, State::put)
           .writeVoid("idle", Idle.class, (state, idle, context) -> state.timers.remove(idle.key()))
@@ -42,9 +46,41 @@ final class AppStore implements Store {
 
   record Changed(String key, long index) {}
 
+  /** The content of a snapshot. */
+  record Saved(Map<String, Item> items, Map<String, Long> timers) {
+    static final Codec<Saved> CODEC = Codec.json(Saved.class);
+
+    State toState() {
+      State state = new State();
+      state.items.putAll(items);
+      state.timers.putAll(timers);
+      return state;
+    }
+  }
+
   static final class State {
     final Map<String, Item> items = new TreeMap<>();
     final Map<String, Long> timers = new TreeMap<>();
+
+    Future<Void> save(SnapshotWriter writer) {
+      Saved copy = new Saved(new TreeMap<>(items), new TreeMap<>(timers));
+      return Vertx.currentContext()
+          .executeBlocking(() -> Saved.CODEC.encode(copy))
+          .compose(writer::write);
+    }
+
+    static Future<State> load(SnapshotReader reader) {
+      return reader
+          .read()
+          .compose(
+              bytes ->
+                  Vertx.currentContext()
+                      .executeBlocking(() -> Saved.CODEC.decode(bytes).toState()));
+    }
+
+    long checksum() {
+      return 31L * items.hashCode() + timers.hashCode();
+    }
 
     boolean put(Put put, WriteContext context) {
       if (items.getOrDefault(put.key(), new Item(0, "")).index() + 1 != put.item().index()) {

@@ -14,10 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
-/**
- * The successors of {@link AppStore#MODEL}, with a row state. Earlier releases lack that API, so
- * they must not initialize this class.
- */
+/** The successors of {@link AppStore#MODEL}, with a row state. */
 final class ManagedModel {
   static final RaftModel<State> MODEL =
       register(RaftModel.managed(State.class), StoreMain.MANAGED, () -> AppStore.IDLE)

@@ -23,7 +23,7 @@ public final class StoreMain {
   /** The path of {@link Store#audit}. */
   public static final String AUDIT = "/audit";
 
-  /** The value of {@code --model} for the successor of the JSON state. */
+  /** The value of {@code --model} for the successor of the first model. */
   public static final String MANAGED = "managed";
 
   /** The value of {@code --model} for the successor of {@link #MANAGED}. */
