@@ -313,6 +313,7 @@ public final class JsonFormat {
                 name ->
                     mapping(
                         current(base.copy())
+                            .registerModule(KotlinData.defaults())
                             .registerModule(
                                 new SimpleModule("vertx-raft-unknown")
                                     .setDeserializerModifier(

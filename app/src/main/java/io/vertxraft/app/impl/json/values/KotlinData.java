@@ -5,9 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.impl.PropertyValueBuffer;
@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -98,8 +99,28 @@ public final class KotlinData extends NopAnnotationIntrospector {
     return names == null ? null : names.get(parameter.getIndex());
   }
 
-  /** Makes a data class give its default values to the properties that the JSON lacks. */
-  static void applyDefaults(
+  /**
+   * Returns a module with which a data class gives its default values to the properties that the
+   * JSON lacks. It is only for replies and events, because logged writes have been applied without
+   * them.
+   */
+  @SuppressWarnings("serial")
+  public static SimpleModule defaults() {
+    return new SimpleModule("vertx-raft-kotlin-defaults")
+        .setDeserializerModifier(
+            new BeanDeserializerModifier() {
+              @Override
+              public BeanDeserializerBuilder updateBuilder(
+                  DeserializationConfig config,
+                  BeanDescription bean,
+                  BeanDeserializerBuilder builder) {
+                applyDefaults(config, bean, builder);
+                return builder;
+              }
+            });
+  }
+
+  private static void applyDefaults(
       DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
     ValueInstantiator standard = builder.getValueInstantiator();
     // Kotlin's Jackson module has an instantiator of its own, which applies them.
@@ -155,7 +176,7 @@ public final class KotlinData extends NopAnnotationIntrospector {
           masks[i / Integer.SIZE] |= 1 << (i % Integer.SIZE);
         }
       }
-      if (Arrays.stream(masks).allMatch(mask -> mask == 0) || isOfWrite(context)) {
+      if (Arrays.stream(masks).allMatch(mask -> mask == 0)) {
         return super.createFromObjectWith(context, properties, read);
       }
       Object[] all = Arrays.copyOf(read.getParameters(properties), constructor.getParameterCount());
@@ -168,12 +189,6 @@ public final class KotlinData extends NopAnnotationIntrospector {
         return context.handleInstantiationProblem(
             getValueClass(), null, e.getCause() == null ? e : e.getCause());
       }
-    }
-
-    /** Logged writes have been applied without defaults. Only their reader has both settings. */
-    private static boolean isOfWrite(DeserializationContext context) {
-      return context.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          && context.isEnabled(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
   }
 }

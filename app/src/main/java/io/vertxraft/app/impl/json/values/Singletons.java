@@ -15,8 +15,7 @@ import java.util.List;
 
 /**
  * Decodes a singleton, such as a Kotlin {@code object}, as its only instance. Jackson alone creates
- * another, which neither {@code ==} nor {@code when} recognizes. Also applies the default values of
- * Kotlin's data classes.
+ * another, which neither {@code ==} nor {@code when} recognizes.
  */
 @SuppressWarnings("serial")
 public final class Singletons extends SimpleModule {
@@ -34,7 +33,7 @@ public final class Singletons extends SimpleModule {
               DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
             Object only = instanceOf(bean.getBeanClass());
             if (only == null) {
-              KotlinData.applyDefaults(config, bean, builder);
+
               return builder;
             }
             builder.setValueInstantiator(new Only(only));
