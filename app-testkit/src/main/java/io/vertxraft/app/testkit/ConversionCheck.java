@@ -2,7 +2,7 @@ package io.vertxraft.app.testkit;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;

@@ -10,7 +10,7 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
-import io.vertxraft.app.impl.compat.JsonState;
+import io.vertxraft.app.impl.format.JsonState;
 import io.vertxraft.app.scenarios.OwnState;
 import java.io.IOException;
 import java.nio.file.Files;

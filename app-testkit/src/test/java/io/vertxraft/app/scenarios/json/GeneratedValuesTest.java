@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.app.impl.json.JsonFormat;
-import io.vertxraft.app.impl.json.values.Checksum;
+import io.vertxraft.app.impl.model.Checksum;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

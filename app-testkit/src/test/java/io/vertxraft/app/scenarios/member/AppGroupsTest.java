@@ -20,7 +20,7 @@ import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.Event;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.RemoteApp;
-import io.vertxraft.app.impl.compat.JsonState;
+import io.vertxraft.app.impl.format.JsonState;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import com.fasterxml.jackson.databind.util.ClassUtil;
-import io.vertxraft.app.impl.json.graph.ValueKeys;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.HashSet;

@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.vertxraft.app.impl.json.values.Fields;
 import io.vertxraft.impl.json.JsonMapping;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.app.impl.browse.Form;
-import io.vertxraft.app.impl.compat.CallMarks;
+import io.vertxraft.app.impl.format.CallMarks;
 import io.vertxraft.app.impl.json.Differences.Name;
 import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.Components;

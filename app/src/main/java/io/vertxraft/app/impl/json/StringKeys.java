@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
-import io.vertxraft.app.impl.json.values.KotlinData;
 import io.vertxraft.app.impl.types.Components;
 import java.io.IOException;
 

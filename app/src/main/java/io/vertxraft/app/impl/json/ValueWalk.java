@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.impl.json.values.Fields;
 import io.vertxraft.impl.json.JsonMapping;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

@@ -3,8 +3,8 @@ package io.vertxraft.app.impl.model;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.VertxException;
-import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.evolution.UntouchedRows;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.ReadBudget;
 import io.vertxraft.impl.state.Thrown;

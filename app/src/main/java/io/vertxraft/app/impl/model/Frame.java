@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.model;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.compat.CallMarks;
+import io.vertxraft.app.impl.format.CallMarks;
 
 /**
  * A tagged value in the log or on the network: the format (1 byte), the version that it needs (2),

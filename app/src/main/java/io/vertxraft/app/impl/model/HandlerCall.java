@@ -2,7 +2,7 @@ package io.vertxraft.app.impl.model;
 
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
-import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.bytes.Digests;

@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CodecException;
 import io.vertxraft.app.WriteHandler;
-import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.json.JsonFormat;
 import java.util.Locale;
 import java.util.Objects;

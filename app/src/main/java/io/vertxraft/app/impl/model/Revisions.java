@@ -1,6 +1,6 @@
 package io.vertxraft.app.impl.model;
 
-import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.protocol.IndexGap;
 
 /**

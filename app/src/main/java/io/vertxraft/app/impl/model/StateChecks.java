@@ -1,7 +1,6 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;

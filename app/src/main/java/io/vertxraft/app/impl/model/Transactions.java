@@ -4,8 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
-import io.vertxraft.app.impl.compat.JsonState;
 import io.vertxraft.app.impl.evolution.DiscardedValues;
+import io.vertxraft.app.impl.format.JsonState;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * field of that name. Any other property is set in its field, as in every class.
  */
 @SuppressWarnings("serial")
-public final class BuilderMethods extends NopAnnotationIntrospector {
+final class BuilderMethods extends NopAnnotationIntrospector {
   @Override
   public PropertyName findNameForDeserialization(Annotated member) {
     if (!(member instanceof AnnotatedMethod method) || method.getParameterCount() != 1) {

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.graph;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.databind.AbstractTypeResolver;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -13,9 +13,6 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
-import io.vertxraft.app.impl.json.values.ContainerRules;
-import io.vertxraft.app.impl.json.values.Fields;
-import io.vertxraft.app.impl.json.values.Unordered;
 import java.lang.reflect.Modifier;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -33,10 +30,10 @@ import java.util.Set;
  * <p>A field keeps the class that its initializer gives it.
  */
 @SuppressWarnings("serial")
-public final class Containers extends SimpleModule {
+final class Containers extends SimpleModule {
 
   /** What a mapper is used for. */
-  public enum Use {
+  enum Use {
     /** Writes and queries, whose maps and sets arrive in the order of the sender's. */
     INPUT,
     /** Writes under format version 0, which arrive sorted. */
@@ -45,7 +42,7 @@ public final class Containers extends SimpleModule {
 
   private final Use use;
 
-  public Containers(Use use) {
+  Containers(Use use) {
     super("vertx-raft-containers");
     this.use = use;
   }

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
 import java.io.InputStream;
@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 
 /** A file in memory, in chunks, so that it needs no large array and is freed as it is read. */
-public final class Chunks extends OutputStream {
+final class Chunks extends OutputStream {
   private static final int CHUNK_BYTES = 128 * 1024;
 
   private final ArrayDeque<Buffer> chunks = new ArrayDeque<>();
@@ -26,24 +26,24 @@ public final class Chunks extends OutputStream {
   }
 
   /** Appends a chunk without copying it. */
-  public void add(Buffer chunk) {
+  void add(Buffer chunk) {
     chunks.add(chunk);
   }
 
   /** Removes and returns the first chunk; null if there is none. */
-  public Buffer poll() {
+  Buffer poll() {
     return chunks.poll();
   }
 
   /** Returns a second file that shares the chunks. */
-  public Chunks copy() {
+  Chunks copy() {
     Chunks copy = new Chunks();
     chunks.forEach(copy::add);
     return copy;
   }
 
   /** Returns a stream that consumes the chunks. */
-  public InputStream drain() {
+  InputStream drain() {
     return new InputStream() {
       private Buffer current = Buffer.buffer(0);
       private int position;

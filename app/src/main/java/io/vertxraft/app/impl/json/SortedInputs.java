@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.graph;
+package io.vertxraft.app.impl.json;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -52,7 +52,7 @@ public final class SortedInputs {
   }
 
   /** A JSON string holds a tab only as an escape. */
-  public static boolean hasMarks(Buffer json) {
+  static boolean hasMarks(Buffer json) {
     // A copy and an intrinsic search take a fraction of the time of Buffer.getByte.
     return json.toString(ISO_8859_1).indexOf('\t') >= 0;
   }
@@ -66,7 +66,7 @@ public final class SortedInputs {
   }
 
   /** Returns a copy of a mapper that keeps the marks of the tokens that it buffers. */
-  public static ObjectMapper extend(ObjectMapper mapper) {
+  static ObjectMapper extend(ObjectMapper mapper) {
     return new Mapper(mapper);
   }
 
@@ -79,7 +79,7 @@ public final class SortedInputs {
    * Decodes marked JSON with a reader of an {@linkplain #extend extended} mapper that has {@link
    * OrderedContainers}.
    */
-  public static Object read(ObjectReader reader, byte[] json) throws IOException {
+  static Object read(ObjectReader reader, byte[] json) throws IOException {
     BitSet marked = new BitSet();
     boolean isText = false;
     for (int at = 0, starts = 0; at + 1 < json.length; at += json[at] == '\\' ? 2 : 1) {

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.compat;
+package io.vertxraft.app.impl.format;
 
 /** The formats of a snapshot's head. Each keeps out the releases that would misread the state. */
 public final class HeadFormat {

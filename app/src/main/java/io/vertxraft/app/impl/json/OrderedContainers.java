@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.graph;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -13,8 +13,6 @@ import com.fasterxml.jackson.databind.deser.std.MapDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StringCollectionDeserializer;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.MapType;
-import io.vertxraft.app.impl.json.values.ContainerKind;
-import io.vertxraft.app.impl.json.values.ContainerRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +33,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 
 /** Decodes the maps and sets of calls in the order in which they were sent. */
 @SuppressWarnings("serial")
-public final class OrderedContainers extends BeanDeserializerModifier {
+final class OrderedContainers extends BeanDeserializerModifier {
   private static final List<Comparator<Object>> ORDERS =
       Arrays.asList(null, Collections.reverseOrder(), anyCase());
 
@@ -52,7 +50,7 @@ public final class OrderedContainers extends BeanDeserializerModifier {
   /** Whether the JSON has the marks of {@link SortedInputs}, unlike that of a reply or event. */
   private final boolean isInput;
 
-  public OrderedContainers(boolean isInput) {
+  OrderedContainers(boolean isInput) {
     this.isInput = isInput;
   }
 

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
@@ -18,8 +18,8 @@ import java.util.List;
  * another, which neither {@code ==} nor {@code when} recognizes.
  */
 @SuppressWarnings("serial")
-public final class Singletons extends SimpleModule {
-  public Singletons() {
+final class Singletons extends SimpleModule {
+  Singletons() {
     super("vertx-raft-singletons");
   }
 

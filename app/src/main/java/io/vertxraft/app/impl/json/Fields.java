@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.lang.reflect.Constructor;
@@ -7,11 +7,11 @@ import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
 
 /** Reads the fields of the application's classes. */
-public final class Fields {
+final class Fields {
   private Fields() {}
 
   /** Returns an instance from the constructor without parameters; null if there is none. */
-  public static Object instanceOf(Class<?> type) {
+  static Object instanceOf(Class<?> type) {
     try {
       Constructor<?> constructor = type.getDeclaredConstructor();
       return !type.isRecord() && constructor.trySetAccessible() ? constructor.newInstance() : null;
@@ -21,7 +21,7 @@ public final class Fields {
   }
 
   /** Returns the value of a field; null if there is no instance, or the field is inaccessible. */
-  public static Object valueOf(Field field, Object instance) {
+  static Object valueOf(Field field, Object instance) {
     try {
       return instance != null && field.trySetAccessible() ? field.get(instance) : null;
     } catch (IllegalAccessException e) {
@@ -30,7 +30,7 @@ public final class Fields {
   }
 
   /** Returns the instance fields of a class of the application, with the inherited ones first. */
-  public static Stream<Field> fieldsOf(Class<?> type) {
+  static Stream<Field> fieldsOf(Class<?> type) {
     return type == null || isOfJdk(type)
         ? Stream.empty()
         : Stream.concat(
@@ -40,7 +40,7 @@ public final class Fields {
   }
 
   /** Returns whether a class overrides a method of {@code Object} that has no parameters. */
-  public static boolean overrides(Class<?> type, String method) {
+  static boolean overrides(Class<?> type, String method) {
     try {
       return type.getMethod(method).getDeclaringClass() != Object.class;
     } catch (NoSuchMethodException isInterface) {
@@ -48,12 +48,12 @@ public final class Fields {
     }
   }
 
-  public static boolean isUnsaved(Field field) {
+  static boolean isUnsaved(Field field) {
     return Modifier.isTransient(field.getModifiers())
         || field.isAnnotationPresent(JsonIgnore.class);
   }
 
-  public static boolean isOfJdk(Class<?> type) {
+  static boolean isOfJdk(Class<?> type) {
     return type.getName().startsWith("java.");
   }
 }

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -32,13 +32,13 @@ import java.util.List;
  * Its parameters are those of {@code copy}, and belong to the first fields in their order.
  */
 @SuppressWarnings("serial")
-public final class KotlinData extends NopAnnotationIntrospector {
-  public static boolean isKotlin(Class<?> type) {
+final class KotlinData extends NopAnnotationIntrospector {
+  static boolean isKotlin(Class<?> type) {
     return Arrays.stream(type.getDeclaredAnnotations())
         .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
   }
 
-  public static boolean isDataClass(Class<?> type) {
+  static boolean isDataClass(Class<?> type) {
     return isKotlin(type)
         && Arrays.stream(type.getDeclaredMethods()).anyMatch(each -> isNamed(each, "component1"));
   }
@@ -105,7 +105,7 @@ public final class KotlinData extends NopAnnotationIntrospector {
    * them.
    */
   @SuppressWarnings("serial")
-  public static SimpleModule defaults() {
+  static SimpleModule defaults() {
     return new SimpleModule("vertx-raft-kotlin-defaults")
         .setDeserializerModifier(
             new BeanDeserializerModifier() {

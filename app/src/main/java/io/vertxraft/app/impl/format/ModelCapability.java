@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.compat;
+package io.vertxraft.app.impl.format;
 
 /**
  * A behaviour that all members of a group adopt at the same log entry, the one that raises the

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.graph;
+package io.vertxraft.app.impl.json;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -10,11 +10,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import io.vertxraft.app.impl.json.graph.Containers.Use;
-import io.vertxraft.app.impl.json.values.ContainerKind;
-import io.vertxraft.app.impl.json.values.ContainerRules;
-import io.vertxraft.app.impl.json.values.JsonText;
-import io.vertxraft.app.impl.json.values.Unordered;
+import io.vertxraft.app.impl.json.Containers.Use;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.model;
 
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.databind.JavaType;
 import java.util.Comparator;
@@ -9,10 +9,10 @@ import java.util.TreeSet;
 
 /** Classifies maps and collections, and defines the order of those that promise none. */
 @SuppressWarnings("serial")
-public final class ContainerRules {
+final class ContainerRules {
   /** The natural order, extended so that a lookup never throws where a hash table would not. */
   @SuppressWarnings("unchecked")
-  public static final Comparator<Object> KEY_ORDER =
+  static final Comparator<Object> KEY_ORDER =
       Comparator.nullsFirst(
           (a, b) ->
               a.getClass() == b.getClass()
@@ -36,13 +36,13 @@ public final class ContainerRules {
   }
 
   /** Returns whether this is a map or collection of the JDK. */
-  public static boolean isContainer(JavaType type) {
+  static boolean isContainer(JavaType type) {
     return (type.isMapLikeType() || type.isCollectionLikeType())
         && Fields.isOfJdk(type.getRawClass());
   }
 
   /** Returns whether the keys or elements have a natural order that agrees with equals. */
-  public static boolean hasSimpleKeys(JavaType container) {
+  static boolean hasSimpleKeys(JavaType container) {
     JavaType key = container.isMapLikeType() ? container.getKeyType() : container.getContentType();
     return key.hasRawClass(String.class)
         || key.hasRawClass(Long.class)
@@ -50,7 +50,7 @@ public final class ContainerRules {
   }
 
   /** Returns whether a container of this type is loaded in {@link #KEY_ORDER}. */
-  public static boolean loadsSorted(JavaType type) {
+  static boolean loadsSorted(JavaType type) {
     return (type.hasRawClass(Map.class) || type.hasRawClass(Set.class)) && hasSimpleKeys(type);
   }
 }

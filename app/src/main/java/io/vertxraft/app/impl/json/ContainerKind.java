@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ import java.util.concurrent.PriorityBlockingQueue;
 import java.util.stream.Stream;
 
 /** The order of a map or collection, beyond its content. */
-public enum ContainerKind {
+enum ContainerKind {
   /** A list or queue, or a map or set that promises no order. */
   PLAIN,
   /** In the order of insertion. */
@@ -35,7 +35,7 @@ public enum ContainerKind {
   CONCURRENT;
 
   /** Returns whether a map or set of this kind promises an order. */
-  public boolean isOrdered() {
+  boolean isOrdered() {
     return this != PLAIN && this != CONCURRENT;
   }
 
@@ -46,7 +46,7 @@ public enum ContainerKind {
         || type.getName().equals("kotlin.collections.MutableMapWithDefaultImpl");
   }
 
-  public static ContainerKind of(Object container) {
+  static ContainerKind of(Object container) {
     if (comparatorOf(container) == ContainerRules.KEY_ORDER) {
       return PLAIN;
     }
@@ -64,7 +64,7 @@ public enum ContainerKind {
   }
 
   /** Returns the kind that all instances of a type have, or {@link #PLAIN}. */
-  public static ContainerKind ofClass(Class<?> type) {
+  static ContainerKind ofClass(Class<?> type) {
     if (type == ArrayList.class
         || type == HashMap.class
         || type == HashSet.class
@@ -93,7 +93,7 @@ public enum ContainerKind {
   }
 
   /** Returns a container's comparator; null if it has none, or the natural order. */
-  public static Comparator<?> comparatorOf(Object container) {
+  static Comparator<?> comparatorOf(Object container) {
     if (container instanceof SortedMap<?, ?> map) {
       return map.comparator();
     }

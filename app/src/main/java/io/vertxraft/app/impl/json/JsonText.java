@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -7,9 +7,9 @@ import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 
 /** The settings for reading and writing JSON of any size. */
-public final class JsonText {
+final class JsonText {
   /** A value that one member has accepted must be readable by all, whatever its size. */
-  public static final StreamReadConstraints UNLIMITED =
+  static final StreamReadConstraints UNLIMITED =
       StreamReadConstraints.builder()
           .maxStringLength(Integer.MAX_VALUE)
           .maxNameLength(Integer.MAX_VALUE)
@@ -19,7 +19,7 @@ public final class JsonText {
   private JsonText() {}
 
   /** Returns a factory without limits, whose numbers are the same on every JDK. */
-  public static JsonFactory textFactory() {
+  static JsonFactory textFactory() {
     return JsonFactory.builder()
         .streamReadConstraints(UNLIMITED.rebuild().maxNestingDepth(Integer.MAX_VALUE).build())
         .streamWriteConstraints(

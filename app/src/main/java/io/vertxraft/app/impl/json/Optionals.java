@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.graph;
+package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
@@ -30,9 +30,9 @@ import java.util.Optional;
  * JsonNode} or another {@code Optional}, so logged writes would replay differently with it.
  */
 @SuppressWarnings("serial")
-public final class Optionals extends SimpleModule {
+final class Optionals extends SimpleModule {
 
-  public Optionals() {
+  Optionals() {
     super("vertx-raft-optionals");
   }
 

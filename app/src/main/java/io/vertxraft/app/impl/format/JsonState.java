@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.compat;
+package io.vertxraft.app.impl.format;
 
 /**
  * The state of {@code RaftModel.json}, which releases up to 0.0.9 have saved. This release only

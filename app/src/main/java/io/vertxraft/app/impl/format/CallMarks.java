@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.compat;
+package io.vertxraft.app.impl.format;
 
 /**
  * The marks in the calls of a transactional model. Release 0.0.7 writes none, and lets Jackson's

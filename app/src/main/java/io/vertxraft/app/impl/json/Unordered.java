@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.values;
+package io.vertxraft.app.impl.json;
 
 import java.util.AbstractSet;
 import java.util.Iterator;
@@ -14,7 +14,7 @@ import java.util.Spliterators;
  * iterate alike on every member, which a hash table of enums does not.
  */
 @SuppressWarnings("serial")
-public final class Unordered {
+final class Unordered {
   private Unordered() {}
 
   /** A set. */

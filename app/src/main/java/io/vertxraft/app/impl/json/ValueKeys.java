@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.json.graph;
+package io.vertxraft.app.impl.json;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -20,9 +20,6 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.Serializers;
 import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
-import io.vertxraft.app.impl.json.values.Fields;
-import io.vertxraft.app.impl.json.values.JsonText;
-import io.vertxraft.app.impl.json.values.KotlinData;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Constructor;
@@ -39,7 +36,7 @@ import java.util.UUID;
  * <p>A record of one component is written as that component, and anything else as its JSON text.
  */
 @SuppressWarnings("serial")
-public final class ValueKeys extends SimpleModule {
+final class ValueKeys extends SimpleModule {
   private static final JsonFactory TEXT = JsonText.textFactory();
   private static final List<Class<?>> PLAIN =
       List.of(String.class, long.class, int.class, UUID.class);
@@ -47,7 +44,7 @@ public final class ValueKeys extends SimpleModule {
   /** A copy of the application's mapper, whose own mappings of keys take precedence. */
   private final ObjectMapper probe;
 
-  public ValueKeys(ObjectMapper probe) {
+  ValueKeys(ObjectMapper probe) {
     super("vertx-raft-keys");
     this.probe = probe;
   }
@@ -67,7 +64,7 @@ public final class ValueKeys extends SimpleModule {
   }
 
   /** Returns whether a key is read as a value of its type. */
-  public static boolean isOwn(KeyDeserializer reader) {
+  static boolean isOwn(KeyDeserializer reader) {
     return reader instanceof Reader;
   }
 
@@ -115,7 +112,7 @@ public final class ValueKeys extends SimpleModule {
   }
 
   /** Returns the field of a record with one string or whole number, or null. */
-  public static Field onlyComponent(JavaType type) {
+  static Field onlyComponent(JavaType type) {
     List<Field> fields = Fields.fieldsOf(type.getRawClass()).toList();
     Field only = type.isRecordType() && fields.size() == 1 ? fields.get(0) : null;
     return only != null && PLAIN.contains(only.getType()) && only.trySetAccessible() ? only : null;
