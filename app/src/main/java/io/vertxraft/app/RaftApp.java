@@ -250,7 +250,6 @@ public final class RaftApp<S> implements Deployable, AppClient {
    * call continues an interrupted deletion.
    *
    * @param force whether to delete although a member cannot report its release, because it is down
-   *     or has an earlier library
    * @return the number of values that are kept because their replacement is unset, their container
    *     is renamed, or their row exceeds {@code commandBytesMax}. Fails with {@link
    *     io.vertxraft.RaftException.Rejected} while a member's release has other discards

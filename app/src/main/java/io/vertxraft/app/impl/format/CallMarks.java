@@ -1,19 +1,20 @@
 package io.vertxraft.app.impl.format;
 
 /**
- * The marks in the calls of a transactional model. Release 0.0.7 writes none, and lets Jackson's
- * annotations and settings omit components of stored classes.
+ * The marks in the calls of a transactional model. The calls of a managed model and the timers of
+ * release 0.0.7 have none, and Jackson's annotations and settings may have omitted components of
+ * their stored classes.
  */
 public final class CallMarks {
   /**
    * Ends JSON that has every component of its stored classes, so that an absent one is missing from
-   * the caller's class. Earlier releases read it as white space.
+   * the caller's class. It is white space to a JSON parser.
    */
   public static final byte ALL_WRITTEN = '\n';
 
   /**
-   * Follows the tag of a call whose values an earlier release would lose, and precedes the names of
-   * their components. That release rejects the call as an unknown one, and quotes them.
+   * Follows the tag of a call whose values a managed model would lose, and precedes the names of
+   * their components. Such a write waits for the switch to the transactional model.
    */
   public static final String BEFORE_IGNORED = " that keeps the ignored ";
 

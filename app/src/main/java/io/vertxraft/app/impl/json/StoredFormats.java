@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * component of a stored class is written and read. Thread-safe.
  *
  * <p>Most types have such JSON anyway. They keep the <em>ordinary</em> format, which obeys the
- * application's annotations and mapper, and which earlier releases use for all types.
+ * application's annotations and mapper, and which a managed model uses for all types.
  */
 public final class StoredFormats {
   private final JsonFormat plain;

@@ -109,8 +109,8 @@ public record Deletion(Vertx vertx, Model<?> model) {
       throw new Rejected(
           Rejected.Reason.NODE_UNAVAILABLE,
           format(
-              "the release on %s is unknown, because it is down or has an earlier library: start or"
-                  + " upgrade it, or force the deletion if that release lacks the components",
+              "the release on %s is unknown, because it is down: start it, or"
+                  + " force the deletion if that release lacks the components",
               Words.list(silent)),
           null);
     }

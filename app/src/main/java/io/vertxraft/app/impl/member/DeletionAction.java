@@ -41,7 +41,7 @@ record DeletionAction(AppMember member, String discarded) implements ClusterActi
             false,
             List.of(),
             false,
-            "also if a member is down or has an earlier library, and so cannot report its release"));
+            "also if a member is down, and so cannot report its release"));
   }
 
   @Override

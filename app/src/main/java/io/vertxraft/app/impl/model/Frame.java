@@ -12,7 +12,7 @@ import io.vertxraft.app.impl.format.CallMarks;
  * <p>The version is outside the payload so that a member which does not know the tag can still tell
  * the caller that it needs an upgrade.
  *
- * @param ignored null, or the components whose values an earlier release would lose; see {@link
+ * @param ignored null, or the components whose values a managed model would lose; see {@link
  *     CallMarks#BEFORE_IGNORED}
  */
 public record Frame(int since, String tag, Buffer payload, String ignored) {

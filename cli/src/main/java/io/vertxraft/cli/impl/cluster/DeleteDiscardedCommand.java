@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
 public final class DeleteDiscardedCommand extends ActionCommand {
   @Option(
       names = "--force",
-      description =
-          "Also if a member is down or has an earlier library, and so cannot report its release.")
+      description = "Also if a member is down, and so cannot report its release.")
   private boolean force;
 
   DeleteDiscardedCommand() {}
