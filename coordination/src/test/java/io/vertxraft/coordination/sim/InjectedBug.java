@@ -10,7 +10,7 @@ enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
       49,
-      edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
+      edit("impl.client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
       Rule.TIMEOUT,

@@ -43,7 +43,13 @@ public final class LedgerMember implements RaftMember {
 
   private LedgerMember(String id, String members, String directory, int branches) {
     this.branches = branches;
-    vertx.deployVerticle(context -> Future.succeededFuture(callers = context)).await();
+    vertx
+        .deployVerticle(
+            context -> {
+              callers = context;
+              return Future.succeededFuture();
+            })
+        .await();
     if (id.equals(CLIENT)) {
       // Created on the callers' context, as in a verticle's start.
       ledger =

@@ -136,6 +136,7 @@ public final class FloorMember implements RaftMember {
     return batch.putInt(0, batch.position()).putInt(Integer.BYTES, taken.size()).position();
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // Sleeping would add latency to the floor.
   private static void send(SocketChannel to, ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
       if (to.write(bytes) == 0) {

@@ -12,8 +12,10 @@ public final class MarkdownReport {
     Summary summary = new Summary(report.samples());
     StringBuilder text = new StringBuilder("# Benchmark\n\n");
     text.append(
-        "Medians over the rounds; ratios are medians of what was measured in the same round.\n"
-            + "CPU time excludes the JIT compilers, whose share is listed separately.\n");
+        """
+        Medians over the rounds; ratios are medians of what was measured in the same round.
+        CPU time excludes the JIT compilers, whose share is listed separately.
+        """);
     for (String line : report.conditions()) {
       text.append("\n- ").append(line);
     }
