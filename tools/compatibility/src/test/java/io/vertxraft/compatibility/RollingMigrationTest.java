@@ -85,6 +85,7 @@ class RollingMigrationTest {
     assertThat(Await.value("a failure", () -> status("n3").getString("failure")))
         .contains("has a JSON state", Refusal.STEPS);
     restart("n3", Stage.JSON);
+    assertReplicasAgree();
 
     restart("n1", Stage.MIGRATING);
     restart("n1", Stage.JSON);
@@ -93,6 +94,7 @@ class RollingMigrationTest {
     snapshotTwice(Cluster.INITIAL_MEMBERS);
 
     restart("n1", Stage.MIGRATED);
+    assertReplicasAgree();
     snapshotTwice(List.of("n1"));
     restart("n1", Stage.MIGRATING);
     deploy(Stage.MIGRATED);
@@ -155,9 +157,9 @@ class RollingMigrationTest {
     start(id, stage);
     ports.get(id).get("/state");
     awaitOrders();
-    assertReplicasAgree();
   }
 
+  /** Only members with the same application version compare their states. */
   private void assertReplicasAgree() {
     Calls.eventually(
         () ->
