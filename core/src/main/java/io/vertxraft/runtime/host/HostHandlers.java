@@ -25,8 +25,7 @@ final class HostHandlers {
     calls.handle(HostProtocol.FILL, groups.founders()::fill);
     calls.handle(HostProtocol.START, groups.founders()::start);
     calls.handle(HostProtocol.ELECT, groups.founders()::elect);
-    calls.handleFrom(HostProtocol.COORDINATE, groups.coordinator()::create);
-    calls.handle(HostProtocol.CONFIRM, groups.creation()::confirm);
+    calls.handle(HostProtocol.COORDINATE, groups.creation()::coordinate);
 
     calls.handleFrom(HostProtocol.INVENTORY, groups.inventory()::answer);
     calls.handle(HostProtocol.LOCATE, router::describe);
@@ -41,7 +40,6 @@ final class HostHandlers {
     calls.handle(HostProtocol.APPLY, lifecycle.registry().server()::serve);
     calls.handle(HostProtocol.ROSTER, news -> parts.cluster().adopt(news.roster()));
     calls.handle(HostProtocol.SURVEY, groups.founding()::accept);
-    calls.handle(HostProtocol.SUPPORTS_INTENT, none -> Future.succeededFuture());
     calls.handle(HostProtocol.SUPPORTS_RECONCILIATION, none -> Future.succeededFuture());
     calls.handle(HostProtocol.CHECK, none -> groups.founding().check());
 
@@ -50,7 +48,6 @@ final class HostHandlers {
     calls.handle(HostProtocol.PLAN, node.reconciler()::plan);
     calls.handleFrom(HostProtocol.PROGRESS, node.reconciler()::progress);
     calls.handle(HostProtocol.CANCEL, node.duties()::cancel);
-    calls.handle(HostProtocol.RETIRE, node.duties().unrecorded()::retired);
     calls.handle(HostProtocol.COLLECT_GARBAGE, none -> operations.collectGarbage());
     calls.handle(HostProtocol.SAVE_SNAPSHOT, group -> operations.saveSnapshot(group.groupId()));
     calls.handleFrom(HostProtocol.OFFER, node.offers()::answer);

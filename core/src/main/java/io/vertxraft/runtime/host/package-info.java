@@ -30,8 +30,11 @@
  *
  * <h2>Creation</h2>
  *
- * <p>The {@linkplain io.vertxraft.runtime.host.registry registry} decides creations, or {@linkplain
- * io.vertxraft.runtime.host.compat a coordinator} in a cluster that has none yet.
+ * <p>The {@linkplain io.vertxraft.runtime.host.registry registry} decides creations. A cluster
+ * whose upgrade is not finalized has none, and creates no groups. Its hosts still resolve the
+ * replicas that an earlier release has prepared, whose first initial member decided the creation:
+ * such a replica starts if another node shows a charter that binds it, and is discarded if that
+ * coordinator has neither decided nor is deciding.
  *
  * <h2>Raft messages create no replica</h2>
  *
@@ -115,8 +118,6 @@
  *       includes its node, and no replica of its own group that answers knows a leader. A restart
  *       withdraws the stop. To the former group, the deletion is a lost disk: the tombstone
  *       destroys no other replica, and the node's next replica has a new incarnation.
- *   <li><b>Limits.</b> The tombstone shows that the former group may live on a silent node, so
- *       without a registry the id can be reused only when all listed nodes answer.
  * </ul>
  *
  * <h2>Load</h2>

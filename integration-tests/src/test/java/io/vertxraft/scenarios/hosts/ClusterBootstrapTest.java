@@ -139,8 +139,8 @@ class ClusterBootstrapTest {
 
   @Test
   void aClusterOfAnEarlierReleaseExistsAndIsNotFinalized() {
-    SimHosts hosts = start(hosts(5, 3, Bootstrap.NEVER).withoutOracles().withoutRegistry());
-    hosts.host("n1").wipe();
+    SimHosts hosts = hosts(5, 3, Bootstrap.NEVER).withoutOracles().withoutRegistry();
+    start(hosts.withEarlierGroup("g", "n2")).host("n1").wipe();
     hosts.startAll().create("g", "n2");
 
     assertThat(hosts.await(hosts.api("n1").bootstrap())).isFalse();

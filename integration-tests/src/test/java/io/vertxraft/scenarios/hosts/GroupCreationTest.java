@@ -9,6 +9,7 @@ import static io.vertxraft.scenarios.hosts.LifecycleFixture.replay;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.requireOn;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.runMessages;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.start;
+import static io.vertxraft.scenarios.hosts.LifecycleFixture.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -36,10 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupCreationTest {
   /** Every how many messages a crash is tried; the extended profile tries all. */
   private static final int STRIDE = Integer.getInteger("lifecycle.stride", 5);
-
-  SimHosts started(long seed, int size) {
-    return LifecycleFixture.started(seed, size);
-  }
 
   @Test
   void aGroupElectsItsLeaderAtOnceInOneElection() {

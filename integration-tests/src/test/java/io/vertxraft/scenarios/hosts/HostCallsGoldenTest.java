@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException;
@@ -21,6 +22,7 @@ import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.host.HostBackups;
+import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.tools.harness.Baselines;
@@ -42,13 +44,18 @@ class HostCallsGoldenTest {
   /** The manifest of a jar supplies this field, so a run on a directory of classes lacks it. */
   private static final String VERSION = "status reply body.process.version: string";
 
+  /** The calls that only clusters without a registry and releases before 0.0.9 have needed. */
+  private static final List<String> REMOVED =
+      List.of("group.create.confirm ", "operation.retire ", "registry.format.1 ");
+
   /** The source of the next baseline. */
   private static final Path OBSERVED = Path.of("target/host-calls.txt");
 
   private final SimHosts hosts =
       new SimHosts(1, 4, new RaftHostOptions().setBalanceLeaders(false))
           .withoutOracles()
-          .withoutRegistry();
+          .withoutRegistry()
+          .withEarlierGroup("e", "n1", "n2");
 
   @Test
   void everyRequestAndReplyHasTheRecordedFields() throws IOException {
@@ -75,7 +82,9 @@ class HostCallsGoldenTest {
   }
 
   private static Set<String> recorded() throws IOException {
-    return qualified(Baselines.file(Baselines.newest(), "host-calls.txt"));
+    Set<String> lines = qualified(Baselines.file(Baselines.newest(), "host-calls.txt"));
+    lines.removeIf(line -> REMOVED.stream().anyMatch(line::startsWith));
+    return lines;
   }
 
   /** Returns each section, and each field preceded by its section. */
@@ -195,6 +204,9 @@ class HostCallsGoldenTest {
         "the nodes learn of each other");
     hosts.run(500);
     RaftHost caller = hosts.api("n4");
+    repeatACreationLikeThePreviousRelease();
+    hosts.await(caller.destroyGroup("e"));
+    hosts.await(caller.finalizeUpgrade());
     createAndFail(caller);
     loseALeaderUnnoticed();
     operate(caller);
@@ -203,12 +215,24 @@ class HostCallsGoldenTest {
     useTheRegistry(caller);
   }
 
+  private void repeatACreationLikeThePreviousRelease() {
+    GroupOptions options = on("n1", "n2");
+    List<Member> founders = hosts.host("n1").options().getNodes().subList(0, 2);
+    JsonObject overrides = JsonObject.of("watchesMax", 3);
+    JsonObject request =
+        JsonObject.of("group", "e", "token", 1, "early", false, "options", options.toJson())
+            .put("charter", GroupCharter.of(0, founders, overrides).toJson());
+    hosts.await(call("n4", "n1", "group.create", request));
+
+    request.put("group", "new").put("options", options.setOverrides(overrides).toJson());
+    assertRejected(
+        hosts, call("n4", "n1", "group.create", request), Reason.VERSION_UNSUPPORTED, "finalize");
+  }
+
   private void useTheRegistry(RaftHost caller) {
     hosts.startAll().run(3_000);
-    hosts.await(caller.finalizeUpgrade());
     hosts.await(caller.setReadOnly(false));
     hosts.await(call("n4", "n1", "registry.check", new JsonObject()));
-    hosts.await(call("n4", "n1", "registry.format.1", new JsonObject()));
     hosts.await(call("n4", "n1", "lostGroups", new JsonObject()));
     RaftHost outsider = hosts.api("n2");
     hosts.await(outsider.undrain());
@@ -281,8 +305,6 @@ class HostCallsGoldenTest {
         .isNotEmpty();
     assertThat(hosts.await(caller.drain(drain)).finished()).isTrue();
     hosts.await(caller.undrain(leader));
-    JsonObject rebalance = JsonObject.of("kind", "REBALANCE", "node", "n1", "dryRun", true);
-    hosts.await(call("n4", "n1", "operation.begin", rebalance));
     hosts.await(caller.rebalance(new DrainOptions().setDryRun(true)));
     hosts.await(caller.cancelRebalance());
 
@@ -316,7 +338,7 @@ class HostCallsGoldenTest {
   private void loseANode(RaftHost caller) {
     Runnable heal =
         hosts.traffic().drop(sent -> sent.to().equals("n3") && sent.mentions("create.prepare"));
-    Future<Void> creation = caller.createGroup("aborted", on("n1", "n2", "n3"));
+    Future<Void> creation = caller.createGroup("aborted", on("n2", "n3"));
     hosts.require(() -> hosts.host("n2").stores("aborted"), SETTLE_MS, "n2 is prepared");
     JsonObject question = JsonObject.of("group", "aborted", "identity", 0);
     hosts.await(

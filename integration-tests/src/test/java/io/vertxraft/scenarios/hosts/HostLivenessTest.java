@@ -175,7 +175,7 @@ class HostLivenessTest {
 
   @Test
   void aMemberThatNoHostPingsKeepsItsGroupAwake() {
-    hosts = new SimHosts(1, 3, options).withoutRegistry();
+    hosts = new SimHosts(1, 3, options).withEarlierGroup("g0", "n1", "n2", "n3");
     start(1);
     hosts.host("n3").kill();
     for (String node : List.of("n1", "n2")) {

@@ -28,8 +28,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drain, decommission, rebalance and placement. */
 class NodeOperationsTest {
@@ -42,12 +40,7 @@ class NodeOperationsTest {
   }
 
   private static SimHosts cluster(int nodes, int groups) {
-    return cluster(nodes, groups, true);
-  }
-
-  private static SimHosts cluster(int nodes, int groups, boolean hasRegistry) {
-    SimHosts hosts = new SimHosts(1, nodes, unbalanced());
-    started(hasRegistry ? hosts : hosts.withoutRegistry());
+    SimHosts hosts = started(new SimHosts(1, nodes, unbalanced()));
     createGroups(hosts, groups, "n1", "n2", "n3");
     return hosts;
   }
@@ -188,16 +181,15 @@ class NodeOperationsTest {
     assertThat(replicas(hosts)).containsExactly(2, 2, 2, 0);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aDecommissionResumesAfterARestart(boolean hasRegistry) {
-    SimHosts hosts = cluster(4, 10, hasRegistry);
+  @Test
+  void aDecommissionResumesAfterARestart() {
+    SimHosts hosts = cluster(4, 10);
     Future<DrainReport> report = hosts.api("n2").decommission(of("n1"));
     hosts.require(() -> replicas(hosts).get(3) > 4, 30_000, "some replicas have moved");
 
     hosts.host("n1").crash();
-    // With a registry, the decommission would finish during a longer absence.
-    hosts.run(hasRegistry ? 100 : 3_000);
+    // The decommission would finish during a longer absence.
+    hosts.run(100);
     hosts.startAll();
 
     assertThat(hosts.await(report).finished()).isTrue();
@@ -222,10 +214,9 @@ class NodeOperationsTest {
     hosts.finish();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aDeadNodeIsDecommissionedAlsoAcrossARestartOfTheCalledNode(boolean hasRegistry) {
-    SimHosts hosts = cluster(4, 10, hasRegistry);
+  @Test
+  void aDeadNodeIsDecommissionedAlsoAcrossARestartOfTheCalledNode() {
+    SimHosts hosts = cluster(4, 10);
     hosts.host("n1").crash();
     hosts.run(4_000);
     hosts.await(hosts.api("n4").decommission(of("n1").setWaitMs(0)));
@@ -241,14 +232,13 @@ class NodeOperationsTest {
         .hasSize(10)
         .allMatch(
             group -> group.state().isHealthy() && group.voters().equals(List.of("n2", "n3", "n4")));
-    String reporter = hasRegistry ? hosts.leader(Roster.REGISTRY).nodeId() : "n4";
+    String reporter = hosts.leader(Roster.REGISTRY).nodeId();
     assertThat(status(hosts, reporter).operations()).singleElement().matches(DrainReport::finished);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aNodeThatReturnsTakesOverItsDecommission(boolean hasRegistry) {
-    SimHosts hosts = cluster(4, 2, hasRegistry);
+  @Test
+  void aDecommissionFinishesWhenItsNodeReturns() {
+    SimHosts hosts = cluster(4, 2);
     hosts.host("n1").kill();
     // Without a quorum nothing can move until n1 returns.
     hosts.await(hosts.api("n2").stopReplica(id(0)));
@@ -266,10 +256,9 @@ class NodeOperationsTest {
     assertThat(status(hosts, "n1").nodes().get(0).decommissioning()).isTrue();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void undrainCancelsADecommission(boolean hasRegistry) {
-    SimHosts hosts = cluster(4, 12, hasRegistry);
+  @Test
+  void undrainCancelsADecommission() {
+    SimHosts hosts = cluster(4, 12);
     Future<DrainReport> report = hosts.api("n2").decommission(of("n1"));
     hosts.require(() -> replicas(hosts).get(3) > 0, 30_000, "a move begins");
 
@@ -283,10 +272,9 @@ class NodeOperationsTest {
     assertThat(replicas(hosts)).containsExactly(8, 12, 12, 4);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRebalanceFillsNewNodesWithTheFewestMoves(boolean hasRegistry) {
-    SimHosts hosts = cluster(5, 10, hasRegistry);
+  @Test
+  void aRebalanceFillsNewNodesWithTheFewestMoves() {
+    SimHosts hosts = cluster(5, 10);
     assertThat(
             hosts.await(hosts.api("n4").rebalance(new DrainOptions().setDryRun(true))).remaining())
         .isEqualTo(12);
@@ -301,10 +289,9 @@ class NodeOperationsTest {
     hosts.finish();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRebalanceResumesAfterARestartUnlessItWasCancelled(boolean hasRegistry) {
-    SimHosts hosts = cluster(4, 24, hasRegistry);
+  @Test
+  void aRebalanceResumesAfterARestartUnlessItWasCancelled() {
+    SimHosts hosts = cluster(4, 24);
     hosts.await(hosts.api("n2").rebalance(new DrainOptions().setWaitMs(0)));
     hosts.await(hosts.api("n3").cancelRebalance());
     hosts.run(5_000);

@@ -33,9 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Building the registry of a new cluster, of an upgraded one, and of one that has lost it. */
 class RegistryFoundingTest {
-  private static SimHosts upgraded(long seed, int size) {
-    return start(
-        new SimHosts(seed, size, new RaftHostOptions()).withoutOracles().withoutRegistry());
+  /** Returns a cluster without a registry, in which each named node has a group g of its own. */
+  private static SimHosts upgraded(long seed, int size, String... holders) {
+    SimHosts hosts = new SimHosts(seed, size, new RaftHostOptions()).withoutOracles();
+    List.of(holders).forEach(id -> hosts.withEarlierGroup("g", id));
+    return start(hosts.withoutRegistry());
   }
 
   @Test
@@ -119,8 +121,7 @@ class RegistryFoundingTest {
 
   @Test
   void anUpgradedClusterBuildsTheRegistryWhenItIsFinalized() {
-    SimHosts hosts = upgraded(3, 4);
-    hosts.create("g", "n4");
+    SimHosts hosts = upgraded(3, 4, "n4");
     hosts.host("n1").wipe();
     hosts.startAll().run(20_000);
     assertThat(holders(hosts, Roster.REGISTRY)).isEmpty();
@@ -144,12 +145,9 @@ class RegistryFoundingTest {
 
   @Test
   void doubledGroupsRaiseAnAlarmAndTheOperatorChooses() {
-    SimHosts hosts = upgraded(5, 3);
-    hosts.create("g", "n1");
+    SimHosts hosts = upgraded(5, 3, "n1", "n2");
     hosts.write("n1", "g");
-    kill(hosts, "n1");
-    hosts.create("g", "n2");
-    hosts.startAll().run(3_000);
+    hosts.run(3_000);
     RaftHost api = hosts.api("n3");
     assertThat(hosts.failureOf(new HostBackups(hosts.api("n1")).contents(false)))
         .hasMessageContaining("more than one group");
@@ -174,8 +172,7 @@ class RegistryFoundingTest {
 
   @Test
   void aGroupThatMovesWhileTheRegistryIsBuiltIsRegistered() {
-    SimHosts hosts = upgraded(6, 7);
-    hosts.create("g", "n6");
+    SimHosts hosts = upgraded(6, 7, "n6");
     Runnable heal =
         hosts.traffic().drop(sent -> sent.from().equals("n6") && sent.mentions("registry.apply"));
     hosts.traffic().drop(sent -> sent.from().equals("n7") && sent.mentions("LIVE"));

@@ -93,10 +93,10 @@ public final class HostOperations {
     this.balancer = new LeaderBalancer(parts, offers);
     this.drain = new LeaderDrain(parts, offers);
     this.mover = new Mover(parts, lifecycle, census);
-    this.duties = new NodeDuties(parts, registry, drain, mover);
+    this.duties = new NodeDuties(parts, registry, drain);
     this.reconciler = new Reconciler(parts, registry, gaps, mover);
     this.recorded = new RecordedOperations(parts, registry, reconciler);
-    this.operations = new OperationCalls(parts, recorded);
+    this.operations = new OperationCalls(parts, recorded, duties);
     this.upgrade = new HostUpgrade(parts, lifecycle);
     this.readOnly = new HostReadOnly(parts, census);
     this.lost = new LostGroups(parts, census);
@@ -114,7 +114,6 @@ public final class HostOperations {
           state = NodeState.RUNNING;
         });
     balancer.start();
-    duties.unrecorded().start();
     refill.start();
     tick();
   }
@@ -258,7 +257,7 @@ public final class HostOperations {
     // A node that has moved is still in the options with its former address.
     Member located = peer == null || !peer.wasHeard() ? node : peer.announced();
     String address = MembershipEntry.Member.address(located.getHost(), located.getPort());
-    boolean isLeaving = parts.roster().excludes(id) || duties.unrecorded().decommissions(id);
+    boolean isLeaving = parts.roster().excludes(id) || duties.hasPausedDecommission(id);
     if (peer == null) {
       return new NodeInfo(
           id,

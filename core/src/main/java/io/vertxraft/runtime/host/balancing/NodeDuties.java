@@ -7,17 +7,17 @@ import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.runtime.host.balancing.compat.UnrecordedOperations;
+import io.vertxraft.runtime.host.format.PausedOperations;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.Roster;
-import io.vertxraft.runtime.host.reconciliation.Mover;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
 import java.lang.System.Logger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +31,7 @@ public final class NodeDuties {
   private final HostParts parts;
   private final Registry registry;
   private final LeaderDrain drain;
-  private final UnrecordedOperations unrecorded;
+  private final PausedOperations paused;
 
   /** Whether this node is decommissioned, which lasts until it is undrained. */
   private boolean isLeaving;
@@ -42,23 +42,23 @@ public final class NodeDuties {
   /** Whether the directory is new, so that only the registry knows whether this node is drained. */
   private boolean awaitsRecord;
 
-  NodeDuties(HostParts parts, Registry registry, LeaderDrain drain, Mover mover) {
+  NodeDuties(HostParts parts, Registry registry, LeaderDrain drain) {
     this.parts = parts;
     this.registry = registry;
     this.drain = drain;
     JsonObject stored = parts.stored().get(SECTION);
-    unrecorded = new UnrecordedOperations(parts, registry, mover, stored, this::store);
+    paused = new PausedOperations(parts.nodeId(), stored);
     wasStored = !stored.isEmpty();
     drain.set(stored.getBoolean("drain", false));
-    isLeaving = unrecorded.decommissions(parts.nodeId());
+    isLeaving = hasPausedDecommission(parts.nodeId());
     awaitsRecord = !wasStored && !parts.roster().exists();
     parts.cluster().onChange(this::adoptRecordedDrain);
     parts.cluster().onChange(() -> parts.scheduler().execute(this::followRoster));
     announce();
   }
 
-  public UnrecordedOperations unrecorded() {
-    return unrecorded;
+  boolean hasPausedDecommission(String nodeId) {
+    return paused.decommissions().contains(nodeId);
   }
 
   private void adoptRecordedDrain() {
@@ -77,7 +77,7 @@ public final class NodeDuties {
   }
 
   List<DrainReport> reports() {
-    return Stream.concat(drainReport().stream(), unrecorded.reports().stream()).toList();
+    return Stream.concat(drainReport().stream(), paused.reports().stream()).toList();
   }
 
   private Optional<DrainReport> drainReport() {
@@ -88,7 +88,11 @@ public final class NodeDuties {
   public Future<Optional<DrainReport>> report(Duty duty) {
     requireOpen();
     return Future.succeededFuture(
-        duty.kind() == Kind.DRAIN ? drainReport() : unrecorded.report(duty));
+        reports().stream()
+            .filter(report -> report.kind() == duty.kind())
+            .filter(
+                report -> duty.kind() == Kind.REBALANCE || report.nodeId().equals(duty.nodeId()))
+            .findAny());
   }
 
   private void requireOpen() {
@@ -103,7 +107,8 @@ public final class NodeDuties {
   public Future<DrainReport> begin(Duty duty) {
     requireOpen();
     if (duty.kind() != Kind.DRAIN) {
-      return unrecorded.begin(duty).andThen(begun -> requireOpen());
+      // A host of 0.0.9 sends the other operations here until the upgrade is finalized.
+      return Future.failedFuture(LifecycleErrors.notFinalized());
     }
     if (duty.isDryRun()) {
       return Future.succeededFuture(drain.report(true));
@@ -127,7 +132,7 @@ public final class NodeDuties {
   }
 
   private Future<Void> end(Duty duty) {
-    unrecorded.cancel(duty);
+    paused.cancel(duty.kind(), duty.nodeId());
     if (duty.kind() == Kind.REBALANCE || !duty.nodeId().equals(parts.nodeId())) {
       return store();
     }
@@ -137,11 +142,11 @@ public final class NodeDuties {
   }
 
   private boolean mustLeave() {
-    return parts.roster().excludes(parts.nodeId()) || unrecorded.decommissions(parts.nodeId());
+    return parts.roster().excludes(parts.nodeId()) || hasPausedDecommission(parts.nodeId());
   }
 
   private void followRoster() {
-    if (mustLeave() != isLeaving) {
+    if (paused.follow(parts.roster()) || mustLeave() != isLeaving) {
       store();
     }
     for (PeerHost peer : List.copyOf(parts.liveness().peers())) {
@@ -153,7 +158,6 @@ public final class NodeDuties {
 
   void tick() {
     drain.tick();
-    unrecorded.tick();
     followRoster();
   }
 
@@ -171,16 +175,16 @@ public final class NodeDuties {
       drain.set(isLeaving);
     }
     announce();
-    List<String> nodes = new ArrayList<>(unrecorded.unfinished());
+    Set<String> nodes = paused.decommissions();
     if (isLeaving) {
       nodes.add(parts.nodeId());
     }
     JsonObject section = new JsonObject();
-    if (drain.isOn() || !nodes.isEmpty() || unrecorded.rebalances()) {
+    if (drain.isOn() || !nodes.isEmpty() || paused.rebalances()) {
       section
           .put("drain", drain.isOn())
-          .put("decommission", new JsonArray(nodes))
-          .put("rebalance", unrecorded.rebalances());
+          .put("decommission", new JsonArray(List.copyOf(nodes)))
+          .put("rebalance", paused.rebalances());
     }
     // A node that never had an operation writes nothing.
     return section.isEmpty() && !wasStored ? Future.succeededFuture() : put(section);

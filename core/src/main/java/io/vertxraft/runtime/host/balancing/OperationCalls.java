@@ -16,29 +16,27 @@ import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.RaftScheduler;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts, awaits and cancels operations. They are {@linkplain RecordedOperations recorded} if the
- * registry allows it; otherwise they go to the {@link NodeDuties} of some node, as every drain
- * does. Confined to the host's context.
+ * Starts, awaits and cancels operations. A drain goes to the {@link NodeDuties} of its node, and
+ * the others are {@linkplain RecordedOperations recorded}. Confined to the host's context.
  */
 final class OperationCalls {
   private static final int BEGIN_TIMEOUTS = 10;
 
   private final HostParts parts;
   private final RecordedOperations recorded;
+  private final NodeDuties duties;
   private final Set<Wait> waits = new LinkedHashSet<>();
 
-  OperationCalls(HostParts parts, RecordedOperations recorded) {
+  OperationCalls(HostParts parts, RecordedOperations recorded, NodeDuties duties) {
+    this.duties = duties;
     this.recorded = recorded;
     this.parts = parts;
   }
@@ -62,59 +60,25 @@ final class OperationCalls {
     if (kind == Kind.DRAIN || parts.endpoint().isOlder(nodeId)) {
       requireUp(nodeId);
     }
-    if (kind != Kind.DRAIN && (recorded.isAvailable() || options.getReplicaCount() > 0)) {
-      return recorded
-          .begin(new Duty(kind, nodeId, options.isDryRun()), options.getReplicaCount())
-          .compose(report -> await(null, report, options));
-    }
-    Future<String> runner =
-        kind != Kind.REBALANCE && parts.liveness().isUp(nodeId)
-            ? Future.succeededFuture(nodeId)
-            : findRunner(kind, nodeId).map(found -> found == null ? parts.nodeId() : found);
+    Duty duty = new Duty(kind, nodeId, options.isDryRun());
     long timeoutMs = BEGIN_TIMEOUTS * TimeUnit.NANOSECONDS.toMillis(parts.electionTimeoutNanos());
-    return runner.compose(
-        node ->
-            parts
-                .calls()
-                .call(
-                    node,
-                    HostProtocol.BEGIN,
-                    new Duty(kind, kind == Kind.REBALANCE ? node : nodeId, options.isDryRun()),
-                    timeoutMs)
-                .compose(report -> await(node, report, options)));
+    Future<DrainReport> begun =
+        kind == Kind.DRAIN
+            ? parts.calls().call(nodeId, HostProtocol.BEGIN, duty, timeoutMs)
+            : recorded.begin(duty, options.getReplicaCount());
+    return begun.compose(report -> await(report, options));
   }
 
-  private Future<DrainReport> await(String runner, DrainReport first, DrainOptions options) {
+  private Future<DrainReport> await(DrainReport first, DrainOptions options) {
     return options.isDryRun() || options.getWaitMs() == 0
         ? Future.succeededFuture(first)
-        : new Wait(runner, first, options.getWaitMs()).start();
+        : new Wait(first, options.getWaitMs()).start();
   }
 
   static String name(DrainReport report) {
     return report.kind() == Kind.REBALANCE
         ? "rebalance"
         : report.kind().name().toLowerCase(Locale.ROOT) + " of " + report.nodeId();
-  }
-
-  /** Returns the node on which an operation is in progress, or null. */
-  private Future<String> findRunner(Kind kind, String nodeId) {
-    Set<String> found = new TreeSet<>();
-    List<Future<?>> calls = new ArrayList<>();
-    for (String node : nodesUp()) {
-      calls.add(
-          parts
-              .calls()
-              .call(node, HostProtocol.REPORT, new Duty(kind, nodeId))
-              .andThen(
-                  reply -> {
-                    if (reply.succeeded()
-                        && reply.result().filter(report -> !report.finished()).isPresent()) {
-                      found.add(node);
-                    }
-                  }));
-    }
-    return Future.join(calls)
-        .transform(done -> Future.succeededFuture(found.stream().findFirst().orElse(null)));
   }
 
   private List<String> nodesUp() {
@@ -126,17 +90,12 @@ final class OperationCalls {
 
   Future<Void> undrain(String nodeId) {
     requireKnown(nodeId);
-    if (parts.liveness().isUp(nodeId)) {
-      return cancel(Kind.DRAIN, nodeId);
+    if (!parts.liveness().isUp(nodeId)
+        && !parts.roster().excludes(nodeId)
+        && !duties.hasPausedDecommission(nodeId)) {
+      requireUp(nodeId);
     }
-    return findRunner(Kind.DECOMMISSION, nodeId)
-        .compose(
-            runner -> {
-              if (runner == null && !parts.roster().excludes(nodeId)) {
-                requireUp(nodeId);
-              }
-              return cancel(Kind.DRAIN, nodeId);
-            });
+    return cancel(Kind.DRAIN, nodeId);
   }
 
   /** Cancels an operation on every node that is up. */
@@ -192,14 +151,10 @@ final class OperationCalls {
     private final Promise<DrainReport> result = Promise.promise();
     private final long waitMs;
 
-    /** Null for a recorded operation. */
-    private String runner;
-
     private DrainReport last;
     private RaftScheduler.Timer deadline;
 
-    Wait(String runner, DrainReport first, long waitMs) {
-      this.runner = runner;
+    Wait(DrainReport first, long waitMs) {
       this.last = first;
       this.waitMs = waitMs;
     }
@@ -220,25 +175,16 @@ final class OperationCalls {
     }
 
     private void poll() {
-      if (last.kind() == Kind.DECOMMISSION && recorded.isAvailable()) {
-        runner = null;
-      }
       Future<Optional<DrainReport>> report =
-          runner == null
-              ? recorded.poll(last)
-              : parts
+          last.kind() == Kind.DRAIN
+              ? parts
                   .calls()
-                  .call(runner, HostProtocol.REPORT, new Duty(last.kind(), last.nodeId()));
+                  .call(last.nodeId(), HostProtocol.REPORT, new Duty(Kind.DRAIN, last.nodeId()))
+              : recorded.poll(last);
       report.onComplete(
           (reply, cause) -> {
             if (cause == null && reply.isPresent()) {
               last = reply.get();
-            } else if (cause == null
-                && runner != null
-                && !runner.equals(last.nodeId())
-                && parts.liveness().isUp(last.nodeId())) {
-              // A node that returns takes over its own decommission.
-              runner = last.nodeId();
             } else if (cause == null) {
               end(
                   new Rejected(
@@ -266,9 +212,7 @@ final class OperationCalls {
                   waitMs,
                   last.remaining(),
                   problem,
-                  parts.liveness().isUp(last.nodeId())
-                      ? last.nodeId()
-                      : Objects.requireNonNullElse(runner, parts.nodeId())),
+                  parts.liveness().isUp(last.nodeId()) ? last.nodeId() : parts.nodeId()),
               null));
     }
 

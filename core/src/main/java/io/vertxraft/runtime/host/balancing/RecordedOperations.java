@@ -47,7 +47,7 @@ final class RecordedOperations {
   }
 
   /** Returns whether the registry has the format for these operations. */
-  boolean isAvailable() {
+  private boolean isAvailable() {
     return parts.roster().intent().isReconciled();
   }
 

@@ -8,7 +8,6 @@ import io.vertxraft.runtime.host.model.ReplicaRecord;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.GroupLaunch;
 import io.vertxraft.runtime.host.replica.HostParts;
-import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
@@ -30,20 +29,13 @@ public final class Founders {
 
   private final HostParts parts;
   private final LifecycleCalls calls;
-  private final Inventory inventory;
   private final LocalReplicas replicas;
   private final Registry registry;
 
-  Founders(
-      HostParts parts,
-      LifecycleCalls calls,
-      Inventory inventory,
-      LocalReplicas replicas,
-      Registry registry) {
+  Founders(HostParts parts, LifecycleCalls calls, LocalReplicas replicas, Registry registry) {
     this.registry = registry;
     this.parts = parts;
     this.calls = calls;
-    this.inventory = inventory;
     this.replicas = replicas;
   }
 
@@ -69,8 +61,7 @@ public final class Founders {
     if (record.isFencedBy(parts.roster())) {
       return Future.failedFuture(LifecycleErrors.rebuilding());
     }
-    if ((!parts.roster().exists() && inventory.isDeciding(groupId))
-        || parts.replicas().outdates(groupId, record.identity(), record.admission())) {
+    if (parts.replicas().outdates(groupId, record.identity(), record.admission())) {
       return Future.failedFuture(LifecycleErrors.occupied(parts.nodeId(), groupId));
     }
     Future<Replica> stored =

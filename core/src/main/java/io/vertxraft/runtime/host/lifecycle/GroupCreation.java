@@ -9,49 +9,41 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.runtime.context.GuardedCalls;
-import io.vertxraft.runtime.host.compat.CreationCoordinator;
-import io.vertxraft.runtime.host.compat.UnregisteredCreation;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
-import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
-import io.vertxraft.runtime.host.wire.CreationMessages.Confirm;
-import io.vertxraft.spi.RaftScheduler;
-import java.util.HashMap;
+import io.vertxraft.runtime.host.wire.CreationMessages.Coordinate;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
  * Serves {@code createGroup}: chooses the founders, and makes attempts until the outcome is final.
- * Those go through the {@linkplain RegisteredCreation registry}, or until the cluster has one
- * through a {@linkplain CreationCoordinator coordinator}. Confined to the host's context.
+ * Those go through the {@linkplain RegisteredCreation registry}. Until the cluster has one, only
+ * the creation of an existing group succeeds. Confined to the host's context.
  *
  * <p>A host runs up to 64 creations at a time, fewer while they are slow, and queues the others.
  */
 public final class GroupCreation {
   /** A call that has left the queue. */
-  private final class Request implements RegisteredCreation.Call, UnregisteredCreation.Call {
+  private final class Request implements RegisteredCreation.Call {
     private final String groupId;
     private final GroupOptions options;
-    private final long token;
 
     /** When the call began, or stopped waiting for a new cluster. */
     private long since;
 
     private List<Member> founders = List.of();
 
-    /** Whether a coordinator was allowed to create the group, and its outcome is not known. */
+    /** Whether the registry was asked to commit the creation, whose outcome is not known. */
     private boolean isConfirmed;
 
-    Request(String groupId, GroupOptions options, long token, long since) {
+    Request(String groupId, GroupOptions options, long since) {
       this.groupId = groupId;
       this.options = options;
-      this.token = token;
       this.since = since;
     }
 
@@ -63,29 +55,11 @@ public final class GroupCreation {
     @Override
     public List<Member> place() {
       List<String> named = options.getReplicas();
-      place(named.isEmpty() ? placement.choose(count(options.getReplicaCount()), true) : named);
-      return founders;
-    }
-
-    @Override
-    public void place(List<String> nodeIds) {
+      List<String> nodeIds =
+          named.isEmpty() ? placement.choose(count(options.getReplicaCount())) : named;
       List<Member> chosen = nodeIds.stream().sorted().map(calls::node).toList();
       parts.options().forGroup(groupId, chosen, options);
       founders = chosen;
-    }
-
-    @Override
-    public void placeOnEmptiest(Holdings found) {
-      int count = count(options.getReplicaCount());
-      // That many silent nodes could hold the whole group of an earlier call.
-      if (found.unreachable().size() >= count) {
-        throw calls.missing(found.unreachable());
-      }
-      place(placement.choose(count, false));
-    }
-
-    @Override
-    public List<Member> founders() {
       return founders;
     }
 
@@ -109,7 +83,6 @@ public final class GroupCreation {
   private final Throttle throttle;
   private final RegisteredCreation.Services services;
   private final RegistryFounding founding;
-  private final Map<Long, Request> requests = new HashMap<>();
 
   GroupCreation(RegisteredCreation.Services services, RegistryFounding founding) {
     this.services = services;
@@ -135,8 +108,7 @@ public final class GroupCreation {
   Future<Void> restore(String groupId, GroupOptions given, ChunkReader content) {
     GroupOptions options = checked(groupId, given);
     GroupRestore restore =
-        new GroupRestore(
-            parts, calls, groupId, new Request(groupId, options, 0, 0)::place, content);
+        new GroupRestore(parts, calls, groupId, new Request(groupId, options, 0)::place, content);
     return founding
         .hasRegistry()
         .compose(
@@ -169,10 +141,7 @@ public final class GroupCreation {
   }
 
   private Future<Void> run(String groupId, GroupOptions options) {
-    RaftScheduler scheduler = parts.scheduler();
-    Request request =
-        new Request(groupId, options, scheduler.random(Long.MAX_VALUE), scheduler.nanoTime());
-    requests.put(request.token, request);
+    Request request = new Request(groupId, options, parts.scheduler().nanoTime());
     return calls
         .repeat(
             () ->
@@ -180,18 +149,27 @@ public final class GroupCreation {
                     .map(true)
                     .recover(cause -> retryOrFail(request, cause)))
         .<Void>mapEmpty()
-        .recover(cause -> Future.failedFuture(outcome(request, cause)))
-        .andThen(done -> requests.remove(request.token));
+        .recover(cause -> Future.failedFuture(outcome(request, cause)));
   }
 
-  /** A delayed request creates no group after its call has ended. */
-  public Future<Void> confirm(Confirm call) {
-    Request request = requests.get(call.token());
-    if (request == null) {
-      return Future.failedFuture(LifecycleErrors.busy("the caller no longer waits for the group"));
-    }
-    request.isConfirmed = true;
-    return Future.succeededFuture();
+  /** Answers a host of 0.0.9 without a registry, which repeats its creations through a founder. */
+  public Future<Void> coordinate(Coordinate request) {
+    return requireExisting(request.groupId(), request.options(), request.isEarly());
+  }
+
+  private Future<Void> requireExisting(String groupId, GroupOptions options, boolean isEarly) {
+    return inventory
+        .take(groupId, 0, options.getReplicas()::contains)
+        .map(
+            found -> {
+              if (found.hasGroup(groupId, options, isEarly)) {
+                return null;
+              }
+              // A silent node may hold the group, and a finalization needs it too.
+              throw found.unreachable().isEmpty()
+                  ? LifecycleErrors.notFinalized()
+                  : calls.missing(found.unreachable());
+            });
   }
 
   private Future<Void> attempt(Request request) {
@@ -217,8 +195,7 @@ public final class GroupCreation {
             has ->
                 has
                     ? register(request)
-                    : new UnregisteredCreation(parts, calls, inventory)
-                        .attempt(request.groupId, request.options, request.token, request),
+                    : requireExisting(request.groupId, request.options, request.isEarly()),
             cause -> unlessFound(request, () -> Future.failedFuture(cause)));
   }
 

@@ -10,7 +10,6 @@ import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.Rejections;
-import io.vertxraft.runtime.host.compat.CreationCoordinator;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.Tombstone;
@@ -36,7 +35,6 @@ public final class GroupLifecycle {
   public record Servers(
       Inventory inventory,
       Founders founders,
-      CreationCoordinator coordinator,
       GroupCreation creation,
       ReplicaJoins joins,
       ReplicaMoves moves,
@@ -80,8 +78,7 @@ public final class GroupLifecycle {
     this.servers =
         new Servers(
             inventory,
-            new Founders(parts, calls, inventory, replicas, registry),
-            new CreationCoordinator(parts, calls, inventory, replicas, launch),
+            new Founders(parts, calls, replicas, registry),
             creation,
             joins,
             moves,

@@ -31,13 +31,12 @@ final class ReplicaPlacement {
   }
 
   /**
-   * Returns the best nodes that are not drained, ordered by id. A minority may have full disks, if
-   * there are no others. At least one of them may lead, if there is such a node.
+   * Returns the best nodes that are not drained, ordered by id. A minority may be down or have full
+   * disks, if there are no others. At least one of them may lead, if there is such a node.
    *
-   * @param mayBeDown whether a minority may be down, if too few nodes are up
    * @throws Rejected if there are too few
    */
-  List<String> choose(int count, boolean mayBeDown) {
+  List<String> choose(int count) {
     long now = parts.scheduler().nanoTime();
     if (now - placedAt > SETTLED_TIMEOUTS * parts.electionTimeoutNanos()) {
       expected.clear();
@@ -52,9 +51,7 @@ final class ReplicaPlacement {
           expected.merge(id, peer == null ? parts.replicas().size() : peer.replicas(), Math::max));
     }
     List<String> usable =
-        mayBeDown && up.size() > count / 2 && up.size() < count
-            ? placement.nodes(Condition.DOWN)
-            : up;
+        up.size() > count / 2 && up.size() < count ? placement.nodes(Condition.DOWN) : up;
     if (usable.size() < count) {
       String obstacles = placement.obstacles();
       throw new Rejected(

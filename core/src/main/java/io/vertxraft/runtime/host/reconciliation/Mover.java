@@ -90,7 +90,7 @@ public final class Mover {
   }
 
   /** Plans an operation without starting it; see {@link Survey#plan}. */
-  public Future<Operation> survey(Operation operation, int replicas) {
+  Future<Operation> survey(Operation operation, int replicas) {
     return census
         .take()
         .map(
@@ -101,7 +101,7 @@ public final class Mover {
             });
   }
 
-  public void start(Operation operation) {
+  void start(Operation operation) {
     if (isClosed) {
       return;
     }
@@ -113,7 +113,7 @@ public final class Mover {
   }
 
   /** Starts no further step of an operation. */
-  public void stop(Operation operation) {
+  void stop(Operation operation) {
     operations.remove(operation);
   }
 
@@ -266,7 +266,7 @@ public final class Mover {
   }
 
   /** Describes an operation; a dry run is finished if it has no step. */
-  public DrainReport report(Operation operation, boolean isDryRun, boolean isFinished) {
+  DrainReport report(Operation operation, boolean isDryRun, boolean isFinished) {
     List<Step> steps = new ArrayList<>();
     inFlight.values().stream()
         .filter(change -> change.operation().equals(operation))

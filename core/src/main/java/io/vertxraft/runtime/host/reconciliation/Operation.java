@@ -54,13 +54,6 @@ public final class Operation {
     this.nodeId = nodeId;
   }
 
-  /** Returns an operation that calls {@code onDone} whenever a plan finds nothing to do. */
-  public static Operation of(Kind kind, String nodeId, Function<Roster, Future<?>> onDone) {
-    Operation operation = new Operation(kind, nodeId);
-    operation.onDone = onDone;
-    return operation;
-  }
-
   /** Replaces the waiting steps. */
   void follow(Survey.Plan plan) {
     waiting = new ArrayList<>(plan.steps());
@@ -78,7 +71,7 @@ public final class Operation {
   }
 
   /** Refuses a decommission whose plan has no node for a replica. */
-  public void requireTargets() {
+  void requireTargets() {
     if (!homeless.isEmpty()) {
       throw new Rejected(
           Rejected.Reason.MEMBERSHIP_REFUSED,

@@ -7,12 +7,10 @@ import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.Replica;
-import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Describe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * Keeps the {@link Intent} current. Each node records its zone and whether it is drained, and takes
@@ -85,10 +83,9 @@ final class IntentKeeper {
     if (own.view().hasOlderFormat()) {
       // A member was late at the first start, and a cluster without groups has nothing to roll
       // back.
-      if (roster.isComplete() && state.table().isEmpty()) {
-        work.add(finalizeUpgrade(own, parts.liveness()::isUp));
-      } else if (parts.options().getGroupDefaults().isAutoFinalizeUpgrade()) {
-        work.add(finalizeUpgrade(own, any -> true));
+      if ((roster.isComplete() && state.table().isEmpty())
+          || parts.options().getGroupDefaults().isAutoFinalizeUpgrade()) {
+        work.add(finalizeUpgrade(own));
       }
     } else if (!roster.intent().isReconciled()) {
       work.add(client.refresh());
@@ -101,19 +98,9 @@ final class IntentKeeper {
 
   /**
    * Switches the registry to its present format, which shows in the roster with the next command.
-   * Any node may become a voter later, so not only the present members must support that format.
-   *
-   * @param mustAnswer selects the nodes that are asked
    */
-  Future<?> finalizeUpgrade(Replica own, Predicate<String> mustAnswer) {
-    Roster roster = parts.roster();
-    return Future.all(
-            roster.nodes().keySet().stream()
-                .filter(id -> !roster.excludes(id) && mustAnswer.test(id))
-                .map(id -> parts.calls().call(id, HostProtocol.SUPPORTS_RECONCILIATION, null))
-                .toList())
-        .compose(supported -> calls.here(own.node().finalizeUpgrade()))
-        .compose(raised -> client.refresh());
+  Future<?> finalizeUpgrade(Replica own) {
+    return calls.here(own.node().finalizeUpgrade()).compose(raised -> client.refresh());
   }
 
   /** A ping may be older than the record, so only the node itself ends its drain. */

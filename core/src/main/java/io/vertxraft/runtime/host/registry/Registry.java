@@ -133,7 +133,7 @@ public final class Registry {
   /** Finalizes the registry's upgrade if this host runs its replica. */
   public Future<Void> finalizeUpgrade() {
     return awaitsFinalization()
-        ? intent.finalizeUpgrade(server.replica(), any -> true).mapEmpty()
+        ? intent.finalizeUpgrade(server.replica()).mapEmpty()
         : Future.succeededFuture();
   }
 

@@ -93,7 +93,7 @@ public final class GroupLaunch {
   }
 
   /** Waits for the starts, one for each founder, and for the first leader. */
-  public Future<Void> finish(String groupId, GroupCharter charter, List<Future<?>> starts) {
+  private Future<Void> finish(String groupId, GroupCharter charter, List<Future<?>> starts) {
     return LifecycleCalls.settled(starts)
         .compose(started -> elect(groupId, charter, starts))
         .map(elected -> requireStarted(starts));

@@ -44,7 +44,10 @@ public final class Inventory {
 
   private final HostParts parts;
   private final LocalReplicas replicas;
+
+  /** Identifies this process in its answers. */
   private final long epoch;
+
   private final Map<String, Queue> queues = new HashMap<>();
 
   /** The creation ids on which this host is deciding, by group id. */
@@ -54,11 +57,6 @@ public final class Inventory {
     this.parts = parts;
     this.replicas = replicas;
     this.epoch = 1 + parts.scheduler().random(Long.MAX_VALUE - 1);
-  }
-
-  /** Returns the random number that identifies this process in its answers. */
-  public long epoch() {
-    return epoch;
   }
 
   /** Announces a creation in this host's answers until it is {@linkplain #decided decided}. */

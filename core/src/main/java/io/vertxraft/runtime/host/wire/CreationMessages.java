@@ -62,45 +62,25 @@ public final class CreationMessages {
   }
 
   /**
-   * Asks the first founder to create a group in a cluster without a registry.
+   * The request by which a host of 0.0.9 creates a group in a cluster without a registry.
    *
-   * @param token identifies the call in the {@link Confirm}
    * @param isEarly whether the caller can still wait for silent nodes
    */
-  public record Coordinate(
-      String groupId, long token, boolean isEarly, GroupOptions options, GroupCharter charter) {
+  public record Coordinate(String groupId, boolean isEarly, GroupOptions options) {
 
     static Coordinate fromJson(JsonObject json) {
       // The constructor would reject the fields of later releases as misspelled.
       JsonObject known = new GroupOptions().toJson();
       known.getMap().replaceAll(json.getJsonObject("options")::getValue);
       return new Coordinate(
-          json.getString("group"),
-          json.getLong("token"),
-          json.getBoolean("early"),
-          new GroupOptions(known),
-          GroupCharter.fromJson(json.getJsonObject("charter")));
+          json.getString("group"), json.getBoolean("early"), new GroupOptions(known));
     }
 
     JsonObject toJson() {
       return new JsonObject()
           .put("group", groupId)
-          .put("token", token)
           .put("early", isEarly)
-          .put("options", options.toJson())
-          .put("charter", charter.toJson());
-    }
-  }
-
-  /** Asks the sender of a {@link Coordinate} whether it still waits. */
-  public record Confirm(long token) {
-
-    static Confirm fromJson(JsonObject json) {
-      return new Confirm(json.getLong("token"));
-    }
-
-    JsonObject toJson() {
-      return JsonObject.of("token", token);
+          .put("options", options.toJson());
     }
   }
 }

@@ -11,7 +11,6 @@ import io.vertxraft.runtime.host.wire.BackupMessages.Ids;
 import io.vertxraft.runtime.host.wire.BackupMessages.IdsAfter;
 import io.vertxraft.runtime.host.wire.BackupMessages.OpenBackup;
 import io.vertxraft.runtime.host.wire.BackupMessages.OpenedBackup;
-import io.vertxraft.runtime.host.wire.CreationMessages.Confirm;
 import io.vertxraft.runtime.host.wire.CreationMessages.Coordinate;
 import io.vertxraft.runtime.host.wire.CreationMessages.Elect;
 import io.vertxraft.runtime.host.wire.CreationMessages.Prepare;
@@ -28,7 +27,6 @@ import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
 import io.vertxraft.runtime.host.wire.OperationMessages.Finalize;
 import io.vertxraft.runtime.host.wire.OperationMessages.Offer;
 import io.vertxraft.runtime.host.wire.OperationMessages.Proposal;
-import io.vertxraft.runtime.host.wire.OperationMessages.Retire;
 import io.vertxraft.runtime.host.wire.OperationMessages.Swept;
 import io.vertxraft.runtime.host.wire.OperationMessages.SwitchMode;
 import io.vertxraft.runtime.host.wire.RegistryMessages.Applied;
@@ -68,10 +66,6 @@ public final class HostProtocol {
   public static final HostCall<Coordinate, Void> COORDINATE =
       new HostCall<>(
           "group.create", new Codec<>(Coordinate::toJson, Coordinate::fromJson), Codec.DONE);
-
-  public static final HostCall<Confirm, Void> CONFIRM =
-      new HostCall<>(
-          "group.create.confirm", new Codec<>(Confirm::toJson, Confirm::fromJson), Codec.DONE);
 
   // --- replicas ----------------------------------------------------------------------------------
 
@@ -131,11 +125,7 @@ public final class HostProtocol {
           RosterNews.CODEC,
           new Codec<>(SurveyAnswer::toJson, SurveyAnswer::fromJson));
 
-  /** Succeeds on a node that supports the registry's format version 1. */
-  public static final HostCall<Void, Void> SUPPORTS_INTENT =
-      new HostCall<>("registry.format.1", Codec.EMPTY, Codec.DONE);
-
-  /** Likewise for version 2. */
+  /** A host of 0.0.9 asks all nodes before it finalizes the registry's format version 2. */
   public static final HostCall<Void, Void> SUPPORTS_RECONCILIATION =
       new HostCall<>("registry.format.2", Codec.EMPTY, Codec.DONE);
 
@@ -172,9 +162,6 @@ public final class HostProtocol {
 
   public static final HostCall<Duty, Void> CANCEL =
       new HostCall<>("operation.cancel", Duty.CODEC, Codec.DONE);
-
-  public static final HostCall<Retire, Void> RETIRE =
-      new HostCall<>("operation.retire", new Codec<>(Retire::toJson, Retire::fromJson), Codec.DONE);
 
   /** Tells a node that a step waits for its heap, which may hold garbage. */
   public static final HostCall<Void, Void> COLLECT_GARBAGE =

@@ -4,7 +4,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.runtime.host.model.Roster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,18 +45,6 @@ public final class OperationMessages {
 
     JsonObject toJson() {
       return duty.toJson().put("replicas", replicas);
-    }
-  }
-
-  /** Reports that a decommissioned node is empty. */
-  public record Retire(String nodeId, Roster roster) {
-
-    static Retire fromJson(JsonObject json) {
-      return new Retire(json.getString("node"), Roster.fromJson(json.getJsonObject("roster")));
-    }
-
-    JsonObject toJson() {
-      return JsonObject.of("node", nodeId, "roster", roster.toJson());
     }
   }
 

@@ -11,6 +11,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.Tombstone;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.ArrayList;
@@ -48,6 +49,15 @@ final class HostOperator {
     this.hosts = run.hosts;
     this.random = hosts.loop().random("host operator");
     this.losesDisks = losesDisks;
+  }
+
+  /**
+   * A cluster without a registry creates no groups, so it begins with those of an earlier release.
+   */
+  void storeEarlierGroups(List<String> groupIds) {
+    for (String groupId : groupIds) {
+      hosts.withEarlierGroup(groupId, founders(3).getReplicas().toArray(String[]::new));
+    }
   }
 
   void create(String groupId, SimRandom step) {
@@ -215,14 +225,16 @@ final class HostOperator {
             })
         .andThen(
             outcome -> {
-              if (outcome.succeeded() || isConflict(outcome.cause())) {
+              if (outcome.succeeded() || isFinal(outcome.cause())) {
                 unfinished.remove(groupId, options);
               }
             });
   }
 
-  private static boolean isConflict(Throwable cause) {
-    return cause instanceof Rejected rejected && rejected.reason() == Rejected.Reason.GROUP_EXISTS;
+  /** Returns whether another group has the id, or the upgrade is not finalized. */
+  private static boolean isFinal(Throwable cause) {
+    return LifecycleErrors.is(cause, Rejected.Reason.GROUP_EXISTS)
+        || LifecycleErrors.is(cause, Rejected.Reason.VERSION_UNSUPPORTED);
   }
 
   private static String describe(SimHost host, String groupId, GroupOptions options) {

@@ -155,6 +155,9 @@ public final class HostSimulation {
     } else if (!run.hasRegistry) {
       hosts.withoutRegistry();
     }
+    if (!run.hasRegistry) {
+      operator.storeEarlierGroups(run.groupIds.subList(0, plan.groups()));
+    }
     if (run.hasRegistry && draw.chance(0.4)) {
       startWithLateNode(faults, draw.below(plan.ms()));
     } else {

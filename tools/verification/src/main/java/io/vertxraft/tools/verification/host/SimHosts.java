@@ -12,6 +12,9 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.runtime.host.model.GroupCharter;
+import io.vertxraft.runtime.host.model.ReplicaRecord;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.testkit.impl.oracle.Violation;
 import io.vertxraft.testkit.impl.sim.SimLoop;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -48,6 +52,9 @@ public final class SimHosts {
   private static final long AWAIT_MS = 120_000;
   private static final long MEMORY_BYTES = 256L << 20;
   private static final int REPLICAS_SHOWN_MAX = 15;
+
+  /** The identity of the latest group of an earlier release; its trace has 1. */
+  private long earlierIdentity = 1;
 
   private final SimWorld world;
   private final Map<String, SimHost> hosts = new LinkedHashMap<>();
@@ -112,19 +119,60 @@ public final class SimHosts {
     byte[] tombstone =
         JsonObject.of("version", 1, "identity", 1, "threading", "EVENT_LOOP").toBuffer().getBytes();
     for (SimHost host : hosts()) {
-      SimMachine.Life life = host.machine().boot();
-      await(
-          life.storage()
-              .catalog(host.options().getClusterId(), host.nodeId(), life.scheduler())
-              .compose(
-                  catalog ->
-                      catalog
-                          .create("former", new byte[0])
-                          .compose(created -> catalog.bury("former", tombstone))
-                          .compose(buried -> catalog.delete("former"))));
-      host.crash();
+      edit(
+          host,
+          catalog ->
+              catalog
+                  .create("former", new byte[0])
+                  .compose(created -> catalog.bury("former", tombstone))
+                  .compose(buried -> catalog.delete("former")));
     }
     return this;
+  }
+
+  /**
+   * Stores a group as an earlier release has created it without a registry, before any of its
+   * founders has started it. Call it while they are down.
+   */
+  public SimHosts withEarlierGroup(String groupId, String... founderIds) {
+    GroupCharter charter = prepareEarlierGroup(groupId, founderIds);
+    for (String nodeId : founderIds) {
+      decideEarlierGroup(groupId, charter, nodeId);
+    }
+    return this;
+  }
+
+  /** Stores the prepared replicas of such a creation, and returns the charter that binds them. */
+  public GroupCharter prepareEarlierGroup(String groupId, String... founderIds) {
+    List<Member> founders =
+        host(founderIds[0]).options().getNodes().stream()
+            .filter(node -> List.of(founderIds).contains(node.getNodeId()))
+            .toList();
+    GroupCharter charter = GroupCharter.of(++earlierIdentity, founders, new JsonObject());
+    byte[] prepared = ReplicaRecord.prepared(charter, 1).encode();
+    for (String nodeId : founderIds) {
+      long incarnation =
+          edit(host(nodeId), catalog -> catalog.create(groupId, prepared)).incarnation();
+      charter = charter.with(nodeId, incarnation);
+    }
+    return charter;
+  }
+
+  /** Stores on one founder that such a creation is committed. */
+  public void decideEarlierGroup(String groupId, GroupCharter charter, String nodeId) {
+    edit(host(nodeId), catalog -> catalog.update(groupId, ReplicaRecord.founder(charter).encode()));
+  }
+
+  /** Changes the catalogue of a host that is down. */
+  public <T> T edit(SimHost host, Function<GroupCatalog, Future<T>> change) {
+    SimMachine.Life life = host.machine().boot();
+    T result =
+        await(
+            life.storage()
+                .catalog(host.options().getClusterId(), host.nodeId(), life.scheduler())
+                .compose(change));
+    host.crash();
+    return result;
   }
 
   /** Starts every node that is down, and waits until they have started. */

@@ -191,7 +191,7 @@ final class HostBugs {
                 "host.replica.LocalReplicas",
                 ".create(groupId, record.encode())",
                 """
-                .create(groupId, record.stage() == ReplicaRecord.Stage.FOUNDER ? new byte[0] : record.encode())
+                .create(groupId, record.stage() == ReplicaRecord.Stage.PREPARED ? new byte[0] : record.encode())
                 .map(stored -> new GroupCatalog.Replica(groupId, stored.incarnation(), record.encode()))\
                 """)));
   }

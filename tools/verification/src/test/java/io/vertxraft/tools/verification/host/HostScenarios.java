@@ -15,6 +15,7 @@ import io.vertxraft.testkit.impl.oracle.Violation;
 import io.vertxraft.tools.verification.host.HostTraffic.Sent;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -323,18 +324,27 @@ public final class HostScenarios {
     hosts.require(() -> !hosts.host("n3").stores(G), 20 * T, "n3 deletes its replica");
   }
 
-  /** All initial members lose power once the last of them has stored the group. */
+  /** All nodes lose power when the creation is committed, before any initial member has started. */
   private static void creationSurvivesRestarts() {
-    SimHosts hosts = hosts(3).withoutRegistry().startAll();
-    hosts.api("n2").createGroup(G, new GroupOptions().setReplicas("n1", "n2", "n3"));
-    hosts.require(
-        () -> hosts.hosts().stream().allMatch(host -> host.stores(G)),
-        5 * T,
-        "the founders store the group");
+    SimHosts hosts = hosts(4).startAll();
+    hosts.create("first", "n4");
+    AtomicBoolean isCommitted = new AtomicBoolean();
+    Runnable release =
+        hosts
+            .traffic()
+            .drop(
+                sent -> {
+                  boolean isStart = sent.mentions("group.create.start");
+                  isCommitted.compareAndSet(false, isStart);
+                  return isStart;
+                });
+    hosts.api("n4").createGroup(G, new GroupOptions().setReplicas("n1", "n2", "n3"));
+    hosts.require(isCommitted::get, 5 * T, "the creation is committed");
     hosts.hosts().forEach(SimHost::crash);
+    release.run();
     hosts.startAll();
     hosts.require(
-        () -> hosts.replicas(G).size() == 3 && hosts.hasConverged(G), 10 * T, "the group starts");
+        () -> hosts.replicas(G).size() == 3 && hosts.hasConverged(G), 30 * T, "the group starts");
   }
 
   private static void leadersMoveOnlyToHealthyNodes() {

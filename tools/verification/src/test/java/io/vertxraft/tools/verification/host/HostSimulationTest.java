@@ -66,11 +66,10 @@ class HostSimulationTest {
 
   @Test
   void aSecondGroupWithAnIdIsAViolation() {
-    SimHosts hosts = new SimHosts(1, 2, new RaftHostOptions()).withoutRegistry().startAll();
-    hosts.create("g", "n1");
-    hosts.host("n1").kill();
+    SimHosts hosts = new SimHosts(1, 2, new RaftHostOptions());
+    hosts.withEarlierGroup("g", "n1").withEarlierGroup("g", "n2");
 
-    assertThatThrownBy(() -> hosts.create("g", "n2")).hasMessageContaining("Unique Group");
+    assertThatThrownBy(() -> hosts.startAll().run(10_000)).hasMessageContaining("Unique Group");
   }
 
   @Test

@@ -1,0 +1,2 @@
+/** Reads what hosts of earlier releases have stored. */
+package io.vertxraft.runtime.host.format;
