@@ -297,15 +297,18 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       return false;
     }
     long lastIndex = parts.core().log().lastIndex();
+    if (lastIndex <= catalog.newestIndex()) {
+      return false;
+    }
     // Until the state is loaded, the size of the log is unknown, and may be that of the whole disk.
     long unappliedBytes =
         isLoading()
             ? Long.MAX_VALUE / 2
             : applier.sizes().between(applier.appliedIndex() + 1, lastIndex);
-    return lastIndex > catalog.newestIndex()
-        && reclaimer
-            .pressure(room, triggers.logBytes() + unappliedBytes)
-            .pausesLog(Math.max(0, catalog.newestBytes() - (save == null ? 0 : save.bytesDone())));
+    reclaimer.observe(room);
+    return reclaimer
+        .pressure(room, triggers.logBytes() + unappliedBytes)
+        .pausesLog(Math.max(0, catalog.newestBytes() - (save == null ? 0 : save.bytesDone())));
   }
 
   /** Returns why a snapshot is needed regardless of the options, or null. */

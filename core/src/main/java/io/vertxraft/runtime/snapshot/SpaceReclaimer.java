@@ -1,18 +1,21 @@
 package io.vertxraft.runtime.snapshot;
 
+import io.vertx.core.AsyncResult;
 import io.vertxraft.runtime.apply.LogSizes;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StoredSnapshot;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * Frees the disk space that {@link DiskPressure} asks for and that takes no new snapshot. It gives
- * up nothing before this process has read back and verified the newest snapshot, from which a
- * restart then continues. Confined to the node's context.
+ * Deletes older snapshots and compacts the log when {@link DiskPressure} requires it. It deletes
+ * nothing before this process has read back and verified the newest snapshot, because a restart
+ * then depends on that snapshot alone. Confined to the node's context.
  */
 final class SpaceReclaimer {
   /**
@@ -23,27 +26,40 @@ final class SpaceReclaimer {
   /** The components whose data it deletes. */
   record Stores(SnapshotCatalog catalog, LogCompactor compactor, SnapshotServer server) {}
 
+  /**
+   * Alternates between {@code IDLE} and {@code VERIFYING}, until either becomes {@code STOPPED}.
+   */
+  private enum State {
+    IDLE,
+    /** The newest snapshot is being read back. */
+    VERIFYING,
+    STOPPED
+  }
+
+  /** The steps that free space, from the harmless one to the costly one. */
+  private enum Step {
+    /** Keeps the entries and the snapshots that followers are still fetching. */
+    SPARE_FOLLOWERS,
+    /** Deletes those too, so such a follower starts over with the newest snapshot. */
+    ABANDON_FOLLOWERS
+  }
+
   private final MemberContext parts;
-  private final Stores stores;
   private final SnapshotCatalog catalog;
+  private final LogCompactor compactor;
+  private final SnapshotServer server;
   private final LogSizes sizes;
   private final Runnable checkAgain;
   private final BiConsumer<Long, Throwable> unreadable;
-  private RaftScheduler.Timer timer;
+  private final FreedSpace freed = new FreedSpace();
 
-  /** What it has given up, less the growth of the measured space since then. */
-  private long freeingBytes;
+  /** The snapshot index up to which each step has run since the last pause. */
+  private final Map<Step, Long> doneUpTo = new EnumMap<>(Step.class);
 
-  private long usableBytes;
+  private State state = State.IDLE;
 
-  /**
-   * The snapshots up to which it has freed space since the last pause, for each of the two steps.
-   */
-  private long reducedIndex;
-
-  private long abandonedIndex;
-  private boolean isVerifying;
-  private boolean stopped;
+  /** The timer of the pause in progress, or null. */
+  private RaftScheduler.Timer pause;
 
   /**
    * Creates a reclaimer.
@@ -58,16 +74,17 @@ final class SpaceReclaimer {
       Runnable checkAgain,
       BiConsumer<Long, Throwable> unreadable) {
     this.parts = parts;
-    this.stores = stores;
     this.catalog = stores.catalog();
+    this.compactor = stores.compactor();
+    this.server = stores.server();
     this.sizes = sizes;
     this.checkAgain = checkAgain;
     this.unreadable = unreadable;
   }
 
   void stop() {
-    stopped = true;
-    cancelCheck();
+    state = State.STOPPED;
+    cancelPause();
   }
 
   /**
@@ -78,7 +95,11 @@ final class SpaceReclaimer {
    */
   boolean check(long logBytes) {
     Room room = parts.storage().room();
-    if (room.budget() == null || !pressure(room, logBytes).isPresent()) {
+    if (room.budget() == null) {
+      return false;
+    }
+    observe(room);
+    if (!pressure(room, logBytes).isPresent()) {
       return false;
     }
     long newest = catalog.newestIndex();
@@ -86,19 +107,28 @@ final class SpaceReclaimer {
       verify(newest);
       return false;
     }
-    if (reducedIndex != newest) {
-      reducedIndex = newest;
-      free(newest, false);
+
+    runOnce(Step.SPARE_FOLLOWERS, newest);
+    if (pressure(room, logBytes).abandonsFollowers()) {
+      runOnce(Step.ABANDON_FOLLOWERS, newest);
     }
-    if (abandonedIndex != newest && pressure(room, logBytes).abandonsFollowers()) {
-      abandonedIndex = newest;
-      free(newest, true);
-    }
+
     DiskPressure left = pressure(room, logBytes);
     if (left.needsSnapshot() || left.isWorthwhile(left.expendableBytes())) {
-      checkLater();
+      checkAfterPause();
     }
     return left.needsSnapshot();
+  }
+
+  /** Takes note of a measurement of the disk. Call it before {@link #pressure}. */
+  void observe(Room room) {
+    freed.observe(room.usableBytes());
+  }
+
+  /** Returns what the budget requires of this group now. */
+  DiskPressure pressure(Room room, long logBytes) {
+    return new DiskPressure(
+        room, catalog.newestBytes(), logBytes, expendableBytes(), freed.pendingBytes());
   }
 
   /**
@@ -107,80 +137,87 @@ final class SpaceReclaimer {
   boolean protectsDownload(Room room) {
     return room.budget() != null
         && room.budget().headroomBytes() < 0
-        && stores.server().supersededBytes() > 0;
+        && server.supersededBytes() > 0;
   }
 
-  DiskPressure pressure(Room room, long logBytes) {
-    freeingBytes = Math.max(0, freeingBytes - Math.max(0, room.usableBytes() - usableBytes));
-    usableBytes = room.usableBytes();
-    return new DiskPressure(room, catalog.newestBytes(), logBytes, expendableBytes(), freeingBytes);
-  }
-
+  /** Returns the size of all that precedes the newest snapshot. */
   private long expendableBytes() {
     return catalog.olderBytes()
-        + stores.server().supersededBytes()
+        + server.supersededBytes()
         + sizes.seenBetween(parts.core().log().firstIndex(), catalog.newestIndex());
   }
 
-  private void free(long newest, boolean abandonsFollowers) {
-    long before = expendableBytes();
-    // A follower that is still downloading asks for a chunk more often than this.
-    long chunkTimeoutMs = parts.options().getSnapshots().getChunkTimeoutMs();
-    catalog.deleteBefore(newest).onFailure(cause -> checkLater());
-    stores
-        .server()
-        .closeSuperseded(abandonsFollowers ? 0 : TimeUnit.MILLISECONDS.toNanos(chunkTimeoutMs));
-    stores.compactor().cut(newest, !abandonsFollowers);
-    long freed = before - expendableBytes();
-    if (freed > 0) {
-      freeingBytes += freed;
-      cancelCheck();
-      checkLater();
-    }
-  }
-
-  private void verify(long index) {
-    if (isVerifying) {
+  /** Runs a step, unless it has run for this snapshot since the last pause. */
+  private void runOnce(Step step, long snapshotIndex) {
+    if (doneUpTo.getOrDefault(step, 0L) == snapshotIndex) {
       return;
     }
-    isVerifying = true;
-    GuardedCalls.guarded(() -> parts.storage().snapshots().open(index))
-        .compose(StoredSnapshot::close)
-        .onComplete(
-            done -> {
-              isVerifying = false;
-              if (stopped) {
-                return;
-              }
-              if (done.succeeded()) {
-                catalog.verified(index);
-                checkAgain.run();
-              } else if (SnapshotCatalog.isCorrupt(done.cause())) {
-                unreadable.accept(index, done.cause());
-              } else {
-                checkLater();
-              }
-            });
-  }
+    doneUpTo.put(step, snapshotIndex);
 
-  private void cancelCheck() {
-    if (timer != null) {
-      timer.cancel();
-      timer = null;
+    long before = expendableBytes();
+    deleteBefore(snapshotIndex, step);
+    long deletedBytes = before - expendableBytes();
+    if (deletedBytes > 0) {
+      freed.add(deletedBytes);
+      // This deletion gets a whole pause to show.
+      cancelPause();
+      checkAfterPause();
     }
   }
 
-  private void checkLater() {
-    if (timer == null && !stopped) {
-      timer = parts.scheduler().schedule(PAUSE_NANOS, this::pauseEnded);
+  private void deleteBefore(long snapshotIndex, Step step) {
+    boolean sparesFollowers = step == Step.SPARE_FOLLOWERS;
+    // A follower that is still downloading asks for a chunk more often than this.
+    long chunkTimeoutNanos =
+        TimeUnit.MILLISECONDS.toNanos(parts.options().getSnapshots().getChunkTimeoutMs());
+    catalog.deleteBefore(snapshotIndex).onFailure(cause -> checkAfterPause());
+    server.closeSuperseded(sparesFollowers ? chunkTimeoutNanos : 0);
+    compactor.cut(snapshotIndex, sparesFollowers);
+  }
+
+  /** Opens a snapshot, which verifies its checksums. */
+  private void verify(long index) {
+    if (state != State.IDLE) {
+      return;
+    }
+    state = State.VERIFYING;
+    GuardedCalls.guarded(() -> parts.storage().snapshots().open(index))
+        .compose(StoredSnapshot::close)
+        .onComplete(outcome -> verificationEnded(index, outcome));
+  }
+
+  private void verificationEnded(long index, AsyncResult<?> outcome) {
+    if (state == State.STOPPED) {
+      return;
+    }
+    state = State.IDLE;
+    if (outcome.succeeded()) {
+      catalog.verified(index);
+      checkAgain.run();
+    } else if (SnapshotCatalog.isCorrupt(outcome.cause())) {
+      unreadable.accept(index, outcome.cause());
+    } else {
+      checkAfterPause();
+    }
+  }
+
+  private void checkAfterPause() {
+    if (pause == null && state != State.STOPPED) {
+      pause = parts.scheduler().schedule(PAUSE_NANOS, this::pauseEnded);
+    }
+  }
+
+  private void cancelPause() {
+    if (pause != null) {
+      pause.cancel();
+      pause = null;
     }
   }
 
   private void pauseEnded() {
-    timer = null;
-    freeingBytes = 0;
-    reducedIndex = 0;
-    abandonedIndex = 0;
+    pause = null;
+    freed.reset();
+    doneUpTo.clear();
     checkAgain.run();
   }
 }
