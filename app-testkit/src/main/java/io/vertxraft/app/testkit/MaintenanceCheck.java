@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 final class MaintenanceCheck {
   private final Model<?> next;
-  private final List<RecordedCall> log;
+  private final Replay.Script script;
   private final ReleaseFacts facts;
   private final BiConsumer<String, String> problems;
   private final Replay complete;
@@ -31,16 +31,10 @@ final class MaintenanceCheck {
       ReleaseFacts facts,
       BiConsumer<String, String> problems) {
     this.next = next;
-    this.log = log;
+    this.script = new Replay.Script(next, log, facts.reads());
     this.facts = facts;
     this.problems = problems;
-    this.complete = replay(null);
-  }
-
-  private Replay replay(Substitution substitution) {
-    Replay replay = new Replay(next, substitution, null);
-    replay.run(log, facts.reads());
-    return replay;
+    this.complete = Replay.of(script);
   }
 
   void run(Predicate<String> isAdded) {
@@ -94,7 +88,7 @@ final class MaintenanceCheck {
     List<Integer> recorded = facts.outputs();
     List<Integer> own = complete.checksums();
     for (Substitution each : outdated) {
-      List<Integer> without = replay(each).checksums();
+      List<Integer> without = Replay.with(script, each).checksums();
       for (int i = 0; i < Math.min(recorded.size(), Math.min(own.size(), without.size())); i++) {
         if (own.get(i).equals(recorded.get(i)) && !without.get(i).equals(recorded.get(i))) {
           problems.accept(
@@ -102,7 +96,7 @@ final class MaintenanceCheck {
               format(
                   "this release needs %s in %s, and the recorded release does not maintain it: first"
                       + " deploy a release that writes it, but does not read it, and run a backfill",
-                  path, complete.results.get(i / Replay.CHECKSUMS_PER_CALL).call()));
+                  path, complete.results().get(i / Replay.CHECKSUMS_PER_CALL).call()));
           return;
         }
       }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -48,16 +47,15 @@ record ReleaseFacts(
       List<RecordedCall> log,
       List<Replay.Read> reads,
       List<RecordedIndex> indexes) {
-    Replay complete = new Replay(model, null, null);
-    complete.run(log, reads);
-    String unrepeatable = new Replay(model, null, complete).run(log, reads);
+    Replay.Script script = new Replay.Script(model, log, reads);
+    Replay complete = Replay.of(script);
+    String unrepeatable = complete.firstUnrepeatableCall(script).orElse(null);
     Map<String, RecordedUse> uses = new TreeMap<>();
     for (StatePart part : StatePart.of(model.schema())) {
       Supplier<String> dependent =
           () ->
               Substitution.ofSamples(part).stream()
-                  .map(each -> new Replay(model, each, complete).run(log, reads))
-                  .filter(Objects::nonNull)
+                  .flatMap(each -> complete.firstCallChangedBy(script, each).stream())
                   .findFirst()
                   .orElse(null);
       RecordedUse use = useOf(part, complete, unrepeatable, dependent);
@@ -70,12 +68,12 @@ record ReleaseFacts(
     if (model.hasSessionEnd()) {
       uncalled.add(RecordedCall.SESSION_END);
     }
-    uncalled.removeAll(complete.called);
+    uncalled.removeAll(complete.called());
     uncalled.sort(null);
     return new ReleaseFacts(
         uses,
         uncalled,
-        List.copyOf(complete.scheduled),
+        List.copyOf(complete.scheduled()),
         model.schema().discardedPaths(),
         indexes,
         List.copyOf(reads),
@@ -92,7 +90,7 @@ record ReleaseFacts(
       StatePart part, Replay complete, String unrepeatable, Supplier<String> dependent) {
     List<String> writers = complete.callsThat(part::isMaintainedIn);
     // A lookup that has found nothing would have the same result without the container.
-    for (Replay.Result result : complete.results) {
+    for (Replay.Result result : complete.results()) {
       if (part.isOnlyReadIn(result.access())) {
         return new RecordedUse(Kind.READ, result.call(), writers);
       }

@@ -1,6 +1,5 @@
 package io.vertxraft.app.testkit;
 
-import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.evolution.StatePart;
@@ -8,26 +7,22 @@ import io.vertxraft.app.impl.evolution.StateProbe;
 import io.vertxraft.app.impl.evolution.Substitution;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
-import io.vertxraft.app.impl.model.ModelStateMachine;
-import io.vertxraft.app.impl.model.Worker;
-import io.vertxraft.app.testkit.impl.Outcomes;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
- * One repetition of a transactional model's recorded calls, possibly with a {@link Substitution}.
- * The calls run twice, so that each also meets existing rows, and then the pending timers fire.
+ * The outcome of repeating a transactional model's recorded calls; see {@link ReplayRun}.
+ *
+ * @param called the handlers that have run, named like a {@code Registered} or a {@link
+ *     RecordedCall}
+ * @param scheduled the writes that a handler has scheduled
  */
-final class Replay {
-  /** Ends the timers that schedule themselves. */
-  private static final int WAKE_UPS_MAX = 100;
-
+record Replay(List<Result> results, Set<String> called, Set<String> scheduled) {
   static final int CHECKSUMS_PER_CALL = 2;
 
   /** A query, with the number of log entries before it. */
@@ -39,48 +34,48 @@ final class Replay {
   /** The results of one call. */
   record Result(String call, Output output, long wakeAtMs, StateProbe.Access access) {}
 
-  final List<Result> results = new ArrayList<>();
+  /** The recorded calls, and the model that repeats them. */
+  record Script(Model<?> model, List<RecordedCall> log, List<Read> reads) {}
 
-  /** The handlers that have run, named like a {@code Registered} or a {@link RecordedCall}. */
-  final Set<String> called = new TreeSet<>();
-
-  /** The writes that a handler has scheduled. */
-  final Set<String> scheduled = new TreeSet<>();
-
-  private final Model<?> model;
-  private final ModelStateMachine<?> machine;
-  private final StateProbe probe;
-  private final Replay expected;
-  private String difference;
-  private long index;
-  private long timeMs;
-
-  /**
-   * Creates a replay that has not run.
-   *
-   * @param substitution null to store the rows of the handlers
-   * @param expected the replay with which this one is compared, or null
-   */
-  Replay(Model<?> model, Substitution substitution, Replay expected) {
-    this.model = model;
-    this.machine = new ModelStateMachine<>(model, Worker.INLINE);
-    this.probe = new StateProbe(substitution);
-    this.expected = expected;
+  /** Repeats the calls, and stores the rows of the handlers. */
+  static Replay of(Script script) {
+    return new ReplayRun(script, StateProbe.observing()).toEnd();
   }
 
-  /** Runs the calls, and names the first whose results are not the expected ones; or null. */
-  String run(List<RecordedCall> log, List<Read> reads) {
-    runOnce(log, reads, false);
-    runOnce(log, reads, true);
-    for (int i = 0; i < WAKE_UPS_MAX && !machine.pendingTimers().isEmpty(); i++) {
-      RecordedCall wakeUp =
-          new RecordedCall(0, 0, 0, model.version(), machine.formatVersion(), null, null, null);
-      apply(wakeUp, Math.max(timeMs, machine.wakeAtMs()));
+  /** Repeats the calls, and stores other values in one part of the state. */
+  static Replay with(Script script, Substitution substitution) {
+    return new ReplayRun(script, StateProbe.substituting(substitution)).toEnd();
+  }
+
+  /** Names the first call that has other results when the script of this replay runs again. */
+  Optional<String> firstUnrepeatableCall(Script script) {
+    return firstDifference(script, StateProbe.observing());
+  }
+
+  /** Names the first call that has other results when the script runs with a substitution. */
+  Optional<String> firstCallChangedBy(Script script, Substitution substitution) {
+    return firstDifference(script, StateProbe.substituting(substitution));
+  }
+
+  /** Stops the other run at that call, because later ones might never end with its values. */
+  private Optional<String> firstDifference(Script script, StateProbe probe) {
+    BiPredicate<Integer, Result> differs =
+        (position, other) ->
+            position >= results.size() || !areAlike(other, results.get(position), probe);
+    List<Result> others = new ReplayRun(script, probe).until(differs).results();
+
+    int last = others.size() - 1;
+    if (last >= 0 && differs.test(last, others.get(last))) {
+      return Optional.of(others.get(last).call());
     }
-    boolean hasEndedEarly = expected != null && results.size() < expected.results.size();
-    return difference == null && hasEndedEarly
-        ? expected.results.get(results.size()).call()
-        : difference;
+    // The other run may have had fewer timers to fire.
+    return results.stream().skip(others.size()).map(Result::call).findFirst();
+  }
+
+  private static boolean areAlike(Result one, Result other, StateProbe probe) {
+    return one.output().equals(other.output())
+        && one.wakeAtMs() == other.wakeAtMs()
+        && probe.haveSameChanges(one.access(), other.access());
   }
 
   /** Returns a checksum of each call's reply, and one of its events, for a release's file. */
@@ -107,83 +102,5 @@ final class Replay {
         .distinct()
         .sorted()
         .toList();
-  }
-
-  private void runOnce(List<RecordedCall> log, List<Read> reads, boolean isRepeated) {
-    long startMs = timeMs;
-    int position = 0;
-    for (Read read : reads) {
-      applyAll(log.subList(position, read.position()), startMs, isRepeated);
-      position = read.position();
-      String query = format("query '%s'", read.query().tag());
-      observe(query, () -> new Output(ask(read.query()), List.of()));
-      called.add(query);
-    }
-    applyAll(log.subList(position, log.size()), startMs, isRepeated);
-  }
-
-  private Buffer ask(Frame query) {
-    return Outcomes.require(machine.query(query.toBuffer()), "the query fails");
-  }
-
-  /** The calls from before a conversion cannot be repeated after it. */
-  private void applyAll(List<RecordedCall> calls, long startMs, boolean isRepeated) {
-    calls.stream()
-        .filter(call -> !isRepeated || model.at(call.version()) == model)
-        .forEach(call -> apply(call, startMs + call.timeMs()));
-  }
-
-  private void apply(RecordedCall call, long atMs) {
-    if (difference != null) {
-      return;
-    }
-    timeMs = atMs;
-    Map<String, Long> timers = machine.pendingTimers();
-    List<String> due =
-        timers.keySet().stream().filter(write -> timers.get(write) <= atMs).sorted().toList();
-    RecordedCall moved = call.at(++index, atMs);
-    observe(
-        call.write() == null && !due.isEmpty() ? String.join(" with ", due) : call.subject(),
-        () -> {
-          RecordedCall applied = moved.applyTo(model, machine);
-          return new Output(applied.reply(), applied.events());
-        });
-    if (machine.running() == model) {
-      called.add(call.subject());
-      called.addAll(due);
-      machine.pendingTimers().keySet().stream()
-          .filter(write -> !timers.containsKey(write))
-          .forEach(scheduled::add);
-    }
-  }
-
-  private void observe(String call, Supplier<Output> run) {
-    if (difference != null) {
-      return;
-    }
-    if (machine.running() == model) {
-      machine.rows().probe(probe);
-    }
-    Output output;
-    try {
-      output = run.get();
-    } catch (RuntimeException | AssertionError failure) {
-      output = new Output(Buffer.buffer(failure.getClass().getName()), List.of());
-    }
-    results.add(new Result(call, output, machine.wakeAtMs(), probe.take()));
-    if (expected != null && !isExpected(results.size() - 1)) {
-      difference = call;
-    }
-  }
-
-  private boolean isExpected(int position) {
-    if (position >= expected.results.size()) {
-      return false;
-    }
-    Result own = results.get(position);
-    Result other = expected.results.get(position);
-    return own.output().equals(other.output())
-        && own.wakeAtMs() == other.wakeAtMs()
-        && probe.haveSameChanges(own.access(), other.access());
   }
 }

@@ -191,11 +191,10 @@ final class TransactionalCheck {
    * If the calls repeat their replies, but set no value that the rows have, it counts as removed.
    */
   private void checkStillSet(ManagedState<?> rows) {
-    Replay replay = new Replay(next, null, null);
-    replay.run(log, List.of());
+    Replay replay = Replay.of(new Replay.Script(next, log, List.of()));
     for (int i = 0; i < log.size(); i++) {
       boolean isConverted = next.at(log.get(i).version()) != next;
-      if (isConverted || !log.get(i).reply().equals(replay.results.get(i).output().reply())) {
+      if (isConverted || !log.get(i).reply().equals(replay.results().get(i).output().reply())) {
         return;
       }
     }

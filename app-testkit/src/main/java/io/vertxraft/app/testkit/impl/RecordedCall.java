@@ -40,6 +40,11 @@ public record RecordedCall(
   /** The {@link #subject} of the calls of {@code onSessionEnd}. */
   public static final String SESSION_END = "the end of a session";
 
+  /** Returns an entry without a write, which only fires the timers that are due. */
+  public static RecordedCall wakeUp(int version, int formatVersion) {
+    return new RecordedCall(0, 0, 0, version, formatVersion, null, null, null);
+  }
+
   /** Returns this call at another place in the log. */
   public RecordedCall at(long newIndex, long newTimeMs) {
     return new RecordedCall(

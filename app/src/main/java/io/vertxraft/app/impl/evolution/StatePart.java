@@ -4,23 +4,20 @@ import io.vertxraft.app.impl.evolution.StateProbe.Access;
 import io.vertxraft.app.impl.evolution.StateProbe.Change;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.Schema;
-import io.vertxraft.app.impl.types.ComponentFilter;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.Json;
 import io.vertxraft.app.impl.types.RecordType;
 import io.vertxraft.app.impl.types.TypePath;
 import io.vertxraft.app.impl.types.ValueType;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** What a release can add or discard: a container, or a component of a stored class. Immutable. */
-public final class StatePart {
+public abstract sealed class StatePart permits ContainerPart, ComponentPart {
   /** What some rows show about a component, from the weakest evidence to the strongest. */
   public enum Evidence {
     /** No row holds a record of its class. */
@@ -38,52 +35,70 @@ public final class StatePart {
     }
   }
 
-  /** Null for a container. */
-  private final RecordType owner;
+  /** A component is one part wherever its class is stored. */
+  private record Identity(Class<?> owner, String name) {}
 
-  private final String name;
-  private final ValueType type;
-  private final List<String> paths = new ArrayList<>();
-  private final Set<String> containers = new HashSet<>();
+  private final List<TypePath> places;
 
-  private StatePart(Schema<?> schema, RecordType owner, String name) {
-    this.owner = owner;
-    this.name = name;
-    this.type =
-        owner == null
-            ? schema.containers().get(schema.positionOf(name)).valueType()
-            : owner.typeOf(name);
+  StatePart(List<TypePath> places) {
+    this.places = List.copyOf(places);
   }
 
   /** Returns the parts of a state, except for those of the containers' keys. */
   public static List<StatePart> of(Schema<?> schema) {
-    Map<List<Object>, StatePart> parts = new LinkedHashMap<>();
+    Map<Identity, List<TypePath>> placesOfParts = new LinkedHashMap<>();
     for (TypePath path : schema.paths().keySet()) {
-      RecordType owner = schema.recordAt(path.owner());
-      if (owner != null || path.isContainer()) {
-        String name = path.text().substring(path.owner().length() + 1);
-        List<Object> identity = List.of(owner == null ? schema.type() : owner.type(), name);
-        StatePart part = parts.computeIfAbsent(identity, key -> new StatePart(schema, owner, name));
-        part.paths.add(path.text());
-        part.containers.add(path.container());
+      RecordType record = schema.recordAt(path.owner());
+      if (record != null || path.isContainer()) {
+        Class<?> owner = record != null ? record.type() : schema.type();
+        placesOfParts
+            .computeIfAbsent(new Identity(owner, nameAt(path)), part -> new ArrayList<>())
+            .add(path);
       }
     }
-    return List.copyOf(parts.values());
+    return placesOfParts.values().stream().map(places -> at(schema, places)).toList();
+  }
+
+  private static StatePart at(Schema<?> schema, List<TypePath> places) {
+    TypePath first = places.get(0);
+    String name = nameAt(first);
+    RecordType record = schema.recordAt(first.owner());
+    return record != null
+        ? new ComponentPart(record, name, places)
+        : new ContainerPart(schema.containers().get(schema.positionOf(name)), places);
+  }
+
+  private static String nameAt(TypePath path) {
+    return path.text().substring(path.owner().length() + 1);
   }
 
   /** Returns its places among the {@link Schema#kinds}. */
   public List<String> paths() {
-    return List.copyOf(paths);
+    return places.stream().map(TypePath::text).toList();
   }
 
-  public boolean isContainer() {
-    return owner == null;
+  /** Returns whether the rows of a container can hold this part. */
+  boolean occursIn(Container container) {
+    return places.stream().anyMatch(place -> place.container().equals(container.name()));
   }
+
+  public abstract boolean isContainer();
 
   /** Returns whether this is a container that a call has looked into without maintaining it. */
-  public boolean isOnlyReadIn(Access access) {
-    return isContainer() && access.onlyReads(name);
+  public abstract boolean isOnlyReadIn(Access call);
+
+  /** Returns whether this is a component whose class accepts a record in which nothing is set. */
+  public abstract boolean acceptsEmptyRecord();
+
+  /**
+   * Returns whether a call maintains this part: it writes to the container, or stores a row with
+   * another value in the component than the replaced row has.
+   */
+  public boolean isMaintainedIn(Access call) {
+    return call.changes.stream().anyMatch(this::isMaintainedBy);
   }
+
+  abstract boolean isMaintainedBy(Change change);
 
   /**
    * Examines this part in the rows that some calls have stored. A container counts as a component
@@ -114,103 +129,23 @@ public final class StatePart {
     List<Json> values = valuesIn(container, row);
     if (values.isEmpty()) {
       return isContainer() ? Evidence.NEVER_SET : Evidence.NO_RECORD;
-    } else if (values.stream().allMatch(Json.NONE::equals)) {
+    }
+    if (values.stream().allMatch(Json.NONE::equals)) {
       return Evidence.NEVER_SET;
     }
-    Json rest = replace(container, row, value -> Json.NONE);
-    return container.valueType().decodes(rest) ? Evidence.OPTIONAL : Evidence.REQUIRED;
-  }
-
-  /** Returns whether the class of this component accepts a record in which nothing is set. */
-  public boolean acceptsEmptyRecord() {
-    return owner.decodes(new Json("{}"));
-  }
-
-  /**
-   * Returns whether a call maintains this part: it writes to the container, or stores a row with
-   * another value in the component than the replaced row has.
-   */
-  public boolean isMaintainedIn(Access call) {
-    return call.changes.stream().anyMatch(this::isMaintainedBy);
-  }
-
-  private boolean isMaintainedBy(Change change) {
-    Container container = change.container();
-    if (isContainer()) {
-      return container.name().equals(name);
-    }
-    return !change.row().equals(Json.NONE)
-        && !setValuesIn(container, change.row()).equals(setValuesIn(container, change.replaced()));
-  }
-
-  private List<Json> setValuesIn(Container container, Json row) {
-    return valuesIn(container, row).stream().filter(value -> !value.equals(Json.NONE)).toList();
+    Json withoutValues = replace(container, row, value -> Json.NONE);
+    return container.valueType().decodes(withoutValues) ? Evidence.OPTIONAL : Evidence.REQUIRED;
   }
 
   /** Returns the type of the component, or of the container's rows. */
-  ValueType type() {
-    return type;
-  }
+  abstract ValueType type();
 
   /** Returns this part's value in each record of a row; that of a container is the row itself. */
-  List<Json> valuesIn(Container container, Json row) {
-    List<Json> values = new ArrayList<>();
-    replace(
-        container,
-        row,
-        value -> {
-          values.add(value);
-          return value;
-        });
-    return values;
-  }
+  abstract List<Json> valuesIn(Container container, Json row);
 
   /** Returns a row with other values in this part, among which {@link Json#NONE} is unset. */
-  Json replace(Container container, Json row, UnaryOperator<Json> values) {
-    if (!containers.contains(container.name())) {
-      return row;
-    } else if (isContainer()) {
-      return values.apply(row);
-    }
-    return new ComponentFilter(new Replacement(values), false).apply(container.valueType(), row);
-  }
+  abstract Json replace(Container container, Json row, UnaryOperator<Json> values);
 
   /** Returns changes without this part, in a form that can be compared. */
-  List<Change> without(List<Change> changes) {
-    if (isContainer()) {
-      return changes.stream().filter(each -> !isMaintainedBy(each)).toList();
-    }
-    ComponentFilter filter = new ComponentFilter(new Replacement(value -> Json.NONE), true);
-    return changes.stream()
-        .map(
-            each -> {
-              Json rest =
-                  containers.contains(each.container().name())
-                      ? filter.apply(each.container().valueType(), each.row())
-                      : each.row();
-              return new Change(each.container(), each.keys(), Json.NONE, rest);
-            })
-        .toList();
-  }
-
-  /** Replaces the value of this component in each record of its class. */
-  private final class Replacement implements ComponentFilter.Condition {
-    private final UnaryOperator<Json> values;
-
-    Replacement(UnaryOperator<Json> values) {
-      this.values = values;
-    }
-
-    @Override
-    public void enter(RecordType met, Map<String, Json> record) {
-      if (met.type() == owner.type()) {
-        record.put(name, values.apply(record.getOrDefault(name, Json.NONE)));
-      }
-    }
-
-    @Override
-    public boolean test(RecordType met, String component, Map<String, Json> record) {
-      return !record.get(component).equals(Json.NONE);
-    }
-  }
+  abstract List<Change> without(List<Change> changes);
 }

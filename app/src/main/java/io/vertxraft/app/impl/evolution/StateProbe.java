@@ -5,6 +5,7 @@ import io.vertxraft.app.impl.types.Json;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -41,20 +42,29 @@ public final class StateProbe {
     }
   }
 
-  private final Substitution substitution;
+  private final Optional<Substitution> substitution;
   private Access access = new Access();
 
-  /** Creates a probe; with null, it stores the rows of the handlers. */
-  public StateProbe(Substitution substitution) {
+  private StateProbe(Optional<Substitution> substitution) {
     this.substitution = substitution;
+  }
+
+  /** Returns a probe that stores the rows of the handlers. */
+  public static StateProbe observing() {
+    return new StateProbe(Optional.empty());
+  }
+
+  /** Returns a probe that stores other values in one part. */
+  public static StateProbe substituting(Substitution substitution) {
+    return new StateProbe(Optional.of(substitution));
   }
 
   /** Returns whether two calls have made the same changes, apart from the substituted part. */
   public boolean haveSameChanges(Access one, Access other) {
-    if (substitution == null) {
+    if (substitution.isEmpty()) {
       return one.changes.equals(other.changes);
     }
-    StatePart part = substitution.part();
+    StatePart part = substitution.get().part();
     return part.without(one.changes).equals(part.without(other.changes));
   }
 
@@ -73,10 +83,10 @@ public final class StateProbe {
   public byte[] put(Container container, byte[] key, byte[] replaced, byte[] row) {
     Change change = new Change(container, hex(key), Json.of(replaced), Json.of(row));
     access.changes.add(change);
-    if (substitution == null) {
+    if (substitution.isEmpty()) {
       return row;
     }
-    Json stored = substitution.apply(container, change.replaced(), change.row());
+    Json stored = substitution.get().apply(container, change.replaced(), change.row());
     return stored.equals(Json.NONE) ? null : stored.toBytes();
   }
 
