@@ -1,6 +1,5 @@
 package io.vertxraft.app.testkit;
 
-
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.evolution.StatePart;
 import io.vertxraft.app.impl.evolution.StateProbe;

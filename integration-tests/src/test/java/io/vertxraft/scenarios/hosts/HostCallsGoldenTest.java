@@ -44,9 +44,18 @@ class HostCallsGoldenTest {
   /** The manifest of a jar supplies this field, so a run on a directory of classes lacks it. */
   private static final String VERSION = "status reply body.process.version: string";
 
-  /** The calls that only clusters without a registry and releases before 0.0.9 have needed. */
+  /** The previous release sends this field, but its recording had no drain with a registry. */
+  private static final String DRAINED = "registry.apply request body.ops[].drained: boolean";
+
+  /** The messages that only clusters without a registry and releases before 0.0.9 have needed. */
   private static final List<String> REMOVED =
-      List.of("group.create.confirm ", "operation.retire ", "registry.format.1 ");
+      List.of(
+          "group.create.confirm ",
+          "operation.retire ",
+          "registry.format.1 ",
+          "operation.begin reply body.kind = DECOMMISSION",
+          "operation.begin reply body.kind = REBALANCE",
+          "operation.report reply body.kind = DECOMMISSION");
 
   /** The source of the next baseline. */
   private static final Path OBSERVED = Path.of("target/host-calls.txt");
@@ -102,6 +111,7 @@ class HostCallsGoldenTest {
   @Test
   void everyCallWorksWithOnlyTheRecordedFields() throws IOException {
     Set<String> recorded = recorded();
+    recorded.add(DRAINED);
     CallShapes shapes = new CallShapes();
     hosts
         .traffic()
@@ -211,6 +221,7 @@ class HostCallsGoldenTest {
     loseALeaderUnnoticed();
     operate(caller);
     recoverAndDestroy(caller);
+    reportAStalledDrain(caller);
     loseANode(caller);
     useTheRegistry(caller);
   }
@@ -335,6 +346,29 @@ class HostCallsGoldenTest {
     requireOn(hosts, "g", "n2");
   }
 
+  /** Group g has no other voter than n2, and the offers of h are lost. */
+  private void reportAStalledDrain(RaftHost caller) {
+    OperatedHosts.leadAll(hosts, "n2");
+    Runnable heal = hosts.traffic().drop(sent -> sent.mentions("leaderships"));
+    hosts.await(caller.drain(new DrainOptions().setNodeId("n2").setWaitMs(0)));
+    hosts.await(call("n4", "n2", "operation.report", duty("DRAIN")));
+    assertThat(hosts.await(caller.nodeStatus("n2")).operations().get(0).steps()).hasSize(2);
+    heal.run();
+    hosts.await(caller.undrain("n2"));
+
+    // The previous release sends these until its upgrade is finalized.
+    for (String kind : List.of("DECOMMISSION", "REBALANCE")) {
+      JsonObject report = hosts.await(call("n4", "n2", "operation.report", duty(kind)));
+      assertThat(report.containsKey("kind")).isFalse();
+      Future<JsonObject> begun = call("n4", "n2", "operation.begin", duty(kind));
+      assertRejected(hosts, begun, Reason.VERSION_UNSUPPORTED, "finalize");
+    }
+  }
+
+  private static JsonObject duty(String kind) {
+    return JsonObject.of("kind", kind, "node", "n2", "dryRun", false);
+  }
+
   private void loseANode(RaftHost caller) {
     Runnable heal =
         hosts.traffic().drop(sent -> sent.to().equals("n3") && sent.mentions("create.prepare"));
@@ -342,7 +376,7 @@ class HostCallsGoldenTest {
     hosts.require(() -> hosts.host("n2").stores("aborted"), SETTLE_MS, "n2 is prepared");
     JsonObject question = JsonObject.of("group", "aborted", "identity", 0);
     hosts.await(
-        call("n4", "n1", "replica.inventory", JsonObject.of("groups", JsonArray.of(question))));
+        call("n1", "n4", "replica.inventory", JsonObject.of("groups", JsonArray.of(question))));
     hosts.host("n3").kill();
     heal.run();
     assertThat(hosts.failureOf(creation)).hasMessageContaining("n3");
