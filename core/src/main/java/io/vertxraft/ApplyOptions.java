@@ -13,8 +13,7 @@ import io.vertxraft.impl.options.OptionTable;
 public class ApplyOptions {
   private static final OptionTable TABLE = OptionTable.of(ApplyOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(ApplyOptions.class, json -> new ApplyOptions(json).toJson()).tolerant();
+  private static final OptionReader READER = OptionReader.of(ApplyOptions.class);
 
   @NumericOption(max = 86_400_000)
   private long timeoutMs;

@@ -22,9 +22,7 @@ public class CommandStreamOptions {
 
   private static final OptionTable TABLE = OptionTable.of(CommandStreamOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(CommandStreamOptions.class, json -> new CommandStreamOptions(json).validate())
-          .tolerant();
+  private static final OptionReader READER = OptionReader.of(CommandStreamOptions.class);
 
   @NumericOption(min = 1)
   private int bytesMax = DEFAULT_BYTES_MAX;

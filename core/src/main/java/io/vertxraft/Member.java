@@ -15,8 +15,7 @@ import java.util.Set;
 /** The id, peer address, election priority and role of a group member. Immutable. */
 @DataObject
 public class Member {
-  private static final OptionReader READER =
-      OptionReader.of(Member.class, json -> new Member(json).toJson());
+  private static final OptionReader READER = OptionReader.of(Member.class);
 
   private final String nodeId;
   private final String host;

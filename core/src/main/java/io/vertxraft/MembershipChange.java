@@ -41,8 +41,7 @@ public class MembershipChange {
   /** Default {@link #getSilenceLimitMs()}: {@value}. */
   public static final long DEFAULT_SILENCE_LIMIT_MS = 60_000;
 
-  private static final OptionReader READER =
-      OptionReader.of(MembershipChange.class, json -> new MembershipChange(json).toJson());
+  private static final OptionReader READER = OptionReader.of(MembershipChange.class);
 
   private List<Member> voters = new ArrayList<>();
   private List<Member> learners = new ArrayList<>();

@@ -104,12 +104,7 @@ public class RaftOptions {
 
   private static final OptionTable TABLE = OptionTable.of(RaftOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(RaftOptions.class, RaftOptions::check)
-          .tolerant()
-          .requiring("nodeId", "members")
-          .fixing("clusterId", "groupId")
-          .sharing("electionTimeoutMs", "clockDriftMaxPercent");
+  private static final OptionReader READER = OptionReader.of(RaftOptions.class);
 
   private String clusterId = DEFAULT_CLUSTER_ID;
   private String groupId = DEFAULT_GROUP_ID;
@@ -252,21 +247,15 @@ public class RaftOptions {
     peerResolver = other.peerResolver;
   }
 
-  /** Reads options from JSON; absent properties keep their defaults. */
+  /**
+   * Reads options from JSON; absent properties keep their defaults.
+   *
+   * @throws IllegalArgumentException for a misspelled key, a value that cannot be read, or a {@code
+   *     clusterId} or {@code groupId} that is not a string under exactly that name
+   */
   public RaftOptions(JsonObject json) {
+    OptionReader.requireExactIds(json, "clusterId", "groupId");
     RaftOptionsConverter.fromJson(READER.read(json), this);
-  }
-
-  /** Validates the given values, using placeholders for missing required options. */
-  private static void check(JsonObject values) {
-    RaftOptions options = new RaftOptions(values);
-    if (options.nodeId == null) {
-      options.nodeId = options.members.isEmpty() ? "n1" : options.members.get(0).getNodeId();
-    }
-    if (options.members.isEmpty()) {
-      options.addMember(new Member(options.nodeId, "localhost", 1));
-    }
-    options.validate();
   }
 
   /** Returns the JSON form that {@link #RaftOptions(JsonObject)} reads. */

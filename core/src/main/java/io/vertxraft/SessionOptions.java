@@ -33,8 +33,7 @@ public class SessionOptions {
 
   private static final OptionTable TABLE = OptionTable.of(SessionOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(SessionOptions.class, json -> new SessionOptions(json).validate()).tolerant();
+  private static final OptionReader READER = OptionReader.of(SessionOptions.class);
 
   @NumericOption(min = 100, max = 30L * 86_400_000, alias = "sessionTimeoutMs")
   private long keptMs = DEFAULT_KEPT_MS;

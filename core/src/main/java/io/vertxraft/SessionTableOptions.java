@@ -25,9 +25,7 @@ public class SessionTableOptions {
 
   private static final OptionTable TABLE = OptionTable.of(SessionTableOptions.class, "sessions");
 
-  private static final OptionReader READER =
-      OptionReader.of(SessionTableOptions.class, json -> new SessionTableOptions(json).validate())
-          .tolerant();
+  private static final OptionReader READER = OptionReader.of(SessionTableOptions.class);
 
   // These bounds guarantee that the session table fits into a snapshot manifest.
   @NumericOption(min = 1, max = 100_000)

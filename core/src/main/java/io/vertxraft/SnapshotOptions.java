@@ -64,9 +64,7 @@ public class SnapshotOptions {
 
   private static final OptionTable TABLE = OptionTable.of(SnapshotOptions.class, "snapshots");
 
-  private static final OptionReader READER =
-      OptionReader.of(SnapshotOptions.class, json -> new SnapshotOptions(json).validate())
-          .tolerant();
+  private static final OptionReader READER = OptionReader.of(SnapshotOptions.class);
 
   @NumericOption(max = 365L * 86_400_000, help = "Interval between periodic snapshots; 0: never.")
   private long intervalMs = DEFAULT_INTERVAL_MS;

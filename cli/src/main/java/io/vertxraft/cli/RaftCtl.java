@@ -126,13 +126,11 @@ public final class RaftCtl implements Runnable {
     }
     String flag = option.longestName();
     if (option.type() == Path.class) {
-      CommandLine command = option.command().commandLine();
       try {
-        Path path =
-            outside.path(flag, text -> command.getErr().println("raftctl: warning: " + text));
+        Path path = outside.path(flag);
         return path == null ? null : path.toString();
       } catch (IllegalArgumentException e) {
-        throw new ParameterException(command, e.getMessage(), e);
+        throw new ParameterException(option.command().commandLine(), e.getMessage(), e);
       }
     }
     String value = outside.value(flag, "\n");

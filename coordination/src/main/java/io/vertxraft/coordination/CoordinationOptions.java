@@ -19,7 +19,6 @@ import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.options.NumericOption;
 import io.vertxraft.impl.options.OptionLoader;
-import io.vertxraft.impl.options.OptionLoader.Strictness;
 import io.vertxraft.impl.options.OptionSchema;
 import io.vertxraft.impl.options.OptionTable;
 import io.vertxraft.leveldb.LevelDbOptions;
@@ -210,8 +209,8 @@ public class CoordinationOptions {
 
   private static CoordinationOptions of(OptionLoader given) {
     CoordinationOptions options = new CoordinationOptions(given.toJson());
-    Path data = given.path("data", CoordinationOptions::warn);
-    Path storage = given.path("storage.directory", CoordinationOptions::warn);
+    Path data = given.path("data");
+    Path storage = given.path("storage.directory");
     options.directory = data == null ? null : data.toString();
     options.storage.setDirectory(storage == null ? null : storage.toString());
     for (String name : options.overridden()) {
@@ -253,7 +252,7 @@ public class CoordinationOptions {
             .selector("clusterName", "cluster", "namespace")
             .selector("groupId", "group")
             .selector("cluster.config", "config", "configuration", "conf");
-    return new OptionLoader(schema, "VERTX_RAFT_", Strictness.STRICT, warnings);
+    return new OptionLoader(schema, "VERTX_RAFT_", warnings);
   }
 
   private static void warn(String message) {

@@ -20,8 +20,7 @@ public class RaftMetricsOptions {
 
   private static final OptionTable TABLE = OptionTable.of(RaftMetricsOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(RaftMetricsOptions.class, json -> new RaftMetricsOptions(json).validate());
+  private static final OptionReader READER = OptionReader.of(RaftMetricsOptions.class);
 
   private String registryName = DEFAULT_REGISTRY_NAME;
 

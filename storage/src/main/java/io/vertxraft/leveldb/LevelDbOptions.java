@@ -36,9 +36,7 @@ public class LevelDbOptions {
 
   private static final OptionTable TABLE = OptionTable.of(LevelDbOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(
-          LevelDbOptions.class, json -> new LevelDbOptions(json).setDirectory(".").validate());
+  private static final OptionReader READER = OptionReader.of(LevelDbOptions.class);
 
   private String directory;
   private StorageEngine engine = StorageEngine.AUTO;

@@ -25,8 +25,7 @@ public class ClientLimits {
 
   private static final OptionTable TABLE = OptionTable.of(ClientLimits.class, "clientLimits");
 
-  private static final OptionReader READER =
-      OptionReader.of(ClientLimits.class, json -> new ClientLimits(json).validate());
+  private static final OptionReader READER = OptionReader.of(ClientLimits.class);
 
   @NumericOption(min = 1, max = 1_000_000)
   private int streamsMax = DEFAULT_STREAMS_MAX;

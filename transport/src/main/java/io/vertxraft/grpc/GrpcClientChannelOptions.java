@@ -50,9 +50,7 @@ public class GrpcClientChannelOptions {
 
   private static final OptionTable TABLE = OptionTable.of(GrpcClientChannelOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(GrpcClientChannelOptions.class, GrpcClientChannelOptions::check)
-          .requiring("members");
+  private static final OptionReader READER = OptionReader.of(GrpcClientChannelOptions.class);
 
   private final ConnectionSettings connections =
       new ConnectionSettings(
@@ -71,14 +69,6 @@ public class GrpcClientChannelOptions {
 
   @NumericOption(atLeast = "messageBytesMax")
   private long bytesInFlightMax = DEFAULT_BYTES_IN_FLIGHT_MAX;
-
-  private static void check(JsonObject values) {
-    GrpcClientChannelOptions options = new GrpcClientChannelOptions(values);
-    if (options.members.isEmpty()) {
-      options.members.add(new Member("n1", "localhost", 1));
-    }
-    options.validate();
-  }
 
   /** Creates options with the defaults. At least one member must be added. */
   public GrpcClientChannelOptions() {}

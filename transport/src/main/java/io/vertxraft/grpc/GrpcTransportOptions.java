@@ -22,9 +22,7 @@ public class GrpcTransportOptions extends PeerTransportOptions<GrpcTransportOpti
 
   private static final OptionTable TABLE = OptionTable.of(GrpcTransportOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(
-          GrpcTransportOptions.class, json -> new GrpcTransportOptions(json).validate());
+  private static final OptionReader READER = OptionReader.of(GrpcTransportOptions.class);
 
   /** JSON that has already been normalized. */
   private record ReadOptions(JsonObject json) {}

@@ -10,9 +10,7 @@ import io.vertxraft.peer.impl.ConnectionSettings;
  * transport is created.
  */
 public class SocketTransportOptions extends PeerTransportOptions<SocketTransportOptions> {
-  private static final OptionReader READER =
-      OptionReader.of(
-          SocketTransportOptions.class, json -> new SocketTransportOptions(json).validate());
+  private static final OptionReader READER = OptionReader.of(SocketTransportOptions.class);
 
   /** Creates options with the defaults. */
   public SocketTransportOptions() {}

@@ -56,9 +56,7 @@ public class RaftConsoleOptions {
 
   private static final OptionTable TABLE = OptionTable.of(RaftConsoleOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(RaftConsoleOptions.class, json -> new RaftConsoleOptions(json).toJson())
-          .tolerant();
+  private static final OptionReader READER = OptionReader.of(RaftConsoleOptions.class);
 
   @NumericOption(min = 10)
   private long sampleIntervalMs = DEFAULT_SAMPLE_INTERVAL_MS;

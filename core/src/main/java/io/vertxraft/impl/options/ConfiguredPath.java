@@ -2,14 +2,16 @@ package io.vertxraft.impl.options;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.impl.compat.EarlierPath;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Turns the text of an option into a path; see also {@link EarlierPath}. */
+/**
+ * Turns the text of an option into a path. Earlier releases derived another path from some texts. A
+ * text is refused while that path holds data, because a member that starts in an empty directory
+ * has lost its log and its vote, and could bootstrap a second group.
+ */
 public final class ConfiguredPath {
   private static final Pattern HOME = Pattern.compile("~(?=$|[/\\\\])");
   private static final Pattern VARIABLE = Pattern.compile("^~|^\\$\\w|^%\\w+%|\\$[{(]");
@@ -23,30 +25,25 @@ public final class ConfiguredPath {
    *
    * @param option the option's name, for messages
    * @param earlierText the same setting as earlier releases parsed it
-   * @param warnings receives a message if the earlier path stays in use
    * @throws IllegalArgumentException if the text is no path, was probably meant as another one, or
-   *     both paths hold data
+   *     the earlier path differs and holds data
    */
-  public static Path resolve(
-      String option, String text, String earlierText, Consumer<String> warnings) {
-    if (FileUrl.isUrl(text)) {
-      Path path = resolveUrl(option, text);
-      EarlierPath.requireUnused(option, text, path, earlierText);
-      return path;
-    }
+  public static Path resolve(String option, String text, String earlierText) {
+    boolean isUrl = FileUrl.isUrl(text);
     String expanded = expandHome(text);
-    String mistake = mistake(expanded);
-    boolean isEarlierInUse = EarlierPath.holdsData(earlierText);
-    if (isEarlierInUse && mistake != null) {
-      warnings.accept(
-          format("%s is '%s', which holds data and stays in use, but %s", option, text, mistake));
-      return Path.of(earlierText);
-    }
+    String mistake = isUrl ? null : mistake(expanded);
     if (mistake != null) {
-      throw new IllegalArgumentException(format("%s is '%s': %s", option, text, mistake));
+      String data =
+          holdsData(earlierText)
+              ? format(
+                  ", and move the data in '%s' to the corrected path",
+                  Path.of(earlierText).toAbsolutePath())
+              : "";
+      throw new IllegalArgumentException(format("%s is '%s': %s%s", option, text, mistake, data));
     }
-    Path path = path(option, expanded);
-    return isEarlierInUse ? EarlierPath.choose(option, path, Path.of(earlierText), warnings) : path;
+    Path path = isUrl ? resolveUrl(option, text) : path(option, expanded);
+    requireNoEarlierData(option, text, path, earlierText);
+    return path;
   }
 
   /**
@@ -75,9 +72,40 @@ public final class ConfiguredPath {
   public static Path resolveUrl(String option, String text) {
     Path path = parse(option, text);
     if (FileUrl.isUrl(text)) {
-      EarlierPath.requireUnused(option, text, path, text);
+      requireNoEarlierData(option, text, path, text);
     }
     return path;
+  }
+
+  private static void requireNoEarlierData(
+      String option, String text, Path path, String earlierText) {
+    if (!holdsData(earlierText)) {
+      return;
+    }
+    Path meant = path.toAbsolutePath();
+    Path earlier = Path.of(earlierText).toAbsolutePath();
+    if (!meant.normalize().equals(earlier.normalize())) {
+      String remedy =
+          holdsData(path.toString())
+              ? "both hold data, so keep the one in use at the first path, and move the other away"
+              : "move the data to the first path";
+      throw new IllegalArgumentException(
+          format(
+              "%s is '%s', which means '%s', but an earlier release read it as '%s', which holds"
+                  + " data: %s",
+              option, text, meant, earlier, remedy));
+    }
+  }
+
+  /** Anything that exists counts, except a directory that is known to be empty. */
+  private static boolean holdsData(String text) {
+    try {
+      File file = Path.of(text).toFile();
+      String[] children = file.list();
+      return !text.isEmpty() && file.exists() && (children == null || children.length > 0);
+    } catch (InvalidPathException e) {
+      return false;
+    }
   }
 
   private static String expandHome(String text) {

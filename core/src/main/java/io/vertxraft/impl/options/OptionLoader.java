@@ -31,19 +31,11 @@ import java.util.stream.Stream;
  * unset, and is reported.
  *
  * <p>An unknown key in JSON or in a file is an error. A variable with the prefix takes effect, is
- * an error, or is reported as unused. It is always an error if it is unknown and concerns security,
- * or is blank and leaves a protection off. All errors are {@link IllegalArgumentException}s with
- * the source, the problem and the remedy. Not thread-safe.
+ * an error, or is reported as unused. It is an error if it is unknown and resembles an option or
+ * concerns security, or if it is blank and leaves a protection off. All errors are {@link
+ * IllegalArgumentException}s with the source, the problem and the remedy. Not thread-safe.
  */
 public final class OptionLoader {
-  /** The treatment of an unknown variable that resembles an option, or begins with a nested one. */
-  public enum Strictness {
-    /** It is an error. */
-    STRICT,
-    /** It is reported as unused, as earlier releases of the programs started with it. */
-    LENIENT
-  }
-
   /** Keys that are comments or editor metadata, such as {@code $schema}. */
   private static final Pattern REMARK = Pattern.compile("(?:[_$#]|//).*");
 
@@ -59,13 +51,12 @@ public final class OptionLoader {
    * A blank value.
    *
    * @param known null if it is no option
-   * @param mayRefuse false for files and JSON, with which earlier releases started
+   * @param mayRefuse false for files and JSON, where a blank value only warns
    */
   private record Blank(String where, Known known, boolean mayRefuse) {}
 
   private final OptionSchema schema;
   private final String prefix;
-  private final Strictness strictness;
   private final Consumer<String> warnings;
   private final Map<String, Given> given = new LinkedHashMap<>();
   private final List<String> sources = new ArrayList<>();
@@ -79,11 +70,9 @@ public final class OptionLoader {
    *     {@code RAFT_SNAPSHOTS_ENTRIES}
    * @param warnings receives a message for each unused setting, without its value
    */
-  public OptionLoader(
-      OptionSchema schema, String prefix, Strictness strictness, Consumer<String> warnings) {
+  public OptionLoader(OptionSchema schema, String prefix, Consumer<String> warnings) {
     this.schema = schema;
     this.prefix = prefix;
-    this.strictness = strictness;
     this.warnings = warnings;
   }
 
@@ -311,7 +300,7 @@ public final class OptionLoader {
       throw new IllegalArgumentException(
           format("unknown %s, which seems to concern security%s", where, advice));
     }
-    if (strictness == Strictness.STRICT && (meant != null || beginsWithParent(name))) {
+    if (meant != null || beginsWithParent(name)) {
       throw new IllegalArgumentException(format("unknown %s%s", where, advice));
     }
     warnings.accept(format("unknown %s is unused%s", where, advice));
@@ -423,7 +412,7 @@ public final class OptionLoader {
   /**
    * Returns the value of an option as a path, or null; see {@link ConfiguredPath#resolve}. Blocks.
    */
-  public Path path(String name, Consumer<String> pathWarnings) {
+  public Path path(String name) {
     Given value = given(name);
     if (value == null) {
       return null;
@@ -434,8 +423,7 @@ public final class OptionLoader {
     String meant = Objects.requireNonNullElse(entry.asPath(), text);
     // The libraries have always removed comments from a properties file, and the programs have not.
     String earlier = !isFlag && entry.asPath() != null ? "" + entry.value() : entry.earlier();
-    return ConfiguredPath.resolve(
-        name, meant, Objects.requireNonNullElse(earlier, meant), pathWarnings);
+    return ConfiguredPath.resolve(name, meant, Objects.requireNonNullElse(earlier, meant));
   }
 
   static String join(List<?> parts, String separator) {
@@ -552,7 +540,7 @@ public final class OptionLoader {
       }
     }
 
-    /** Earlier releases of the programs let a blank value clear the one above it. */
+    /** A blank value after another one is ambiguous: it may be meant to clear it. */
     private void requireNotCleared(String name, Known known) {
       Given first = values.get(known.path());
       if (known.kind() == Kind.FLAG && first != null && first.entry().key().equals(name)) {

@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.impl.compat.EarlierOptions;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.options.OptionShape.Option;
 import java.lang.System.Logger.Level;
@@ -16,17 +15,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
  * Normalizes user-written JSON into the form that an option class reads. It accepts keys in any
  * spelling, numbers and booleans as text, units, and lists as text.
  *
- * <p>Earlier releases ignored many of these forms, so existing configurations may contain them.
- * Such a value now takes effect if it is valid. Otherwise the default stays and a warning names the
- * key. Warnings never include values, which may be secret.
+ * <p>A value that cannot be read, a misspelled key and two spellings of one option are errors.
  *
  * <p>Immutable; each option class has one instance.
  */
@@ -37,83 +32,53 @@ public final class OptionReader {
   private static final Pattern NAME =
       Pattern.compile(".*(Id|ost|Header)|(?!cluster).*Name|address(Pattern)?|url");
 
-  /** The treatment of values that cannot be parsed, and of unknown keys. */
-  private enum Mode {
-    /** Warns about both. */
-    TOLERANT,
-    /** Rejects the values, and warns about the keys. */
-    NORMAL,
-    /** Rejects both, also in nested options. */
-    STRICT
-  }
-
   private final Class<?> type;
-  private final Consumer<JsonObject> check;
-  private final Mode mode;
-  private final Set<String> required;
-  private final Set<String> fixed;
-  private final Set<String> shared;
+  private final boolean isStrict;
 
-  private OptionReader(
-      Class<?> type,
-      Consumer<JsonObject> check,
-      Mode mode,
-      Set<String> required,
-      Set<String> fixed,
-      Set<String> shared) {
+  private OptionReader(Class<?> type, boolean isStrict) {
     this.type = type;
-    this.check = check;
-    this.mode = mode;
-    this.required = required;
-    this.fixed = fixed;
-    this.shared = shared;
+    this.isStrict = isStrict;
   }
 
   /**
-   * Creates a reader that rejects values it cannot parse.
+   * Creates a reader that ignores keys which resemble no option, as the option classes of Vert.x
+   * do. The JSON may therefore hold an application's own settings too.
    *
    * @param type the option class, whose setters, components or else getters define the options
-   * @param check throws if the given values are invalid, and ignores missing ones
    */
-  public static OptionReader of(Class<?> type, Consumer<JsonObject> check) {
-    return new OptionReader(type, check, Mode.NORMAL, Set.of(), Set.of(), Set.of());
+  public static OptionReader of(Class<?> type) {
+    return new OptionReader(type, false);
   }
 
-  /**
-   * Creates a reader for configuration that no earlier release has accepted. It rejects unknown
-   * keys and every value that it cannot take as written, also in nested options.
-   */
+  /** Creates a reader that rejects every unknown key, also in nested options. */
   public static OptionReader strict(Class<?> type) {
-    return new OptionReader(type, values -> {}, Mode.STRICT, Set.of(), Set.of(), Set.of());
+    return new OptionReader(type, true);
   }
 
   /**
-   * Returns a reader for a class whose earlier releases ignored values of the wrong type. Such a
-   * value keeps the default, with a warning, if it cannot be parsed.
+   * Refuses ids that are not strings under their exact names. Stored data may belong to the default
+   * id despite such a setting, so applying it would start an empty member.
    */
-  public OptionReader tolerant() {
-    return new OptionReader(type, check, Mode.TOLERANT, required, fixed, shared);
+  public static void requireExactIds(JsonObject typed, String... names) {
+    for (String name : names) {
+      for (Map.Entry<String, Object> entry : typed) {
+        boolean isExact = entry.getKey().equals(name) && entry.getValue() instanceof String;
+        if (!isExact
+            && !isUnset(entry.getValue())
+            && OptionNames.plain(entry.getKey()).equals(OptionNames.plain(name))) {
+          throw new IllegalArgumentException(
+              format(
+                  "%s is %s, a form that has never set %s: remove it if this member has data,"
+                      + " which is stored under the id that was in effect; for a new group, write"
+                      + " \"%s\": \"%s\"",
+                  entry.getKey(), entry.getValue(), name, name, entry.getValue()));
+        }
+      }
+    }
   }
 
-  /** Returns a reader for which these options have no default, so invalid values are rejected. */
-  public OptionReader requiring(String... names) {
-    return new OptionReader(type, check, mode, Set.of(names), fixed, shared);
-  }
-
-  /**
-   * Returns a reader that keeps ignoring the previously ignored forms of these options, because
-   * data may have been written under the default.
-   */
-  public OptionReader fixing(String... names) {
-    return new OptionReader(type, check, mode, required, Set.of(names), shared);
-  }
-
-  /**
-   * Returns a reader that warns when a previously ignored form of these options takes effect,
-   * because members that still run an earlier release would use another value.
-   */
-  public OptionReader sharing(String... names) {
-    return new OptionReader(type, check, mode, required, fixed, Set.of(names));
+  private static boolean isUnset(Object value) {
+    return value == null || (value instanceof String text && text.isBlank());
   }
 
   /**
@@ -123,7 +88,7 @@ public final class OptionReader {
    * @throws IllegalArgumentException with the key as written, its value and the allowed values
    */
   public JsonObject read(JsonObject typed) {
-    return mode != Mode.STRICT && isPlain(typed) ? typed : new Reading(typed).result();
+    return !isStrict && isPlain(typed) ? typed : new Reading(typed).result();
   }
 
   /** Computed lazily, so that a startup without JSON options avoids the reflection. */
@@ -180,15 +145,11 @@ public final class OptionReader {
     return NAME.matcher(option.name()).matches() ? text.strip() : text;
   }
 
-  /** A value in a form that earlier releases ignored. */
-  private record Late(String key, Option option, Object value) {}
-
   /** The normalization of one JSON object. */
   private final class Reading {
     private final JsonObject typed;
     private final JsonObject result = new JsonObject();
-    private final List<Late> late = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<String> mistakes = new ArrayList<>();
 
     Reading(JsonObject typed) {
       this.typed = nested(typed);
@@ -231,22 +192,13 @@ public final class OptionReader {
         if (option == null) {
           unknown(key);
         } else if (exact == null && typed.getValue(option.name()) != null) {
-          warnings.add(format("%s is overridden by %s", key, option.name()));
+          mistakes.add(format("%s and %s are the same option: remove one", key, option.name()));
         } else {
           take(key, option, typed.getValue(key));
         }
       }
-      takeLate();
-      if (mode == Mode.STRICT && !warnings.isEmpty()) {
-        throw new IllegalArgumentException(String.join("; ", warnings));
-      }
-      if (!warnings.isEmpty()) {
-        Logs.of(type)
-            .log(
-                System.Logger.Level.WARNING,
-                "{0}: {1}",
-                type.getSimpleName(),
-                String.join("; ", warnings));
+      if (!mistakes.isEmpty()) {
+        throw new IllegalArgumentException(String.join("; ", mistakes));
       }
       return result;
     }
@@ -254,7 +206,7 @@ public final class OptionReader {
     /** A strict reader also accepts a duration without its suffix, if the value has a unit. */
     private Option similar(String key) {
       Option option = shape().similar(key);
-      return option == null && mode == Mode.STRICT && OptionText.hasUnit(typed.getValue(key))
+      return option == null && isStrict && OptionText.hasUnit(typed.getValue(key))
           ? shape().similar(key + "Ms")
           : option;
     }
@@ -262,92 +214,20 @@ public final class OptionReader {
     private void unknown(String key) {
       String meant = OptionNames.nearest(key, shape().names());
       if (meant != null) {
-        warnings.add(format("unknown option %s; did you mean %s?", key, meant));
-      } else if (mode == Mode.STRICT) {
-        warnings.add(
+        mistakes.add(format("unknown option %s; did you mean %s?", key, meant));
+      } else if (isStrict) {
+        mistakes.add(
             format("unknown option %s; choose from %s", key, String.join(", ", shape().names())));
       }
     }
 
     private void take(String key, Option option, Object value) {
-      if (value == null || (value instanceof String text && text.isBlank())) {
-        if (value != null && VariableNames.protects(option.name())) {
-          Logs.of(OptionReader.class)
-              .log(Level.WARNING, "SECURITY: " + key + VariableNames.UNPROTECTED);
-        }
-        return;
-      }
-      boolean isExact = key.equals(option.name());
-      if (mode == Mode.STRICT) {
-        result.put(option.name(), convert(key, option, value));
-        return;
-      }
-      if (isExact && isPlain(option, value) && !option.isNested()) {
-        result.put(key, value);
-        return;
-      }
-      boolean wasIgnored =
-          !isExact
-              || (mode == Mode.TOLERANT
-                  && EarlierOptions.ignored(value, option.type(), option.isNested()));
-      if (wasIgnored && fixed.contains(option.name())) {
-        warnings.add(
-            format(
-                "%s keeps its default, because data may be stored under it: for a new"
-                    + " directory, write %s with the value in quotes",
-                key, option.name()));
-        return;
-      }
-      Object read;
-      try {
-        read = convert(key, option, value);
-      } catch (IllegalArgumentException e) {
-        boolean mustRefuse =
-            !wasIgnored || required.contains(option.name()) || option.type().isEnum();
-        if (mustRefuse) {
-          throw e;
-        }
-        warnings.add(format("%s has a value that cannot be read, and keeps its default", key));
-        return;
-      }
-      if (wasIgnored && !required.contains(option.name())) {
-        late.add(new Late(key, option, read));
-      } else {
-        result.put(option.name(), read);
-      }
-    }
-
-    /** Applies the previously ignored values that are valid together with the other options. */
-    private void takeLate() {
-      if (late.isEmpty()) {
-        return;
-      }
-      JsonObject all = result.copy();
-      late.forEach(one -> all.put(one.option().name(), one.value()));
-      if (!fits(result) || fits(all)) {
-        // If the other options are invalid, validation fails either way.
-        late.forEach(this::use);
-        return;
-      }
-      for (Late one : late) {
-        JsonObject more = result.copy().put(one.option().name(), one.value());
-        if (fits(more)) {
-          use(one);
-        } else {
-          warnings.add(
-              format("%s has a value that is not allowed, and keeps its default", one.key()));
-        }
-      }
-    }
-
-    private void use(Late one) {
-      result.put(one.option().name(), one.value());
-      if (shared.contains(one.option().name())) {
-        warnings.add(
-            format(
-                "%s is applied, although earlier releases ignored it in this form: make sure"
-                    + " that all members use the same value",
-                one.key()));
+      if (!isUnset(value)) {
+        boolean isKept = !isStrict && isPlain(option, value) && !option.isNested();
+        result.put(option.name(), isKept ? value : convert(key, option, value));
+      } else if (value != null && VariableNames.protects(option.name())) {
+        Logs.of(OptionReader.class)
+            .log(Level.WARNING, "SECURITY: " + key + VariableNames.UNPROTECTED);
       }
     }
 
@@ -377,7 +257,7 @@ public final class OptionReader {
 
     /** Reads nested options. Those of other libraries are left to their own constructors. */
     private JsonObject inner(String key, Class<?> innerType, JsonObject object) {
-      if (mode != Mode.STRICT || !innerType.getName().startsWith("io.vertxraft.")) {
+      if (!isStrict || !innerType.getName().startsWith("io.vertxraft.")) {
         return OptionShape.read(innerType, object);
       }
       try {
@@ -389,7 +269,7 @@ public final class OptionReader {
 
     private String text(String key, Option option, Object value) {
       boolean isDecimal = value instanceof Double || value instanceof Float;
-      if (value instanceof Boolean || (isDecimal && required.contains(option.name()))) {
+      if (value instanceof Boolean || (isDecimal && option.name().equals("nodeId"))) {
         throw new IllegalArgumentException(
             format("%s is %s, which is ambiguous as text: put it in quotes", key, value));
       }
@@ -417,12 +297,7 @@ public final class OptionReader {
               : OptionText.decimal(key, option.name(), value.toString());
       BigInteger whole = number.setScale(0, RoundingMode.DOWN).toBigInteger();
       if (number.compareTo(new BigDecimal(whole)) != 0) {
-        warnings.add(
-            format(
-                mode == Mode.STRICT
-                    ? "%s must be a whole number"
-                    : "%s is truncated to a whole number",
-                key));
+        mistakes.add(format("%s must be a whole number", key));
       }
       if (number.abs().compareTo(LONG_MAX) > 0) {
         throw tooLarge(key, value);
@@ -431,21 +306,10 @@ public final class OptionReader {
       if (option.type() == long.class) {
         return result;
       }
-      return result == (int) result
-          ? (Object) (int) result
-          : mostAllowed(key, option, value, result);
-    }
-
-    /** Clamps a number that overflows an int, if it has worked before. */
-    private Object mostAllowed(String key, Option option, Object value, long number) {
-      boolean ran =
-          mode != Mode.STRICT
-              && EarlierOptions.accepted(value, number, low -> fitsAlone(option, low));
-      if (!ran || number < 0 || !fitsAlone(option, Integer.MAX_VALUE)) {
+      if (result != (int) result) {
         throw tooLarge(key, value);
       }
-      warnings.add(format("%s exceeds the maximum, which is used instead", key));
-      return Integer.MAX_VALUE;
+      return (int) result;
     }
 
     private IllegalArgumentException tooLarge(String key, Object value) {
@@ -513,19 +377,6 @@ public final class OptionReader {
       } catch (DecodeException e) {
         throw new IllegalArgumentException(format("%s must be a list", key), e);
       }
-    }
-  }
-
-  private boolean fitsAlone(Option option, Object value) {
-    return fits(new JsonObject().put(option.name(), value));
-  }
-
-  private boolean fits(JsonObject values) {
-    try {
-      check.accept(values);
-      return true;
-    } catch (IllegalArgumentException e) {
-      return false;
     }
   }
 }

@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.options.OptionLoader.Given;
-import io.vertxraft.impl.options.OptionLoader.Strictness;
 import io.vertxraft.impl.options.OptionSchema.Derived;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,7 +25,7 @@ public final class OutsideOptions {
   private final OptionLoader loader;
 
   private OutsideOptions(String prefix, OptionSchema schema) {
-    this.loader = new OptionLoader(schema, prefix, Strictness.LENIENT, warnings::add);
+    this.loader = new OptionLoader(schema, prefix, warnings::add);
   }
 
   /** Like the other {@code read}, for flags that have no further names. */
@@ -51,7 +49,7 @@ public final class OutsideOptions {
     String fileVariable = variable(prefix, CONFIG);
     String file = file(line, environment.getOrDefault(fileVariable, "")).strip();
     if (!file.isEmpty()) {
-      options.loader.addFile(ConfiguredPath.resolve(CONFIG, file, file, options.warnings::add));
+      options.loader.addFile(ConfiguredPath.resolve(CONFIG, file, file));
     } else if (file(line, null) != null) {
       options.warnings.add(CONFIG + VariableNames.UNUSED);
     }
@@ -131,8 +129,8 @@ public final class OutsideOptions {
    *
    * @throws IllegalArgumentException naming the flag, its value and the remedy
    */
-  public Path path(String flag, Consumer<String> warnings) {
-    return loader.path(flag, warnings);
+  public Path path(String flag) {
+    return loader.path(flag);
   }
 
   /**

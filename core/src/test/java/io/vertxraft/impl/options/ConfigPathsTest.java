@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A configured path means what its author meant, and never silently another data directory. */
 class ConfigPathsTest {
-  private final List<String> warnings = new ArrayList<>();
   @TempDir Path directory;
 
   private OutsideOptions read(String content) throws IOException {
@@ -32,7 +30,7 @@ class ConfigPathsTest {
   }
 
   private Path data(String content) throws IOException {
-    return read(content).path("--data", warnings::add);
+    return read(content).path("--data");
   }
 
   private Path filled(String name) throws IOException {
@@ -72,9 +70,8 @@ class ConfigPathsTest {
   void aPathIsReadAsWrittenAndLeavesTheNextLineAlone(String line, String path) throws IOException {
     OutsideOptions options = read(line + "\nid = n1\n");
 
-    assertThat(options.path("--data", warnings::add)).isEqualTo(Path.of(path));
+    assertThat(options.path("--data")).isEqualTo(Path.of(path));
     assertThat(options.value("--id", ",")).isEqualTo("n1");
-    assertThat(warnings).isEmpty();
   }
 
   @Test
@@ -108,13 +105,22 @@ class ConfigPathsTest {
 
   @ParameterizedTest
   @CsvSource({"n1 # the SSD, n1 # the SSD", "a\\data, adata", "${ID}, ${ID}"})
-  void theDirectoryOfAnEarlierReleaseStaysInUseWithAWarning(String written, String earlier)
+  void theStartIsRefusedWhileTheDirectoryOfAnEarlierReleaseHoldsData(String written, String earlier)
       throws IOException {
     Path existing = filled(earlier);
     Files.createDirectory(directory.resolve("n1"));
 
-    assertThat(data(line(written))).isEqualTo(existing);
-    assertThat(warnings).singleElement().asString().contains("holds data and stays in use");
+    assertThatThrownBy(() -> data(line(written)))
+        .hasMessageContainingAll("--data is", "'" + existing + "'", "move the data");
+  }
+
+  @Test
+  void theStartSucceedsOnceTheDataHasMoved() throws IOException {
+    Path meant = Files.move(filled("n1 # the SSD"), directory.resolve("n1"));
+    Files.createDirectory(directory.resolve("n1 # the SSD"));
+
+    assertThat(data(line("n1 # the SSD"))).isEqualTo(meant);
+    assertThat(data(line("n1"))).isEqualTo(meant);
   }
 
   @Test

@@ -50,7 +50,7 @@ class FileUrlTest {
     "file://, it is empty"
   })
   void aMistakeIsRefusedWithItsRemedy(String url, String remedy) {
-    assertThatThrownBy(() -> ConfiguredPath.resolve("data", url, "", warning -> {}))
+    assertThatThrownBy(() -> ConfiguredPath.resolve("data", url, ""))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("data is '" + url + "'", remedy);
   }
@@ -63,16 +63,15 @@ class FileUrlTest {
     Path meant = Path.of(url.substring("file:".length()));
     Path content = wrong.resolve("identity.json");
     try {
-      assertThat(ConfiguredPath.resolve("data", url, url, warning -> {})).isEqualTo(meant);
+      assertThat(ConfiguredPath.resolve("data", url, url)).isEqualTo(meant);
       Files.createFile(content);
 
-      assertThatThrownBy(() -> ConfiguredPath.resolve("data", url, "", warning -> {}))
+      assertThatThrownBy(() -> ConfiguredPath.resolve("data", url, ""))
           .hasMessageContainingAll(
               "'" + meant.toAbsolutePath() + "'", "'" + wrong.toAbsolutePath() + "'");
-      assertThatThrownBy(() -> ConfiguredPath.resolve("data", "file:/x", url, warning -> {}))
+      assertThatThrownBy(() -> ConfiguredPath.resolve("data", "file:/x", url))
           .hasMessageContaining("'" + wrong.toAbsolutePath() + "'");
-      assertThat(ConfiguredPath.resolve("data", "./" + url, "", warning -> {}))
-          .isEqualTo(Path.of(".", url));
+      assertThat(ConfiguredPath.resolve("data", "./" + url, "")).isEqualTo(Path.of(".", url));
     } finally {
       Files.deleteIfExists(content);
       Files.delete(wrong);

@@ -10,7 +10,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.impl.options.OptionLoader.Strictness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,23 +39,17 @@ class OptionLoaderTest {
   private final List<String> warnings = new ArrayList<>();
   @TempDir Path directory;
 
-  private OptionLoader loader(Strictness strictness) {
-    return new OptionLoader(
-        OptionSchema.of(Root.class, "raft"), "RAFT_", strictness, warnings::add);
-  }
-
   private OptionLoader loader() {
-    return loader(Strictness.STRICT);
+    return new OptionLoader(OptionSchema.of(Root.class, "raft"), "RAFT_", warnings::add);
   }
 
   private static JsonObject json(String text) {
     return new JsonObject(text.replace('\'', '"'));
   }
 
-  private String outcome(Strictness strictness, String name, String value) {
-    warnings.clear();
+  private String outcome(String name, String value) {
     try {
-      assertThat(loader(strictness).addEnvironment(Map.of(name, value)).toJson()).isEmpty();
+      assertThat(loader().addEnvironment(Map.of(name, value)).toJson()).isEmpty();
       assertThat(warnings).allMatch(text -> text.contains(name) && !text.contains("hidden"));
       return warnings.isEmpty() ? "foreign" : "logged";
     } catch (IllegalArgumentException e) {
@@ -67,35 +60,33 @@ class OptionLoaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "RAFT_PORT,                      hidden,              logged,  logged",
-    "RAFT_DATA_DIR,                  hidden,              logged,  logged",
-    "RAFT_AUTHOR,                    hidden,              logged,  logged",
-    "RAFT_DATA,                      ' ',                 logged,  logged",
-    "RAFT_CREDENTIALS,               '',                  refused, refused",
-    "RAFT_TRUST_OPTIONS_CERT_PATH,   ' ',                 refused, refused",
-    "RAFT_TRUST_OPTIONS_PATH,        hidden,              refused, refused",
-    "RAFT_TLS,                       '',                  logged,  logged",
-    "RAFT_TOKEN,                     hidden,              logged,  logged",
-    "RAFT_TRUST_OPTIONS_CERT_VALUE,  hidden.pem,          refused, refused",
-    "RAFT_MEMBER,                    hidden,              refused, logged",
-    "RAFT_SNAPSHOTS_COLOUR,          hidden,              refused, logged",
-    "RAFT_TLS,                       hidden,              refused, refused",
-    "RAFT_SSL_ENABLED,               hidden,              refused, refused",
-    "RAFT_CA_FILE,                   hidden,              refused, refused",
-    "RAFT_ADMIN_TOKEN,               hidden,              refused, refused",
-    "RAFT_CREDENTAILS,               hidden,              refused, refused",
-    "RAFT_TRUST_OPTIONS_PASSWROD,    hidden,              refused, refused",
-    "RAFT_PORT,                      tcp://10.0.0.1:7101, foreign, foreign",
-    "RAFT_SERVICE_HOST,              10.0.0.1,            foreign, foreign",
-    "RAFT_TLS_SERVICE_PORT_HTTPS,    443,                 foreign, foreign",
-    "RAFT_SNAPSHOTS_PORT_80_TCP_ADDR, 10.0.0.1,           foreign, foreign",
-    "RAFT_KV_TLS_CERT,               hidden,              foreign, foreign",
-    "RAFT_COORDINATOR_CREDENTIALS,   hidden,              foreign, foreign",
+    "RAFT_PORT,                      hidden,              logged",
+    "RAFT_DATA_DIR,                  hidden,              logged",
+    "RAFT_AUTHOR,                    hidden,              logged",
+    "RAFT_DATA,                      ' ',                 logged",
+    "RAFT_CREDENTIALS,               '',                  refused",
+    "RAFT_TRUST_OPTIONS_CERT_PATH,   ' ',                 refused",
+    "RAFT_TRUST_OPTIONS_PATH,        hidden,              refused",
+    "RAFT_TLS,                       '',                  logged",
+    "RAFT_TOKEN,                     hidden,              logged",
+    "RAFT_TRUST_OPTIONS_CERT_VALUE,  hidden.pem,          refused",
+    "RAFT_MEMBER,                    hidden,              refused",
+    "RAFT_SNAPSHOTS_COLOUR,          hidden,              refused",
+    "RAFT_TLS,                       hidden,              refused",
+    "RAFT_SSL_ENABLED,               hidden,              refused",
+    "RAFT_CA_FILE,                   hidden,              refused",
+    "RAFT_ADMIN_TOKEN,               hidden,              refused",
+    "RAFT_CREDENTAILS,               hidden,              refused",
+    "RAFT_TRUST_OPTIONS_PASSWROD,    hidden,              refused",
+    "RAFT_PORT,                      tcp://10.0.0.1:7101, foreign",
+    "RAFT_SERVICE_HOST,              10.0.0.1,            foreign",
+    "RAFT_TLS_SERVICE_PORT_HTTPS,    443,                 foreign",
+    "RAFT_SNAPSHOTS_PORT_80_TCP_ADDR, 10.0.0.1,           foreign",
+    "RAFT_KV_TLS_CERT,               hidden,              foreign",
+    "RAFT_COORDINATOR_CREDENTIALS,   hidden,              foreign",
   })
-  void aVariableWithoutEffectIsRefusedOrLogged(
-      String name, String value, String strict, String lenient) {
-    assertThat(outcome(Strictness.STRICT, name, value)).isEqualTo(strict);
-    assertThat(outcome(Strictness.LENIENT, name, value)).isEqualTo(lenient);
+  void aVariableWithoutEffectIsRefusedOrLogged(String name, String value, String outcome) {
+    assertThat(outcome(name, value)).isEqualTo(outcome);
   }
 
   @Test

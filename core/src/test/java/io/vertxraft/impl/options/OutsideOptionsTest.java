@@ -125,16 +125,21 @@ class OutsideOptionsTest {
                 "RAFT_KV_SERVICE_HOST", "10.0.0.1",
                 "RAFT_KV_PORT", "tcp://10.0.0.1:8101",
                 "RAFT_KV_VERSION", "1.2",
-                "RAFT_KV_ELECTION_TIMEOUT", "2000",
                 "PATH", "/bin"),
             List.of(),
             FLAGS);
 
     assertThat(options.warnings())
         .containsExactly(
-            "unknown environment variable RAFT_KV_ELECTION_TIMEOUT is unused; did you mean"
-                + " RAFT_KV_ELECTION_TIMEOUT_MS?",
             "unknown environment variable RAFT_KV_VERSION is unused: correct or remove it");
+  }
+
+  @Test
+  void a_variable_that_resembles_a_flag_is_refused() {
+    assertThatThrownBy(() -> read(Map.of("RAFT_KV_ELECTION_TIMEOUT", "2000"), ""))
+        .hasMessage(
+            "unknown environment variable RAFT_KV_ELECTION_TIMEOUT; did you mean"
+                + " RAFT_KV_ELECTION_TIMEOUT_MS?");
   }
 
   @ParameterizedTest

@@ -109,7 +109,7 @@ public final class ServerMain {
         return STOPPED;
       }
       outside.warnings().forEach(warnings);
-      configured = ServerArguments.parse(program, new GivenOptions(line, outside, warnings));
+      configured = ServerArguments.parse(program, new GivenOptions(line, outside));
       requireGroups(configured.application(), outside);
     } catch (ParameterException | IllegalArgumentException e) {
       String origins = outside == null ? "" : outside.origins(e.getMessage());

@@ -194,6 +194,38 @@ class EveryFlagTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "raft-kv, cluster, RAFT_KV_CLUSTER_ID",
+    "raft-kv, electionTimeoutMillis, RAFT_KV_ELECTION_TIMEOUT_MS",
+    "raft-coordinator, clusterName, RAFT_COORDINATOR_CLUSTER_ID",
+    "raft-witness, group, RAFT_WITNESS_GROUP_ID"
+  })
+  void a_variable_that_resembles_an_option_is_refused(String server, String name, String meant)
+      throws Exception {
+    assertThat(run(server, REQUIRED, variables(server, Map.of(name, "7"))))
+        .contains(server + ": unknown environment variable", "did you mean " + meant + "?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "console_", "cluster_", "members_", "storage_", "0_"})
+  void the_variables_of_a_kubernetes_service_are_ignored(String service) throws Exception {
+    Map<String, String> links = new TreeMap<>();
+    Map.of(
+            "service_host", "10.0.0.1",
+            "service_port", "8101",
+            "service_port_https", "8101",
+            "port", "tcp://10.0.0.1:8101",
+            "port_8101_tcp", "tcp://10.0.0.1:8101",
+            "port_8101_tcp_proto", "tcp",
+            "port_8101_tcp_port", "8101",
+            "port_8101_tcp_addr", "10.0.0.1")
+        .forEach((name, value) -> links.put(service + name, value));
+
+    assertThat(run("raft-kv", REQUIRED, variables("raft-kv", links)))
+        .isEqualTo(run("raft-kv", REQUIRED, Map.of()));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"RAFT_KV_CONSOLE", "RAFT_KV_CONSOLE_PORT"})
   void a_console_port_alone_is_on_loopback(String variable) throws Exception {
     Map<String, String> flags = new TreeMap<>(REQUIRED);

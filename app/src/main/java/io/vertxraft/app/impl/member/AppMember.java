@@ -166,8 +166,7 @@ public final class AppMember {
   /** Opens the configured storage and transport. */
   private Future<?> open() {
     return vertx
-        .executeBlocking(
-            () -> ConfiguredPath.resolve("data", options.getData(), "", none -> {}), false)
+        .executeBlocking(() -> ConfiguredPath.resolve("data", options.getData(), ""), false)
         .map(
             data ->
                 member.open(

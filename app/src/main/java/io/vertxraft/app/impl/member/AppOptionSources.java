@@ -4,7 +4,6 @@ import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.options.ConfiguredPath;
 import io.vertxraft.impl.options.OptionLoader;
-import io.vertxraft.impl.options.OptionLoader.Strictness;
 import io.vertxraft.impl.options.OptionSchema;
 import io.vertxraft.server.impl.config.OptionKeys;
 import java.lang.System.Logger.Level;
@@ -25,17 +24,14 @@ public final class AppOptionSources {
             .selector("clusterId", "cluster")
             .selector("groupId", "group");
     return new OptionLoader(
-        schema,
-        PREFIX,
-        Strictness.STRICT,
-        warning -> Logs.of(RaftAppOptions.class).log(Level.WARNING, warning));
+        schema, PREFIX, warning -> Logs.of(RaftAppOptions.class).log(Level.WARNING, warning));
   }
 
   /** Adds the file that {@code RAFT_CONFIG} names, and then the variables. Blocks. */
   public static OptionLoader addEnvironment(OptionLoader given, Map<String, String> environment) {
     String file = environment.getOrDefault(FILE_VARIABLE, "").strip();
     if (!file.isEmpty()) {
-      given.addFile(ConfiguredPath.resolve(FILE_VARIABLE, file, "", warning -> {}));
+      given.addFile(ConfiguredPath.resolve(FILE_VARIABLE, file, ""));
     }
     return given.addEnvironment(environment, FILE_VARIABLE);
   }

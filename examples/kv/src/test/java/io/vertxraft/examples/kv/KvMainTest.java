@@ -375,24 +375,24 @@ class KvMainTest {
     assertThat(text(err)).isEmpty();
 
     Path earlier = Files.createDirectories(directory.resolve("adata/db")).getParent();
-    assertThat(dataOf(directory, "'" + directory.toString().replace('\\', '/') + "/a\\data'"))
-        .isEqualTo(earlier);
-    assertThat(text(err)).contains("holds data and stays in use");
-    assertThat(
-            dataWith(directory, "'--data=" + directory.toString().replace('\\', '/') + "/a\\data'"))
-        .isEqualTo(earlier);
+    String path = directory.toString().replace('\\', '/') + "/a\\data'";
+    for (String option : List.of("--data '" + path, "'--data=" + path)) {
+      err.reset();
+      assertThat(runFile(directory, option)).isEqualTo(ServerMain.USAGE);
+      assertThat(text(err)).contains("'" + earlier + "', which holds data");
+    }
   }
 
   private Path dataOf(Path directory, String written) {
-    return dataWith(directory, "--data " + written);
+    assertThat(runFile(directory, "--data " + written)).as(text(err)).isEqualTo(ServerMain.STOPPED);
+    return started.get().dataDirectory();
   }
 
-  private Path dataWith(Path directory, String option) {
+  private int runFile(Path directory, String option) {
     Path file = directory.resolve("n1.args");
     String others = "--id n1 --members n1=127.0.0.1:7101 --http 127.0.0.1:8101\n";
     assertDoesNotThrow(() -> Files.writeString(file, others + option + "\n"));
-    assertThat(run(List.of("@" + file))).as(text(err)).isEqualTo(ServerMain.STOPPED);
-    return started.get().dataDirectory();
+    return run(List.of("@" + file));
   }
 
   @Test

@@ -24,9 +24,9 @@ public final class ArgumentFiles {
           "#.*|(?<quote>[\"'])(?<quoted>(?:\\\\.|(?!\\k<quote>).)*+)\\k<quote>?"
               + "|(?<word>[^\\x00- \"'#]+)(?=(?<hash>#)|)");
 
-  /** Text with a single backslash before a name, or with one after a drive letter. */
   private static final Pattern FLAG = Pattern.compile("--[a-z0-9-]+=");
 
+  /** Text with a single backslash before a name, or with one after a drive letter. */
   private static final Pattern WINDOWS_PATH =
       Pattern.compile("[A-Za-z]:\\\\(?!\\\\)|.*(?<!\\\\)\\\\[\\p{L}\\d]");
 
@@ -55,7 +55,7 @@ public final class ArgumentFiles {
     try {
       for (Matcher token = TOKEN.matcher(TextFile.read(file)); token.find(); ) {
         if (token.group("quote") != null) {
-          words.add(unquote(file, token, warnings));
+          words.add(unquote(file, token));
         } else if (token.group("word") != null) {
           words.add(token.group("word"));
           if (token.group("hash") != null) {
@@ -77,8 +77,7 @@ public final class ArgumentFiles {
   }
 
   /** Backslashes are escapes, except in a Windows path whose backslashes are not doubled. */
-  private static String unquote(Path file, Matcher token, Consumer<String> warnings)
-      throws IOException {
+  private static String unquote(Path file, Matcher token) throws IOException {
     StreamTokenizer escapes = new StreamTokenizer(new StringReader(token.group()));
     escapes.nextToken();
     String literal = token.group("quoted").replaceFirst("\\\\\"\\s*$", "\\\\");
@@ -89,7 +88,6 @@ public final class ArgumentFiles {
     Matcher flag = FLAG.matcher(literal);
     int from = flag.lookingAt() ? flag.end() : 0;
     return literal.substring(0, from)
-        + ConfiguredPath.resolve(
-            where, literal.substring(from), escapes.sval.substring(from), warnings);
+        + ConfiguredPath.resolve(where, literal.substring(from), escapes.sval.substring(from));
   }
 }

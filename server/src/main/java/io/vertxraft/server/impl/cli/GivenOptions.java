@@ -6,11 +6,10 @@ import io.vertxraft.impl.options.ConfiguredPath;
 import io.vertxraft.impl.options.OutsideOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import picocli.CommandLine.ParseResult;
 
 /** The configured options: flags, then the environment, then the {@code --config} file. */
-public record GivenOptions(ParseResult line, OutsideOptions outside, Consumer<String> warnings) {
+public record GivenOptions(ParseResult line, OutsideOptions outside) {
   /** Returns the text of an option, or the default if it is not set. */
   public String text(String option, String defaultText) {
     if (line.hasMatchedOption(option)) {
@@ -34,8 +33,8 @@ public record GivenOptions(ParseResult line, OutsideOptions outside, Consumer<St
   public Path path(String option) {
     String text = text(option, "");
     return line.hasMatchedOption(option)
-        ? ConfiguredPath.resolve(option, text, text, warnings)
-        : outside.path(option, warnings);
+        ? ConfiguredPath.resolve(option, text, text)
+        : outside.path(option);
   }
 
   /**

@@ -31,6 +31,8 @@ final class LibraryNames {
     }
     return schema
         .shorthand("console", OptionKeys::expandConsole)
+        .selector("clusterId", "cluster")
+        .selector("groupId", "group")
         .derive("--http", parts -> address(parts, "127.0.0.1"), "console.host", "console.port")
         .derive(
             PeerArguments.BIND,
