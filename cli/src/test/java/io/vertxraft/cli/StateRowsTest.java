@@ -1,6 +1,5 @@
 package io.vertxraft.cli;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,14 +88,11 @@ class StateRowsTest {
     assertThat(err.toString()).contains("read it again");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void putTakesThePrintedLineFromAFileWithAByteOrderMark(String charset, @TempDir Path home)
-      throws IOException {
+  @Test
+  void putTakesThePrintedLineFromAFileWithAByteOrderMark(@TempDir Path home) throws IOException {
     String value = "{\"credit\":10.50,\"name\":\"Zoë\"}";
     String line = "{\"container\":\"users\",\"key\":1,\"value\":" + value + "}\r\n";
-    Path seen =
-        Files.writeString(home.resolve("seen.json"), '\ufeff' + line, Charset.forName(charset));
+    Path seen = Files.writeString(home.resolve("seen.json"), '\ufeff' + line);
     JsonObject row = JsonObject.of("key", "1", "value", "1");
     console.on("api/v1/rows/read", JsonObject.of("rows", JsonArray.of(row)));
     console.on("api/v1/rows/put", row);
@@ -138,9 +134,10 @@ class StateRowsTest {
     assertThat(request().getString("value")).isEqualTo(value);
   }
 
-  @Test
-  void aFileInAnotherEncodingIsNotSent(@TempDir Path home) throws IOException {
-    Path file = Files.writeString(home.resolve("motto.json"), "\"café\"", ISO_8859_1);
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16"})
+  void aFileInAnotherEncodingIsNotSent(String charset, @TempDir Path home) throws IOException {
+    Path file = Files.writeString(home.resolve("motto.json"), "\"café\"", Charset.forName(charset));
 
     assertThat(rows("put", "motto", "--value", "@" + file)).isEqualTo(2);
 

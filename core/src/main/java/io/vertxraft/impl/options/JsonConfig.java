@@ -1,6 +1,7 @@
 package io.vertxraft.impl.options;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
@@ -14,15 +15,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
- * Parses a JSON configuration file with comments and trailing commas. It reads tokens because a
- * {@link JsonObject} hides repeated keys and turns {@code 50.000} into {@code 50.0}.
+ * Parses a JSON configuration file with comments and trailing commas, in UTF-8 or UTF-16. It reads
+ * tokens because a {@link JsonObject} hides repeated keys and turns {@code 50.000} into {@code
+ * 50.0}.
  */
 final class JsonConfig {
-  private static final Pattern START =
-      Pattern.compile("(?:\\s++|(?://|#).*+|/\\*(?s:.*?)\\*/)*+\\{");
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
           .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
@@ -32,8 +31,12 @@ final class JsonConfig {
   private JsonConfig() {}
 
   /** Returns whether an object begins after any leading comments. */
-  static boolean isJson(String text) {
-    return START.matcher(text).lookingAt();
+  static boolean isJson(byte[] content) {
+    try (JsonParser parser = FACTORY.createParser(content)) {
+      return parser.nextToken() == JsonToken.START_OBJECT;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /**
@@ -41,8 +44,8 @@ final class JsonConfig {
    *
    * @throws IllegalArgumentException with the line of a syntax error
    */
-  static List<ConfigEntry> parse(String text) throws IOException {
-    try (JsonParser parser = FACTORY.createParser(text)) {
+  static List<ConfigEntry> parse(byte[] content) throws IOException {
+    try (JsonParser parser = FACTORY.createParser(content)) {
       parser.nextToken();
       List<ConfigEntry> entries = entries(parser);
       if (parser.nextToken() != null) {
@@ -51,7 +54,8 @@ final class JsonConfig {
       return entries;
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-      boolean hasBackslash = text.lines().skip(line - 1).findFirst().orElse("").contains("\\");
+      boolean hasBackslash =
+          new String(content, UTF_8).lines().skip(line - 1).findFirst().orElse("").contains("\\");
       throw new IllegalArgumentException(
           format(
               "it is not a JSON object: line %d: %s%s",

@@ -36,6 +36,8 @@ import java.util.stream.Stream;
  * IllegalArgumentException}s with the source, the problem and the remedy. Not thread-safe.
  */
 public final class OptionLoader {
+  private static final int FILE_BYTES_MAX = 1024 * 1024;
+
   /** Keys that are comments or editor metadata, such as {@code $schema}. */
   private static final Pattern REMARK = Pattern.compile("(?:[_$#]|//).*");
 
@@ -97,8 +99,8 @@ public final class OptionLoader {
               "configuration file '%s' does not exist: its full path is '%s'",
               file, file.toAbsolutePath()));
     }
-    try {
-      addText(file.toString(), TextFile.read(file));
+    try (InputStream in = Files.newInputStream(file)) {
+      addContent(file.toString(), in);
     } catch (IOException e) {
       throw unreadable(file.toString(), e);
     }
@@ -109,7 +111,7 @@ public final class OptionLoader {
   public boolean addResource(String name, ClassLoader loader) {
     try (InputStream in = loader.getResourceAsStream(name)) {
       if (in != null) {
-        addText(name, TextFile.decode(in.readAllBytes()));
+        addContent(name, in);
       }
       return in != null;
     } catch (IOException e) {
@@ -122,7 +124,11 @@ public final class OptionLoader {
         format("configuration file '%s' cannot be read: %s", file, cause.getMessage()), cause);
   }
 
-  private void addText(String file, String text) throws IOException {
+  private void addContent(String file, InputStream in) throws IOException {
+    byte[] content = in.readNBytes(FILE_BYTES_MAX + 1);
+    if (content.length > FILE_BYTES_MAX) {
+      throw new IOException("it is larger than 1 MiB: check that it is the right file");
+    }
     String where = format("configuration file '%s'", file);
     sources.add(where);
     Source source = new Source();
@@ -130,9 +136,9 @@ public final class OptionLoader {
     try {
       Predicate<String> isOption = key -> schema.find(withoutPrefix(key)) != null;
       for (ConfigEntry entry :
-          JsonConfig.isJson(text)
-              ? JsonConfig.parse(text)
-              : PropertiesConfig.parse(text, isOption)) {
+          JsonConfig.isJson(content)
+              ? JsonConfig.parse(content)
+              : PropertiesConfig.parse(OptionText.ofFile("it", content), isOption)) {
         at = where + ", line " + entry.line();
         source.put(entry, withoutPrefix(entry.key()), format("'%s' in '%s'", entry.key(), file));
       }

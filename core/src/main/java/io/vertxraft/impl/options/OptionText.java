@@ -1,10 +1,13 @@
 package io.vertxraft.impl.options;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -54,6 +57,24 @@ public final class OptionText {
       Map.of("", 1L, "b", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
 
   private OptionText() {}
+
+  /**
+   * Decodes the content of a file, without a byte-order mark.
+   *
+   * @param name the subject of the error message, such as a quoted path
+   * @throws IllegalArgumentException if it is not UTF-8
+   */
+  public static String ofFile(String name, byte[] content) {
+    try {
+      return UTF_8
+          .newDecoder()
+          .decode(ByteBuffer.wrap(content))
+          .toString()
+          .replaceFirst("^\uFEFF", "");
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(name + " is not UTF-8 text: save it as UTF-8", e);
+    }
+  }
 
   /**
    * Parses a number in the unit that the option's name indicates: {@code Ms}, {@code -s}, {@code

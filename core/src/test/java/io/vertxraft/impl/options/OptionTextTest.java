@@ -76,16 +76,13 @@ class OptionTextTest {
   }
 
   @Test
-  void theEncodingOfTextFilesIsDetected() {
+  void aFileIsUtf8WithOrWithoutAByteOrderMark() {
     String text = "zwölf\r\n";
     for (String saved : List.of(text, "\uFEFF" + text)) {
-      assertThat(TextFile.decode(saved.getBytes(StandardCharsets.UTF_8))).isEqualTo(text);
+      assertThat(OptionText.ofFile("it", saved.getBytes(StandardCharsets.UTF_8))).isEqualTo(text);
     }
-    assertThat(TextFile.decode(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE)))
-        .isEqualTo(text);
-    assertThat(TextFile.decode(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16BE)))
-        .isEqualTo(text);
-    assertThat(TextFile.decode(new byte[0])).isEmpty();
+    assertThatThrownBy(() -> OptionText.ofFile("it", text.getBytes(StandardCharsets.UTF_16)))
+        .hasMessage("it is not UTF-8 text: save it as UTF-8");
   }
 
   @ParameterizedTest

@@ -167,17 +167,16 @@ class OutsideOptionsTest {
   }
 
   @Test
-  void a_file_that_is_not_there_is_named_and_any_editor_may_have_saved_it() throws IOException {
+  void a_file_that_is_not_there_or_not_in_utf8_is_named() throws IOException {
     assertThatThrownBy(
             () -> OutsideOptions.read("X_", Map.of(), List.of("--config", "/no/such"), FLAGS))
         .hasMessageStartingWith("configuration file '" + Path.of("/no/such") + "' does not exist");
     Path file = directory.resolve("utf-16");
     Files.write(file, "\uFEFFid=n1\r\n".getBytes(StandardCharsets.UTF_16LE));
 
-    assertThat(
-            OutsideOptions.read("X_", Map.of(), List.of("--config", "" + file), FLAGS)
-                .value("--id", ","))
-        .isEqualTo("n1");
+    assertThatThrownBy(
+            () -> OutsideOptions.read("X_", Map.of(), List.of("--config", "" + file), FLAGS))
+        .hasMessage("configuration file '" + file + "': it is not UTF-8 text: save it as UTF-8");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.vertxraft.cli.impl.cluster;
 
-import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -8,11 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.vertxraft.cli.impl.RowFilterOptions;
-import io.vertxraft.impl.options.TextFile;
+import io.vertxraft.impl.options.OptionText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -36,19 +32,7 @@ final class RowInput {
       return RowFilterOptions.intact(argument);
     }
     Path file = Path.of(argument.substring(1));
-    byte[] bytes = Files.readAllBytes(file);
-    // The mark of UTF-16 begins with one of the two bytes that UTF-8 never uses.
-    boolean isUtf16 = bytes.length > 1 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-    try {
-      (isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes));
-    } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException(
-          format("%s is neither UTF-8 nor UTF-16 with a byte order mark: save it as UTF-8", file),
-          e);
-    }
-    return TextFile.decode(bytes);
+    return OptionText.ofFile(file.toString(), Files.readAllBytes(file));
   }
 
   /** Like {@link #json}, but also takes apart a line that is printed for a container. */

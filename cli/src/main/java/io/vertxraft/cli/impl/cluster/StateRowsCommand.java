@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lists, reads and corrects the rows of a RaftApp that has console.rows.",
       "Without a subcommand, lists its containers, indexes and calls, with a template of each"
-          + " value. In place of any JSON, @FILE reads it from a file in UTF-8 or UTF-16."
+          + " value. In place of any JSON, @FILE reads it from a file in UTF-8."
     },
     subcommands = {
       StateRowsCommand.Get.class,

@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.output.FailureText;
 import io.vertxraft.impl.options.OptionText;
-import io.vertxraft.impl.options.TextFile;
 import io.vertxraft.impl.tls.CertsDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -238,8 +237,8 @@ public final class ConnectionOptions {
   private String readToken() {
     String text;
     try {
-      text = TextFile.read(tokenFile).strip();
-    } catch (IOException e) {
+      text = OptionText.ofFile("it", Files.readAllBytes(tokenFile)).strip();
+    } catch (IOException | IllegalArgumentException e) {
       throw wrong(format("--token-file '%s' cannot be read: %s", tokenFile, FailureText.of(e)));
     }
     if (text.isEmpty()) {

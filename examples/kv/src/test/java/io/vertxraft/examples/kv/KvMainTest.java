@@ -15,7 +15,6 @@ import io.vertxraft.server.impl.config.ServerOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -338,7 +337,7 @@ class KvMainTest {
   }
 
   @Test
-  void a_file_of_arguments_may_come_from_any_editor(@TempDir Path directory) throws IOException {
+  void a_file_of_arguments_is_in_utf8(@TempDir Path directory) throws IOException {
     String arguments =
         """
         \uFEFF--id n1 # the first
@@ -347,14 +346,15 @@ class KvMainTest {
         --data 'my data'
         --serve-clients
         """;
-    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-      Path file = directory.resolve("n1.args");
-      Files.write(file, arguments.replace("\n", "\r\n").getBytes(charset));
+    Path file = Files.writeString(directory.resolve("n1.args"), arguments.replace("\n", "\r\n"));
 
-      assertThat(run(List.of("@" + file))).as(text(err)).isEqualTo(ServerMain.STOPPED);
-      assertThat(started.get().dataDirectory()).isEqualTo(Path.of("my data"));
-      assertThat(started.get().peers().isServeClients()).isTrue();
-    }
+    assertThat(run(List.of("@" + file))).as(text(err)).isEqualTo(ServerMain.STOPPED);
+    assertThat(started.get().dataDirectory()).isEqualTo(Path.of("my data"));
+    assertThat(started.get().peers().isServeClients()).isTrue();
+
+    Files.writeString(file, arguments, StandardCharsets.UTF_16LE);
+    assertThat(run(List.of("@" + file))).isEqualTo(ServerMain.USAGE);
+    assertThat(text(err)).contains("n1.args' is not UTF-8 text: save it as UTF-8");
   }
 
   @Test

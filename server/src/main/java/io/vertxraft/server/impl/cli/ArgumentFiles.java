@@ -1,7 +1,7 @@
 package io.vertxraft.server.impl.cli;
 
 import io.vertxraft.impl.options.ConfiguredPath;
-import io.vertxraft.impl.options.TextFile;
+import io.vertxraft.impl.options.OptionText;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 
 /**
  * Expands argument files such as {@code @n1.args}. Whitespace separates words, quotes group them,
- * and {@code #} starts a comment. The files may have been saved by any editor.
+ * and {@code #} starts a comment.
+ *
+ * <p>The expansion of picocli would read {@code "D:\data"} as {@code D:data}, and so start the
+ * member in an empty directory.
  */
 public final class ArgumentFiles {
   private static final Pattern TOKEN =
@@ -53,7 +56,8 @@ public final class ArgumentFiles {
   private static List<String> words(Path file, Consumer<String> warnings) {
     List<String> words = new ArrayList<>();
     try {
-      for (Matcher token = TOKEN.matcher(TextFile.read(file)); token.find(); ) {
+      String text = OptionText.ofFile("the argument file '" + file + "'", Files.readAllBytes(file));
+      for (Matcher token = TOKEN.matcher(text); token.find(); ) {
         if (token.group("quote") != null) {
           words.add(unquote(file, token));
         } else if (token.group("word") != null) {

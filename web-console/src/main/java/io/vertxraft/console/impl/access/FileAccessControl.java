@@ -22,7 +22,7 @@ import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.Caller;
 import io.vertxraft.console.impl.access.CredentialTable.Account;
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.impl.options.TextFile;
+import io.vertxraft.impl.options.OptionText;
 import io.vertxraft.impl.text.Words;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -90,7 +90,7 @@ public final class FileAccessControl implements AccessControl {
   }
 
   private void load(List<Buffer> contents) {
-    table = CredentialTable.parse(TextFile.decode(contents.get(0).getBytes()));
+    table = CredentialTable.parse(OptionText.ofFile("the file", contents.get(0).getBytes()));
   }
 
   @Override
