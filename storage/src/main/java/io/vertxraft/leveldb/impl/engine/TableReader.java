@@ -1,5 +1,9 @@
 package io.vertxraft.leveldb.impl.engine;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.compression.DecompressionException;
+import io.netty.handler.codec.compression.Snappy;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -34,6 +38,10 @@ final class TableReader implements Closeable {
   static final int FOOTER_BYTES = HANDLES_BYTES + Long.BYTES;
   static final int UNCOMPRESSED = 0;
   private static final int SNAPPY = 1;
+
+  /** A copy of 64 bytes takes three. */
+  private static final int SNAPPY_EXPANSION_MAX = 22;
+
   private static final int TRAILER_BYTES = 1 + Integer.BYTES;
 
   private final Table table;
@@ -87,13 +95,34 @@ final class TableReader implements Closeable {
       }
       return switch (block.get(size)) {
         case UNCOMPRESSED -> decode(block.limit(size));
-        case SNAPPY -> decode(Snappy.uncompress(block.limit(size)));
+        case SNAPPY -> decode(uncompress(block.limit(size)));
         // The block is intact. The text is that of the native library.
         default -> throw new IOException("bad block type " + block.get(size) + ": " + file);
       };
     } catch (BufferUnderflowException e) {
       throw new CorruptionException(file, "malformed block or block handle", e);
     }
+  }
+
+  /**
+   * Expands a Snappy block. Neither engine writes them, but other LevelDB programs do by default.
+   *
+   * @throws BufferUnderflowException if the block is malformed
+   */
+  static ByteBuffer uncompress(ByteBuffer block) {
+    long bytesMax = Math.min(Integer.MAX_VALUE, (long) SNAPPY_EXPANSION_MAX * block.remaining());
+    byte[] original = new byte[Decoder.varint(block.duplicate(), (int) bytesMax)];
+    ByteBuf out = Unpooled.wrappedBuffer(original).clear();
+    try {
+      new Snappy().decode(Unpooled.wrappedBuffer(block.slice()), out);
+    } catch (DecompressionException | IndexOutOfBoundsException | IllegalArgumentException e) {
+      throw (BufferUnderflowException) new BufferUnderflowException().initCause(e);
+    }
+    // The decoder waits for more input instead of reporting a truncated block.
+    if (out.isWritable()) {
+      throw new BufferUnderflowException();
+    }
+    return ByteBuffer.wrap(original).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   private static List<Cell> decode(ByteBuffer block) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SnappyTest {
   private static String uncompress(String hex) {
     ByteBuffer block = ByteBuffer.wrap(HexFormat.of().parseHex(hex.replace(" ", "")));
-    return new String(Snappy.uncompress(block).array(), US_ASCII);
+    return new String(TableReader.uncompress(block).array(), US_ASCII);
   }
 
   @ParameterizedTest
