@@ -15,8 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One group in the backup of a group or of a cluster. Internal: only {@code raftctl} may use this
- * class.
+ * One group in the backup of a group or of a cluster.
  *
  * @param overrides empty for the backup of a single group, which does not record them
  */
@@ -34,7 +33,8 @@ public record ArchivedGroup(Path archive, SnapshotManifest manifest, JsonObject 
    */
   public static ArchivedGroup find(Path archive, String groupId) throws IOException {
     if (ClusterArchive.describe(archive) == null) {
-      return new ArchivedGroup(archive, SnapshotArchive.verify(archive), new JsonObject());
+      return new ArchivedGroup(
+          archive, SnapshotZip.read(archive, SnapshotZip.NOWHERE), new JsonObject());
     }
     List<ArchivedGroup> found = new ArrayList<>();
     ClusterArchive.Summary all =
@@ -42,7 +42,7 @@ public record ArchivedGroup(Path archive, SnapshotManifest manifest, JsonObject 
             Files.newInputStream(archive),
             archive.toString(),
             overrides ->
-                SnapshotArchive.manifests(
+                SnapshotZip.manifests(
                     manifest -> {
                       if (manifest.groupId().equals(groupId)) {
                         found.add(new ArchivedGroup(archive, manifest, overrides));
@@ -74,8 +74,8 @@ public record ArchivedGroup(Path archive, SnapshotManifest manifest, JsonObject 
   /** Writes the group's {@link Upload}. Blocks. */
   public void upload(OutputStream out) throws IOException {
     out.write(Upload.head(manifest).getBytes());
-    SnapshotArchive.Sink copy =
-        new SnapshotArchive.Sink() {
+    SnapshotZip.Sink copy =
+        new SnapshotZip.Sink() {
           private boolean isWanted;
 
           @Override
@@ -95,7 +95,7 @@ public record ArchivedGroup(Path archive, SnapshotManifest manifest, JsonObject 
         };
     try {
       if (ClusterArchive.describe(archive) == null) {
-        SnapshotArchive.read(archive, copy);
+        SnapshotZip.read(archive, copy);
       } else {
         ClusterArchive.read(Files.newInputStream(archive), archive.toString(), any -> copy);
       }

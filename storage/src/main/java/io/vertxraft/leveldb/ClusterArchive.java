@@ -33,13 +33,13 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The backup of a cluster of hosts. Internal: only {@code raftctl} may use this class.
+ * The backup of a cluster of hosts.
  *
  * <p>It is a zip file that is written and read as a stream. {@code cluster.json} has the format
  * version and the description. Each group follows, ordered by id, as {@code groups/ID.json} with
- * its overrides and {@code groups/ID.zip} with its {@link SnapshotArchive}. A partial backup then
- * has entries {@code missing/N.json}, which earlier releases refuse. The last entry, {@code end},
- * has the SHA-256 of all JSON entries and manifests, so that no group can be missing or exchanged
+ * its overrides and {@code groups/ID.zip} with its {@link SnapshotZip}. A partial backup then has
+ * entries {@code missing/N.json}, which earlier releases refuse. The last entry, {@code end}, has
+ * the SHA-256 of all JSON entries and manifests, so that no group can be missing or exchanged
  * unnoticed.
  */
 public final class ClusterArchive {
@@ -73,7 +73,7 @@ public final class ClusterArchive {
 
   /** Receives the groups of an archive before it is known to be complete. */
   interface Groups {
-    SnapshotArchive.Sink next(JsonObject overrides) throws IOException;
+    SnapshotZip.Sink next(JsonObject overrides) throws IOException;
   }
 
   static final String HEAD = "cluster.json";
@@ -118,13 +118,13 @@ public final class ClusterArchive {
    *     wrote it
    */
   public static Summary verify(InputStream in, String name) throws IOException {
-    return read(in, name, overrides -> SnapshotArchive.NOWHERE);
+    return read(in, name, overrides -> SnapshotZip.NOWHERE);
   }
 
   /** Verifies an archive, and passes on each group's manifest before the end is verified. */
   public static Summary verify(InputStream in, String name, Consumer<SnapshotManifest> manifests)
       throws IOException {
-    return read(in, name, overrides -> SnapshotArchive.manifests(manifests));
+    return read(in, name, overrides -> SnapshotZip.manifests(manifests));
   }
 
   static Summary read(InputStream in, String name, Groups groups) throws IOException {
@@ -139,7 +139,7 @@ public final class ClusterArchive {
         JsonObject overrides = json(zip, digest);
         String entry = next(zip);
         SnapshotManifest manifest =
-            SnapshotArchive.read(
+            SnapshotZip.read(
                 new Tee(zip, (chunk, offset, count) -> {}),
                 name + ", group " + (ids.size() + 1),
                 groups.next(overrides));
@@ -256,7 +256,7 @@ public final class ClusterArchive {
       put(entryName(groupId, "json"), overrides);
       zip.putNextEntry(new ZipEntry(entryName(groupId, "zip")));
       SnapshotManifest manifest =
-          SnapshotArchive.verify(new Tee(backup, zip::write), "group " + groupId);
+          SnapshotZip.read(new Tee(backup, zip::write), "group " + groupId, SnapshotZip.NOWHERE);
       if (!manifest.groupId().equals(groupId)
           || !manifest.clusterId().equals(cluster.clusterId())) {
         throw new IllegalArgumentException(

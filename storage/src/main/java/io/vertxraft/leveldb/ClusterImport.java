@@ -1,8 +1,9 @@
 package io.vertxraft.leveldb;
 
 import static io.vertxraft.impl.text.Text.format;
-import static io.vertxraft.leveldb.SnapshotImport.await;
+import static io.vertxraft.leveldb.impl.directory.Threads.await;
 
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.impl.host.Placement;
@@ -11,6 +12,7 @@ import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.RestoreNote;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.SnapshotManifest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,13 +25,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
- * Initializes one host of a new cluster from a {@link ClusterArchive}. Internal: only {@code
- * raftctl} may use this class.
+ * Initializes one host of a new cluster from a {@link ClusterArchive}.
  *
  * <p>Every node computes the same {@link Placement} from the same arguments. Each group then starts
- * as after a {@link SnapshotImport}.
+ * as after a {@link io.vertxraft.leveldb.SnapshotImport}.
  */
 public final class ClusterImport {
   /**
@@ -55,24 +57,33 @@ public final class ClusterImport {
    */
   public record Result(ClusterArchive.Summary backup, int held) {}
 
+  /** The catalogue of this module's storage. */
+  public interface Catalog extends GroupCatalog {
+    /** Creates a replica like {@link #create(String, byte[])}, but with a given incarnation. */
+    Future<Replica> create(String groupId, byte[] record, long incarnation);
+  }
+
   private static final int VOTERS_MAX = 9;
 
   private final Target target;
   private final List<String> nodes;
-  private final LevelDbStorage storage;
+  private final RaftStorage storage;
+  private final Catalog catalog;
   private final Placement placement;
 
   /** The voters of the groups, each set joined by commas. */
   private final Set<String> placements = new TreeSet<>();
 
-  private SnapshotImport.Unpacking unpacking;
+  private Unpacking unpacking;
   private int replicasMax;
   private int held;
 
-  private ClusterImport(Target target, LevelDbStorage storage) {
+  private ClusterImport(Target target, RaftStorage storage) throws IOException {
     this.target = target;
     this.nodes = target.nodes().stream().sorted().toList();
     this.storage = storage;
+    this.catalog =
+        (Catalog) await(storage.catalog(target.clusterId(), target.nodeId(), Runnable::run));
     Map<String, Placement.Node> ready = new TreeMap<>();
     for (String id : nodes) {
       ready.put(
@@ -85,12 +96,17 @@ public final class ClusterImport {
 
   /**
    * Imports this host's share of an archive, and verifies all of it. Blocks, and fails like {@link
-   * SnapshotImport#run}.
+   * io.vertxraft.leveldb.SnapshotImport#run}.
    *
    * @param content the bytes of the archive
+   * @param storages creates a storage of this module for a directory
    */
   public static Result run(
-      Path archive, InputStream content, Path directory, Target target, StorageEngine engine)
+      Path archive,
+      InputStream content,
+      Path directory,
+      Target target,
+      Function<Path, RaftStorage> storages)
       throws IOException {
     if (!target.nodes().contains(target.nodeId())) {
       throw new IllegalArgumentException(
@@ -110,15 +126,13 @@ public final class ClusterImport {
               target.replicas(), target.nodes().size(), limit));
     }
     Path home = directory.toAbsolutePath().normalize();
-    SnapshotImport.requireEmpty(home);
-    return SnapshotImport.stage(
+    StagedImport.requireEmpty(home);
+    return StagedImport.stage(
         home,
         Files.size(archive),
         FreeSpace.ofFileSystem(),
         building -> {
-          LevelDbStorage storage =
-              LevelDbStorage.create(
-                  new LevelDbOptions().setDirectory(building.toString()).setEngine(engine));
+          RaftStorage storage = storages.apply(building);
           try {
             return new ClusterImport(target, storage).fill(content, archive.toString(), building);
           } finally {
@@ -128,9 +142,6 @@ public final class ClusterImport {
   }
 
   private Result fill(InputStream content, String name, Path building) throws IOException {
-    GroupCatalog catalog =
-        await(storage.catalog(target.clusterId(), target.nodeId(), Runnable::run));
-
     ClusterArchive.Summary backup =
         ClusterArchive.read(
             content,
@@ -138,8 +149,7 @@ public final class ClusterImport {
             overrides -> {
               finishGroup();
               unpacking =
-                  new SnapshotImport.Unpacking(
-                      storage, target.nodeId(), exported -> create(exported, overrides));
+                  new Unpacking(storage, target.nodeId(), exported -> create(exported, overrides));
               return unpacking;
             });
     finishGroup();
@@ -173,11 +183,7 @@ public final class ClusterImport {
     SnapshotManifest manifest = successor(exported, voters);
     byte[] record = HostDirectory.restoredReplica(voters, overrides).toBuffer().getBytes();
     long incarnation = MembershipEntry.Member.imported(manifest.lastIndex(), IdentityFile.draw());
-    await(
-        storage.change(
-            null,
-            Runnable::run,
-            opened -> opened.groups().create(manifest.groupId(), record, incarnation)));
+    await(catalog.create(manifest.groupId(), record, incarnation));
     return manifest;
   }
 

@@ -1,7 +1,7 @@
 package io.vertxraft.leveldb;
 
 import static io.vertxraft.impl.text.Text.format;
-import static io.vertxraft.leveldb.SnapshotImport.await;
+import static io.vertxraft.leveldb.impl.directory.Threads.await;
 
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.GroupStorage;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** The catalogue of a {@link LevelDbStorage}. Each change runs on the writer thread. */
-final class LevelDbCatalog implements GroupCatalog {
+final class LevelDbCatalog implements ClusterImport.Catalog {
   private final LevelDbStorage storage;
   private final Executor context;
   private final List<Replica> replicas;
@@ -70,6 +70,11 @@ final class LevelDbCatalog implements GroupCatalog {
 
   @Override
   public Future<Replica> create(String groupId, byte[] record) {
+    return create(groupId, record, IdentityFile.draw());
+  }
+
+  @Override
+  public Future<Replica> create(String groupId, byte[] record, long incarnation) {
     return storage.change(
         null,
         context,
@@ -77,7 +82,7 @@ final class LevelDbCatalog implements GroupCatalog {
             replica(
                 opened
                     .groups()
-                    .create(id(groupId), GroupCatalog.requireRecord(record), IdentityFile.draw())));
+                    .create(id(groupId), GroupCatalog.requireRecord(record), incarnation)));
   }
 
   @Override

@@ -29,7 +29,8 @@ public class LevelDbOptions {
   public static final int DEFAULT_BATCH_WRITES_MAX = 1_024;
 
   /** Default {@link #getFreeSpaceBytesMin()}: {@value}. */
-  public static final long DEFAULT_FREE_SPACE_BYTES_MIN = 512L * 1024 * 1024;
+  public static final long DEFAULT_FREE_SPACE_BYTES_MIN =
+      StorageSettings.DEFAULT_FREE_SPACE_BYTES_MIN;
 
   /** Runs of at least this size stay in the journal, where each read costs a system call. */
   static final int LONG_RUN_BYTES = 1024;

@@ -158,7 +158,7 @@ public final class SnapshotInspector implements AutoCloseable {
     if (snapshot.manifest() == null) {
       throw new StorageException(StorageException.Kind.CORRUPT, snapshot.problem());
     }
-    SnapshotArchive.write(files, snapshot.directory(), snapshot.manifest(), archive);
+    SnapshotZip.write(files, snapshot.directory(), snapshot.manifest(), archive);
   }
 
   /** Releases the lock, so that a member can start. */

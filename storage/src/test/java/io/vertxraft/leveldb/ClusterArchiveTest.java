@@ -68,7 +68,7 @@ class ClusterArchiveTest {
         new ByteArrayInputStream(archive),
         home.resolve(node),
         new ClusterImport.Target("new", node, Set.of(nodes), 2, zones),
-        StorageEngine.AUTO);
+        building -> LevelDbStorage.create(new LevelDbOptions().setDirectory(building.toString())));
   }
 
   private long startIndex(String node) throws IOException {

@@ -90,8 +90,8 @@ class SnapshotFuzzTest {
 
   private static void read(byte[] archive) throws IOException {
     Map<SnapshotFile, Long> given = new HashMap<>();
-    SnapshotArchive.Sink sink =
-        new SnapshotArchive.Sink() {
+    SnapshotZip.Sink sink =
+        new SnapshotZip.Sink() {
           @Override
           public void manifest(SnapshotManifest manifest) {
             manifest.files().forEach(file -> given.put(file, 0L));
@@ -105,7 +105,7 @@ class SnapshotFuzzTest {
         };
     try {
       SnapshotManifest manifest =
-          SnapshotArchive.read(new ByteArrayInputStream(archive), "archive", sink);
+          SnapshotZip.read(new ByteArrayInputStream(archive), "archive", sink);
       manifest.files().forEach(file -> assertThat(given.get(file)).isEqualTo(file.bytes()));
     } catch (StorageException e) {
       assertThat(e).hasMessageContaining("'archive' is not a valid snapshot archive");

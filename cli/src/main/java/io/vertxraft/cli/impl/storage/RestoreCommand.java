@@ -11,6 +11,8 @@ import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.leveldb.ClusterArchive;
 import io.vertxraft.leveldb.ClusterImport;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.leveldb.LevelDbStorage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -104,7 +106,15 @@ public final class RestoreCommand extends SnapshotImportCommand {
       print(
           request,
           ClusterImport.run(
-              request.archive(), content, request.directory(), target, request.engine()),
+              request.archive(),
+              content,
+              request.directory(),
+              target,
+              building ->
+                  LevelDbStorage.create(
+                      new LevelDbOptions()
+                          .setDirectory(building.toString())
+                          .setEngine(request.engine()))),
           clock,
           out);
     }

@@ -25,4 +25,7 @@ public record StorageSettings(
     long journalBytes,
     int settleBytes,
     int longRunBytes,
-    boolean directIo) {}
+    boolean directIo) {
+  /** The default of {@code freeSpaceBytesMin}. */
+  public static final long DEFAULT_FREE_SPACE_BYTES_MIN = 512L * 1024 * 1024;
+}

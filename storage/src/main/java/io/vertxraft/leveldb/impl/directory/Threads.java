@@ -1,6 +1,11 @@
 package io.vertxraft.leveldb.impl.directory;
 
+import io.vertx.core.Future;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.spi.StorageException;
+import io.vertxraft.spi.StorageException.Kind;
+import java.io.IOException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -67,6 +72,22 @@ public final class Threads {
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Blocks on a future of a storage that is used without an event loop. */
+  public static <T> T await(Future<T> future) throws IOException {
+    try {
+      return future.toCompletionStage().toCompletableFuture().get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException cause) {
+        throw cause;
+      }
+      throw new IOException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StorageException(
+          Kind.CLOSED, "the operation on the storage directory was interrupted", e);
     }
   }
 }
