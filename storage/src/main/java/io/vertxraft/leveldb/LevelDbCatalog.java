@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.leveldb.impl.archive.ClusterImport;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord.State;

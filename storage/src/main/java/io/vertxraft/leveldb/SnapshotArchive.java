@@ -1,6 +1,6 @@
 package io.vertxraft.leveldb;
 
-
+import io.vertxraft.leveldb.impl.archive.SnapshotZip;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;

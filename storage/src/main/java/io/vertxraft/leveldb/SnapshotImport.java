@@ -5,6 +5,9 @@ import static io.vertxraft.leveldb.impl.directory.Threads.await;
 
 import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.leveldb.impl.archive.SnapshotZip;
+import io.vertxraft.leveldb.impl.archive.StagedImport;
+import io.vertxraft.leveldb.impl.archive.Unpacking;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.protocol.MembershipEntry.Member;

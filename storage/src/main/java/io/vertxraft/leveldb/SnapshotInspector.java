@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.leveldb.impl.archive.SnapshotZip;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;

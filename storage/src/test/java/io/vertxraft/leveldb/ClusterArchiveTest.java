@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.leveldb.impl.archive.ClusterArchive;
+import io.vertxraft.leveldb.impl.archive.ClusterImport;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.StorageException;
 import java.io.ByteArrayInputStream;

@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.leveldb.impl.archive.SnapshotZip;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;

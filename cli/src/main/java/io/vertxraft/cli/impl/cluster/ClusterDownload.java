@@ -13,7 +13,7 @@ import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.text.Words;
-import io.vertxraft.leveldb.ClusterArchive;
+import io.vertxraft.leveldb.impl.archive.ClusterArchive;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

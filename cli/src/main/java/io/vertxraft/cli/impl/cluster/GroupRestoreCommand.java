@@ -11,7 +11,7 @@ import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.storage.BackupReport;
 import io.vertxraft.impl.backup.ClusterDescription;
-import io.vertxraft.leveldb.ArchivedGroup;
+import io.vertxraft.leveldb.impl.archive.ArchivedGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.vertxraft.cli.impl.storage;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.impl.backup.HostDirectory;
-import io.vertxraft.leveldb.ClusterArchive;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.leveldb.SnapshotInspector;
 import io.vertxraft.leveldb.SnapshotInspector.Snapshot;
+import io.vertxraft.leveldb.impl.archive.ClusterArchive;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.StorageException;
 import java.io.BufferedInputStream;

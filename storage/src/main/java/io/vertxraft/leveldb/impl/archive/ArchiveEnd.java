@@ -1,4 +1,4 @@
-package io.vertxraft.leveldb;
+package io.vertxraft.leveldb.impl.archive;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.vertxraft.leveldb;
+package io.vertxraft.leveldb.impl.archive;
 
 import static io.vertxraft.leveldb.impl.directory.Threads.await;
 
@@ -17,9 +17,9 @@ import java.io.IOException;
 import java.util.List;
 
 /** Receives the content of an archive like a snapshot from a leader of the new group. */
-final class Unpacking implements SnapshotZip.Sink {
+public final class Unpacking implements SnapshotZip.Sink {
   /** Chooses the snapshot with which a new member starts. */
-  interface Successor {
+  public interface Successor {
     /** Returns the new manifest, or null to skip the snapshot. */
     SnapshotManifest of(SnapshotManifest exported) throws IOException;
   }
@@ -30,7 +30,7 @@ final class Unpacking implements SnapshotZip.Sink {
   private GroupStorage group;
   private SnapshotDraft draft;
 
-  Unpacking(RaftStorage storage, String nodeId, Successor successor) {
+  public Unpacking(RaftStorage storage, String nodeId, Successor successor) {
     this.storage = storage;
     this.nodeId = nodeId;
     this.successor = successor;
@@ -55,7 +55,7 @@ final class Unpacking implements SnapshotZip.Sink {
   }
 
   /** Publishes the snapshot and starts the log after it. Returns null if it was skipped. */
-  SnapshotManifest finish() throws IOException {
+  public SnapshotManifest finish() throws IOException {
     if (draft == null) {
       return null;
     }

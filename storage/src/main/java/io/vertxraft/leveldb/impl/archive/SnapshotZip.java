@@ -1,4 +1,4 @@
-package io.vertxraft.leveldb;
+package io.vertxraft.leveldb.impl.archive;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -43,9 +43,9 @@ import java.util.zip.ZipOutputStream;
  * <p>The archive is read as a stream. Entry names are only compared with the manifest and never
  * used as paths, and no entry is read beyond the length that the manifest states.
  */
-final class SnapshotZip {
+public final class SnapshotZip {
   /** Receives the content of an archive as it is read. An exception aborts the reading. */
-  interface Sink {
+  public interface Sink {
     /** Receives the manifest, before any file. */
     void manifest(SnapshotManifest manifest) throws IOException;
 
@@ -53,7 +53,8 @@ final class SnapshotZip {
     void write(SnapshotFile file, Buffer piece) throws IOException;
   }
 
-  static final Sink NOWHERE = manifests(manifest -> {});
+  /** Discards the content. */
+  public static final Sink NOWHERE = manifests(manifest -> {});
 
   private static final int PIECE_BYTES = 1024 * 1024;
 
@@ -75,14 +76,14 @@ final class SnapshotZip {
   }
 
   /** Reads and verifies an archive. */
-  static SnapshotManifest read(Path archive, Sink sink) throws IOException {
+  public static SnapshotManifest read(Path archive, Sink sink) throws IOException {
     try (InputStream in = Files.newInputStream(archive)) {
       return read(in, archive.toString(), sink);
     }
   }
 
   /** Reads and verifies an archive, and closes the stream. */
-  static SnapshotManifest read(InputStream in, String name, Sink sink) throws IOException {
+  public static SnapshotManifest read(InputStream in, String name, Sink sink) throws IOException {
     ArchiveEnd end = new ArchiveEnd(in);
     try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(end, PIECE_BYTES))) {
       requireEntry(zip, name, SnapshotPaths.MANIFEST);
@@ -183,7 +184,7 @@ final class SnapshotZip {
   }
 
   /** Writes a new archive and verifies it by reading it back. Deletes the file on failure. */
-  static void write(FileCalls files, Path snapshot, SnapshotManifest manifest, Path archive)
+  public static void write(FileCalls files, Path snapshot, SnapshotManifest manifest, Path archive)
       throws IOException {
     try (FileChannel channel = create(archive)) {
       try {

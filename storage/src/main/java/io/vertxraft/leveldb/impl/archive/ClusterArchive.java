@@ -1,4 +1,4 @@
-package io.vertxraft.leveldb;
+package io.vertxraft.leveldb.impl.archive;
 
 import static io.vertxraft.impl.text.Text.format;
 

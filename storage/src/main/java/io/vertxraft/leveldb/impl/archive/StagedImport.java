@@ -1,4 +1,4 @@
-package io.vertxraft.leveldb;
+package io.vertxraft.leveldb.impl.archive;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -22,16 +22,16 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Builds a storage in a staging directory, so that a failed import leaves no valid one. */
-final class StagedImport {
+public final class StagedImport {
   private StagedImport() {}
 
   /** Fills a staging directory. */
-  interface Builder<T> {
+  public interface Builder<T> {
     T build(Path building) throws IOException;
   }
 
   /** Builds a storage inside an empty directory, which becomes valid only if that succeeds. */
-  static <T> T stage(Path home, long bytes, FreeSpace freeSpace, Builder<T> builder)
+  public static <T> T stage(Path home, long bytes, FreeSpace freeSpace, Builder<T> builder)
       throws IOException {
     DataDirectory.createDurably(home, DataDirectory::sync);
     Path building = home.resolve(DataDirectory.IMPORTING);
@@ -65,7 +65,7 @@ final class StagedImport {
   }
 
   /** The root of a new file system counts as empty. */
-  static void requireEmpty(Path home) throws IOException {
+  public static void requireEmpty(Path home) throws IOException {
     if (!Presence.exists(home)) {
       return;
     }
