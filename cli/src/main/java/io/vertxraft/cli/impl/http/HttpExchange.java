@@ -24,9 +24,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One HTTP/1.1 request on its own connection. The JDK's clients load far more classes than this,
- * and do not report whether a failed request was sent, which decides whether it may be repeated.
- * Redirects are never followed.
+ * One HTTP/1.1 request on its own connection. Redirects are never followed.
+ *
+ * <p>{@code java.net.http} starts slowly, and does not report whether a failed request was sent,
+ * which decides whether it may be repeated. {@code HttpURLConnection} tries only the first address
+ * of a name, takes a truncated body for a complete one, keeps the read timeout with which it has
+ * connected, and cannot be closed while another thread reads.
  */
 public final class HttpExchange implements Closeable {
   private static final int CONNECT_MS_MAX = 10_000;
