@@ -1,6 +1,7 @@
 package io.vertxraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
@@ -16,9 +17,9 @@ class SessionOptionsTest {
   }
 
   @Test
-  void theOptionOverridesItsAlias() {
+  void theOptionTogetherWithItsAliasIsRefused() {
     JsonObject both = JsonObject.of("keptMs", 900, "sessionTimeoutMs", 5_000);
 
-    assertThat(new SessionOptions(both).getKeptMs()).isEqualTo(900);
+    assertThatThrownBy(() -> new SessionOptions(both)).hasMessageContaining("the same option");
   }
 }

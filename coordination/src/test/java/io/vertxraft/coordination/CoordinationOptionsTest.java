@@ -151,12 +151,11 @@ class CoordinationOptionsTest {
   }
 
   @Test
-  void aVoterStaysInTheDirectoryThatAnEarlierReleaseFilled() throws IOException {
+  void aVoterRefusesToLeaveTheDirectoryThatAnEarlierReleaseFilled() throws IOException {
     Path earlier = Files.createDirectories(classPath.resolve("data /db")).getParent();
 
-    assertThat(load(Map.of("VERTX_RAFT_DIRECTORY", earlier.toString()), Map.of()).orElseThrow())
-        .extracting(CoordinationOptions::getDirectory)
-        .isEqualTo(earlier.toString());
+    assertThatThrownBy(() -> load(Map.of("VERTX_RAFT_DIRECTORY", earlier.toString()), Map.of()))
+        .hasMessageContaining("'" + earlier + "', which holds data: move the data");
   }
 
   @ParameterizedTest

@@ -28,6 +28,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -150,28 +151,12 @@ class OptionFormsTest {
     assertThat(warnings).isEmpty();
   }
 
-  /** Programs run with these; they go on, and learn of it. */
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          raft      | {'electionTimeoutMs':'3s'}         | {'electionTimeoutMs':3000}    | electionTimeoutMs same members
-          raft      | {'readTimeoutMs':'later'}          | {'readTimeoutMs':10000}       | readTimeoutMs
-          raft      | {'readTimeoutMs':'-5'}             | {'readTimeoutMs':10000}       | readTimeoutMs
-          raft      | {'heartbeat-interval-ms':'1m'}     | {'heartbeatIntervalMs':100}   | heartbeat-interval-ms
-          raft      | {'readTimeoutMs':2500.9}           | {'readTimeoutMs':2500}        | readTimeoutMs
-          raft      | {'readTimoutMs':5}                 | {'readTimeoutMs':10000}       | readTimoutMs readTimeoutMs
-          raft      | {'clusterId':7,'group-id':'g'}     | {'clusterId':'vertx-raft','groupId':'default'} | clusterId group-id quotes
-          raft      | {'readTimeoutMs':5,'read-timeout-ms':6} | {'readTimeoutMs':5}      | read-timeout-ms
-          leveldb   | {'cacheBytes':4831838208}          | {'cacheBytes':2147483647}     | cacheBytes
-          grpc      | {'maxQueueMessages':5}             | {'queueMessagesMax':16384}    | maxQueueMessages queueMessagesMax
-          grpc      | {'tls':false,'keyCertOptions':{'type':'pem'},'trustOptions':{'type':'pem','certPaths':['x']}} | {'trustOptions':{}} | tls
-          """)
-  void isReportedAndLeftAsItWas(String type, String typed, String wanted, String words) {
-    assertHas(read(type, typed), json(wanted));
-    assertThat(String.join("\n", warnings)).contains(words.split(" "));
+  @Test
+  void keysBesideASwitchThatIsOffStayInUseWithAWarning() {
+    String keys = "'keyCertOptions':{'type':'pem'},'trustOptions':{'type':'pem','certPaths':['x']}";
+
+    assertThat(read("grpc", "{'tls':false," + keys + "}").fieldNames()).contains("trustOptions");
+    assertThat(warnings).singleElement().asString().contains("tls is off");
   }
 
   @ParameterizedTest
@@ -187,6 +172,11 @@ class OptionFormsTest {
           raft      | {'stateMachineThreading':'thread'} | stateMachineThreading thread WORKER
           raft      | {'electionTimeoutMs':100}          | electionTimeoutMs heartbeatIntervalMs
           raft      | {'commandBytesMax':6442450944}     | commandBytesMax 6442450944
+          raft      | {'heartbeat-interval-ms':'1m'}     | heartbeatIntervalMs 60000
+          session   | {'keptMs':'long'}                  | keptMs long
+          console   | {'logHealth':'perhaps'}            | logHealth perhaps
+          leveldb   | {'cacheBytes':4831838208}          | cacheBytes large
+          grpc      | {'maxQueueMessages':5}             | maxQueueMessages queueMessagesMax
           leveldb   | {'cacheBytes':'much'}              | cacheBytes much 16M
           grpc      | {'serveClients':'perhaps'}         | serveClients perhaps true
           grpc      | {'bindHost':'127.0.0.1:80'}        | bindHost 127.0.0.1:80 bindPort
