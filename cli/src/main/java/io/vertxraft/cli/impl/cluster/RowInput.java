@@ -1,6 +1,5 @@
 package io.vertxraft.cli.impl.cluster;
 
-
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
