@@ -44,8 +44,13 @@ class HostCallsGoldenTest {
   /** The manifest of a jar supplies this field, so a run on a directory of classes lacks it. */
   private static final String VERSION = "status reply body.process.version: string";
 
-  /** The previous release sends this field, but its recording had no drain with a registry. */
-  private static final String DRAINED = "registry.apply request body.ops[].drained: boolean";
+  /**
+   * The previous release requires these fields, but did not transmit them while it was recorded.
+   */
+  private static final List<String> UNRECORDED =
+      List.of(
+          "registry.apply request body.ops[].drained: boolean",
+          "registry.apply request body.ops[].replaces: boolean");
 
   /** The messages that only clusters without a registry and releases before 0.0.9 have needed. */
   private static final List<String> REMOVED =
@@ -111,7 +116,7 @@ class HostCallsGoldenTest {
   @Test
   void everyCallWorksWithOnlyTheRecordedFields() throws IOException {
     Set<String> recorded = recorded();
-    recorded.add(DRAINED);
+    recorded.addAll(UNRECORDED);
     CallShapes shapes = new CallShapes();
     hosts
         .traffic()
