@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.leveldb.impl.archive.ClusterArchive;
+import io.vertxraft.leveldb.impl.archive.ClusterImport;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.StorageException;
 import java.io.ByteArrayInputStream;
@@ -68,7 +70,7 @@ class ClusterArchiveTest {
         new ByteArrayInputStream(archive),
         home.resolve(node),
         new ClusterImport.Target("new", node, Set.of(nodes), 2, zones),
-        StorageEngine.AUTO);
+        building -> LevelDbStorage.create(new LevelDbOptions().setDirectory(building.toString())));
   }
 
   private long startIndex(String node) throws IOException {

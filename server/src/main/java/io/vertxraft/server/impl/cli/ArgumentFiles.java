@@ -1,7 +1,7 @@
 package io.vertxraft.server.impl.cli;
 
 import io.vertxraft.impl.options.ConfiguredPath;
-import io.vertxraft.impl.options.TextFile;
+import io.vertxraft.impl.options.OptionText;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 
 /**
  * Expands argument files such as {@code @n1.args}. Whitespace separates words, quotes group them,
- * and {@code #} starts a comment. The files may have been saved by any editor.
+ * and {@code #} starts a comment.
+ *
+ * <p>The expansion of picocli would read {@code "D:\data"} as {@code D:data}, and so start the
+ * member in an empty directory.
  */
 public final class ArgumentFiles {
   private static final Pattern TOKEN =
@@ -24,9 +27,9 @@ public final class ArgumentFiles {
           "#.*|(?<quote>[\"'])(?<quoted>(?:\\\\.|(?!\\k<quote>).)*+)\\k<quote>?"
               + "|(?<word>[^\\x00- \"'#]+)(?=(?<hash>#)|)");
 
-  /** Text with a single backslash before a name, or with one after a drive letter. */
   private static final Pattern FLAG = Pattern.compile("--[a-z0-9-]+=");
 
+  /** Text with a single backslash before a name, or with one after a drive letter. */
   private static final Pattern WINDOWS_PATH =
       Pattern.compile("[A-Za-z]:\\\\(?!\\\\)|.*(?<!\\\\)\\\\[\\p{L}\\d]");
 
@@ -53,9 +56,10 @@ public final class ArgumentFiles {
   private static List<String> words(Path file, Consumer<String> warnings) {
     List<String> words = new ArrayList<>();
     try {
-      for (Matcher token = TOKEN.matcher(TextFile.read(file)); token.find(); ) {
+      String text = OptionText.ofFile("the argument file '" + file + "'", Files.readAllBytes(file));
+      for (Matcher token = TOKEN.matcher(text); token.find(); ) {
         if (token.group("quote") != null) {
-          words.add(unquote(file, token, warnings));
+          words.add(unquote(file, token));
         } else if (token.group("word") != null) {
           words.add(token.group("word"));
           if (token.group("hash") != null) {
@@ -77,8 +81,7 @@ public final class ArgumentFiles {
   }
 
   /** Backslashes are escapes, except in a Windows path whose backslashes are not doubled. */
-  private static String unquote(Path file, Matcher token, Consumer<String> warnings)
-      throws IOException {
+  private static String unquote(Path file, Matcher token) throws IOException {
     StreamTokenizer escapes = new StreamTokenizer(new StringReader(token.group()));
     escapes.nextToken();
     String literal = token.group("quoted").replaceFirst("\\\\\"\\s*$", "\\\\");
@@ -89,7 +92,6 @@ public final class ArgumentFiles {
     Matcher flag = FLAG.matcher(literal);
     int from = flag.lookingAt() ? flag.end() : 0;
     return literal.substring(0, from)
-        + ConfiguredPath.resolve(
-            where, literal.substring(from), escapes.sval.substring(from), warnings);
+        + ConfiguredPath.resolve(where, literal.substring(from), escapes.sval.substring(from));
   }
 }
