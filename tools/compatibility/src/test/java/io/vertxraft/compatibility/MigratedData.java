@@ -59,8 +59,11 @@ record MigratedData(Path archives, EarlierRelease release, Route route) {
     assertThat(event.revision()).isGreaterThan(revision);
 
     Cluster.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
-    assertThat(Calls.retried(() -> result(app.read(new Describe()))))
-        .contains("history snapshot-session abandoned", "history log-session abandoned");
+    // A transactional model handles the end of a session in a later entry.
+    Calls.eventually(
+        () ->
+            assertThat(result(app.read(new Describe())))
+                .contains("history snapshot-session abandoned", "history log-session abandoned"));
     Cluster.check(app.node());
   }
 

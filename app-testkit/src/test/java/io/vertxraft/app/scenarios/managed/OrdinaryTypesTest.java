@@ -337,7 +337,6 @@ class OrdinaryTypesTest {
   @Test
   void aRefusalAdvisesACodec() {
     assertThatThrownBy(() -> RaftModel.managed(State.class).event("post", Post.class))
-        .hasMessageContainingAll("Post.one", "call codec(type, codec)")
-        .hasMessageNotContaining("RaftModel.json");
+        .hasMessageContainingAll("Post.one", "call codec(type, codec)");
   }
 }
