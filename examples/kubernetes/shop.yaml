@@ -128,7 +128,7 @@ spec:
             failureThreshold: 6
             # A process that hangs does not answer the hook either.
             terminationGracePeriodSeconds: 130
-          # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
+          # It selects the pods of the clients' Service.
           readinessProbe:
             httpGet: {path: /health/serving, port: http, scheme: HTTP}
             periodSeconds: 2

@@ -81,7 +81,7 @@ spec:
             # A process that hangs does not answer the hook either.
             terminationGracePeriodSeconds: {{ .Values.stop.seconds }}
           {{- end }}
-          # It selects the pods of the clients' Service. An image of 0.0.6 or earlier has only /health.
+          # It selects the pods of the clients' Service.
           readinessProbe:
             {{- if and .Values.readinessPath (not $isKv) }}
             httpGet: {path: {{ .Values.readinessPath }}, port: http, scheme: HTTP}

@@ -10,8 +10,8 @@ import io.vertx.core.json.JsonObject;
  *
  * <p>Each call fails as it would on the member itself. It also fails with {@link
  * RaftException.Unknown} if the member does not respond, in which case the request may still take
- * effect; with {@link RaftException.Rejected.Reason#VERSION_UNSUPPORTED} if the member runs an
- * earlier release; and with {@link IllegalArgumentException} if the node is not a member.
+ * effect; with {@link RaftException.Rejected.Reason#VERSION_UNSUPPORTED} if the member's release
+ * lacks the call; and with {@link IllegalArgumentException} if the node is not a member.
  */
 public interface MemberAdmin {
   /** Calls {@link RaftNode#transferLeadership(String)} on the member, which must be the leader. */

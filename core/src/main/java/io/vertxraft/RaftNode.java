@@ -241,8 +241,7 @@ public interface RaftNode extends RaftCommands {
    *
    * @return true once the group is created, and false if it existed without this call. Fails with
    *     {@code NODE_UNAVAILABLE} if a member stays silent or is not empty, with {@code
-   *     MEMBERSHIP_REFUSED} if the lists of initial members differ, with {@code
-   *     VERSION_UNSUPPORTED} if a member runs an earlier release, or with {@link
+   *     MEMBERSHIP_REFUSED} if the lists of initial members differ, or with {@link
    *     RaftException.Unknown} if the election was permitted and has not ended
    */
   default Future<Boolean> bootstrap() {

@@ -48,8 +48,7 @@ class ClusterStatusTest extends LiveStory {
     return JsonObject.of("states", new JsonObject(), "matching", 7, "groups", JsonArray.of(group));
   }
 
-  /** Returns what release 4886cf37 responds. */
-  private static JsonObject older() {
+  private static JsonObject withoutBanner() {
     return new JsonObject(
         """
         {"health": "DEGRADED", "headline": "n3 is down; 7 groups are degraded", "timeMs": 1,
@@ -70,7 +69,7 @@ class ClusterStatusTest extends LiveStory {
     JsonObject warning =
         JsonObject.of("text", "A port is open. The token file is invalid.")
             .put("nodeIds", JsonArray.of("n1", "n2"));
-    return older()
+    return withoutBanner()
         .put("warnings", JsonArray.of(warning))
         .put("access", access("The token file is invalid.", "The audit file is full."))
         .put(
@@ -113,15 +112,15 @@ class ClusterStatusTest extends LiveStory {
 
   @ParameterizedTest
   @ValueSource(strings = {"status", "nodes"})
-  void an_older_host_is_shown_even_if_it_cannot_list_its_groups(String command) {
-    console.on(NODES, older().put("health", "NO_LEADER"));
+  void a_host_is_shown_even_if_it_cannot_list_its_groups(String command) {
+    console.on(NODES, withoutBanner().put("health", "NO_LEADER"));
     console.on(WORST, 503, JsonObject.of("error", "too many listings"));
 
     assertThat(raftctl(command)).as(err()).isEqualTo(ExitCodes.NO_LEADER);
     assertThat(out())
         .startsWith("No leader: n3 is down")
         .containsPattern("n3 +down +c:1 +7 +- ")
-        .contains("cannot be listed", "too many listings", "WARNING: The token file is invalid.")
+        .contains("cannot be listed", "too many listings")
         .doesNotContain("null");
   }
 
@@ -182,7 +181,7 @@ class ClusterStatusTest extends LiveStory {
   @Test
   void watching_prints_changes_and_outlasts_a_console_that_is_unavailable() {
     AtomicInteger calls = new AtomicInteger();
-    JsonObject healthy = older().put("health", "HEALTHY").put("headline", "7 groups");
+    JsonObject healthy = withoutBanner().put("health", "HEALTHY").put("headline", "7 groups");
     console.on(
         NODES,
         exchange -> {
@@ -234,17 +233,6 @@ class ClusterStatusTest extends LiveStory {
     assertThat(screen.toString())
         .contains("\u001b[1;33m" + HEADLINE, "Next step: Start n3.", "a      degraded")
         .containsPattern("NODE_DOWN +n3 is silent");
-  }
-
-  @Test
-  void only_a_host_that_knows_the_filter_lists_read_only_groups() {
-    console.on(READ_ONLY, list(group().put("readOnly", true)));
-    assertThat(raftctl("groups", "--read-only")).as(err()).isZero();
-
-    console.on(READ_ONLY, list(group()));
-    assertThat(raftctl("groups", "--read-only")).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err()).contains("too old for --read-only");
-    assertThat(out()).isEmpty();
   }
 
   @Test

@@ -167,24 +167,6 @@ class EndpointsTest extends LiveStory {
   }
 
   @Test
-  void an_older_console_that_counts_dead_members_is_not_believed() {
-    console.on("api/v1/capabilities", JsonObject.of("nodeId", "n2"));
-    console.on(
-        "api/v1/what-if?down=n2",
-        JsonObject.of(
-            "hasMajority",
-            true,
-            "text",
-            "the group serves",
-            "now",
-            JsonObject.of("hasMajority", false)));
-
-    assertThat(raftctl("what-if", "--down", "n2")).isEqualTo(ExitCodes.NO_LEADER);
-    assertThat(raftctl("safe-to-stop")).as(err()).isEqualTo(ExitCodes.NO_LEADER);
-    assertThat(out()).startsWith("Not safe");
-  }
-
-  @Test
   void long_ids_are_shortened_and_a_dead_leader_has_no_role() {
     String dead = "a".repeat(58) + "-1";
     String alive = "a".repeat(58) + "-2";

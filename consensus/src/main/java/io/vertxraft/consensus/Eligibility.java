@@ -1,6 +1,5 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HeartbeatReply;
 import java.util.function.BooleanSupplier;
@@ -99,8 +98,7 @@ public final class Eligibility {
 
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
   int features() {
-    return PeerCapability.flags(formatVersion)
-        | (isDiskLow() ? HeartbeatReply.DISK_FULL : 0)
+    return (isDiskLow() ? HeartbeatReply.DISK_FULL : 0)
         | (usesReserve() ? HeartbeatReply.USES_RESERVE : 0)
         | (withoutState || isolated ? HeartbeatReply.NOT_SERVING : 0)
         | (formatVersion << HeartbeatReply.FORMAT_VERSION_SHIFT)

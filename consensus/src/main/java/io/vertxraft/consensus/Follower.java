@@ -1,6 +1,5 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.consensus.compat.PlannedElections;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
@@ -374,7 +373,7 @@ final class Follower extends Role {
             state.features() | acknowledgement,
             state.receiveWindow().advertisedBytes(),
             state.eligibility().promiseNanos(),
-            PeerCapability.ANNOUNCED);
+            HeartbeatReply.PROTOCOL_LEVEL);
     state.effects().send(to, reply);
   }
 

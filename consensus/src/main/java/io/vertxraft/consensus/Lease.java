@@ -48,8 +48,8 @@ final class Lease {
     if (sentSince < 0 || sentSince <= unpromisedUpTo || isVoid(sentSince)) {
       return Voters.NOTHING;
     }
-    // A leader steps down after its own timeout. Earlier versions state nothing, and must share the
-    // timeout that this member was started with.
+    // A leader steps down after its own timeout. A follower that states no promise must share
+    // the timeout that this member was started with.
     long timeout =
         Math.min(settings.electionTimeoutNanos(), settings.electionTimeout().initialNanos());
     long stated = follower.promiseNanos();

@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.consensus.MembershipRequest.Answer;
 import io.vertxraft.consensus.MembershipRequest.Verdict;
-import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -165,8 +164,8 @@ final class MembershipDriver implements MemberView {
   }
 
   /**
-   * Returns the first configuration of a group bootstrapped by an earlier version, or null until
-   * all members support it. A member of that version could not restart after the entry.
+   * Returns the first configuration of a group whose log has none, as 0.0.1 wrote it; null until
+   * the incarnations of all members are known.
    */
   private MembershipEntry ofOldGroup() {
     if (!followers.keySet().stream().allMatch(this::isThere)) {
@@ -180,12 +179,11 @@ final class MembershipDriver implements MemberView {
     return next;
   }
 
-  /** Returns whether a follower keeps up, has a known incarnation and supports configurations. */
+  /** Returns whether a follower keeps up, has a known incarnation and runs in its role. */
   private boolean isThere(String id) {
     Progress follower = followers.get(id);
     return follower.incarnation() != 0
-        && !follower.runsAs(!state.witnesses().contains(id))
-        && follower.supports(PeerCapability.CONFIGURATIONS)
+        && follower.runsAs(state.witnesses().contains(id))
         && keepsUp(follower);
   }
 
@@ -313,15 +311,6 @@ final class MembershipDriver implements MemberView {
         : format(
             "%s must be reachable for the first membership change: start it first",
             String.join(", ", missing));
-  }
-
-  /** Returns whether a responsive follower has reported that it does not support configurations. */
-  private boolean isOlder(String id) {
-    Progress follower = followers.get(id);
-    return follower != null
-        && answers(id)
-        && follower.roundTripNanos() >= 0
-        && !follower.supports(PeerCapability.CONFIGURATIONS);
   }
 
   /**
@@ -485,9 +474,6 @@ final class MembershipDriver implements MemberView {
 
   @Override
   public String obstacle(String id) {
-    if (isOlder(id)) {
-      return id + " runs a version that cannot change members: update it first";
-    }
     Member member = inForce().member(id);
     if (member != null && member.arrival() == Arrival.NEW && !isSelf(id)) {
       Progress follower = followers.get(id);
@@ -498,9 +484,6 @@ final class MembershipDriver implements MemberView {
                 : "%s runs as a witness: add it as one, or start a data member there",
             id);
       }
-      if (inForce().hasWitness() && follower.lacks(PeerCapability.WITNESSES)) {
-        return obstacleToWitnesses(id);
-      }
     }
     return state.troubles().obstacle(id);
   }
@@ -510,12 +493,10 @@ final class MembershipDriver implements MemberView {
     Progress follower = followers.get(id);
     if (isSelf(id)) {
       return null;
-    } else if (follower.lacks(PeerCapability.WITNESSES)) {
-      return id + " runs a release without witnesses: upgrade it first";
     } else if (follower.isHosted()) {
       return id + " is a host of many groups, and hosts support no witnesses: add a data member";
     }
-    return answers(id) && follower.supports(PeerCapability.WITNESSES)
+    return answers(id) && follower.hasReported()
         ? null
         : id + " does not answer, so it is not known to support witnesses: start it, or remove it";
   }

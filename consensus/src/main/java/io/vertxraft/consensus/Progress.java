@@ -1,6 +1,5 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.HeartbeatReply;
 
 /**
@@ -86,7 +85,6 @@ public final class Progress {
   private OtherDirectory other;
 
   private int features;
-  private int protocolLevel;
   private int applicationVersion = -1;
 
   private final CatchUpRounds rounds = new CatchUpRounds();
@@ -193,7 +191,7 @@ public final class Progress {
 
   /** Returns whether the follower has reported that it runs as a witness, or as a data member. */
   boolean runsAs(boolean witness) {
-    return applicationVersion >= 0 && ((features & HeartbeatReply.WITNESS) != 0) == witness;
+    return hasReported() && ((features & HeartbeatReply.WITNESS) != 0) == witness;
   }
 
   /** See {@link HeartbeatReply#APPLYING}. */
@@ -201,14 +199,9 @@ public final class Progress {
     return (features & HeartbeatReply.APPLYING) != 0;
   }
 
-  /** Returns whether the follower has announced a capability. */
-  boolean supports(PeerCapability capability) {
-    return capability.isIn(protocolLevel);
-  }
-
-  /** Returns whether the follower has answered, and has not announced a capability. */
-  public boolean lacks(PeerCapability capability) {
-    return applicationVersion >= 0 && !supports(capability);
+  /** Returns whether the follower has answered a heartbeat, so that its features are known. */
+  boolean hasReported() {
+    return applicationVersion >= 0;
   }
 
   /** Returns whether the follower has reported that it belongs to a host. */
@@ -452,7 +445,6 @@ public final class Progress {
       lastContact = sentAt;
       promiseNanos = reply.promiseNanos();
       features = reply.features();
-      protocolLevel = PeerCapability.levelOf(reply);
       applicationVersion = reply.applicationVersion();
       inflights.limit(reply.windowBytes());
       roundTripNanos = Math.max(0, now - sentAt);

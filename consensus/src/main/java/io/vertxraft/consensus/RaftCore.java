@@ -8,7 +8,6 @@ import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.LogEntry;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteReply;
@@ -178,7 +177,10 @@ public final class RaftCore {
                   heartbeat.sentAtNanos(),
                   0,
                   state.lossTerm(),
-                  HeartbeatReply.CONFIGURATIONS));
+                  0,
+                  0,
+                  0,
+                  HeartbeatReply.PROTOCOL_LEVEL));
     } else if (message instanceof VoteRequest) {
       state.effects().sendWhenDurable(from, new VoteReply(state.term(), false));
     }
@@ -461,7 +463,6 @@ public final class RaftCore {
    *
    * @param incarnation the incarnation of the peer's directory
    */
-  @SuppressWarnings("deprecation") // the sample is part of the wire format
   public IntroductionReply introduce(long requestId, String member, long incarnation) {
     long commitIndex = state.commitIndex();
     HeldEntries.Held held = state.heldEntries().of(member, incarnation);
@@ -472,7 +473,6 @@ public final class RaftCore {
         held.index(),
         held.term(),
         isLeader(),
-        LogSample.NONE,
         log.memberships().inForce().ancestry(),
         commitIndex,
         log.contains(commitIndex) ? log.termAt(commitIndex) : 0,

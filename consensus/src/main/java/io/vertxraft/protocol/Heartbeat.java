@@ -13,9 +13,9 @@ package io.vertxraft.protocol;
  *     holds this leader's log up to this index, which covers every commit that it may have counted
  *     for; 0 while the leader does not know the index, or knows of no corruption
  * @param leaseInUse whether the receiver must promise irrevocably to refuse votes for an election
- *     timeout; true if omitted, as by earlier versions
+ *     timeout; true if omitted
  * @param quiesceIndex if positive, the end of the leader's log: a receiver that has committed
- *     exactly these entries may stop its election timer. 0 if omitted, as by earlier versions
+ *     exactly these entries may stop its election timer. 0 if omitted
  * @param commitTermId the {@linkplain Lineage id} of {@code commitTerm}; 0 if it is not known
  * @param safeIndex for a witness, the index up to which it may discard its log, because enough data
  *     voters have stored the entries; otherwise 0

@@ -16,9 +16,9 @@ package io.vertxraft.protocol;
  * @param windowBytes the limit on unacknowledged bytes that a follower with a slow disk requests; 0
  *     for none
  * @param promiseNanos how long, on its own clock, the follower votes for no other candidate after a
- *     heartbeat whose lease is in use; 0 from earlier versions, which do not state it
- * @param protocolLevel a number that rises with each capability that the protocol gains; 0 if the
- *     flags in the features name all of the follower's capabilities
+ *     heartbeat whose lease is in use; 0 if it is not stated
+ * @param protocolLevel the follower's {@link #PROTOCOL_LEVEL}, which rises with each capability
+ *     that the protocol gains; 0 if it is not stated
  */
 public record HeartbeatReply(
     long term,
@@ -30,11 +30,10 @@ public record HeartbeatReply(
     long promiseNanos,
     int protocolLevel)
     implements Message.Immediate {
-  /** The follower supports configuration entries. */
-  public static final int CONFIGURATIONS = 1;
+  /** The protocol level of this release. */
+  public static final int PROTOCOL_LEVEL = 4;
 
-  /** The follower supports {@link Envelope.Kind#READ_ONLY} entries. */
-  public static final int READ_ONLY_MODE = 1 << 1;
+  // The bits 0, 1 and 13 of the features are reserved.
 
   /** The follower belongs to a host, so it supports quiescence and the destruction of its group. */
   public static final int HOSTED = 1 << 2;
@@ -42,26 +41,17 @@ public record HeartbeatReply(
   /** The follower has accepted this heartbeat's {@link Heartbeat#quiesceIndex()}. */
   public static final int QUIESCENT = 1 << 10;
 
-  /** The follower's disk is too full to accept entries. Earlier versions never set this bit. */
+  /** The follower's disk is too full to accept entries. */
   public static final int DISK_FULL = 1 << 8;
 
   /** The follower's state machine has failed or diverged, so it should not become the leader. */
   public static final int NOT_SERVING = 1 << 9;
 
-  /**
-   * The follower has not yet applied the entries before its newest committed configuration. Earlier
-   * versions never set this bit.
-   */
+  /** The follower has not yet applied the entries before its newest committed configuration. */
   public static final int APPLYING = 1 << 11;
 
-  /**
-   * The follower has not yet replayed its log, or is loading a snapshot. Earlier versions never set
-   * this bit.
-   */
+  /** The follower has not yet replayed its log, or is loading a snapshot. */
   public static final int RECOVERING = 1 << 12;
-
-  /** The leader must not raise the format version of a group that has applied commands. */
-  public static final int UNSAVED = 1 << 13;
 
   /**
    * Despite {@link #DISK_FULL}, the follower stores the entries that change the members or end the
@@ -110,12 +100,12 @@ public record HeartbeatReply(
     this(term, sentAtNanos, clockNanos, damagedTerm, features, 0);
   }
 
-  /** Creates a reply without features, as earlier versions send it. */
+  /** Creates a reply without features. */
   public HeartbeatReply(long term, long sentAtNanos, long clockNanos, long damagedTerm) {
     this(term, sentAtNanos, clockNanos, damagedTerm, 0);
   }
 
-  /** Returns the newest application version that the follower supports; 0 from earlier releases. */
+  /** Returns the newest application version that the follower supports. */
   public int applicationVersion() {
     return features >>> APPLICATION_VERSION_SHIFT;
   }

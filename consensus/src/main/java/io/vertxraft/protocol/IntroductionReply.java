@@ -12,16 +12,15 @@ import java.util.List;
  *     durable; 0 if none is known
  * @param heldTerm term of that entry
  * @param leads whether the sender is the leader of its term
- * @param sample unused; earlier releases send a checksum of some entries
  * @param ancestry the former identities of the sender's group, which may include the requester's
  * @param commitIndex the sender's commit index; 0 for none
  * @param commitTerm term of that entry
- * @param terms the most recent terms in the sender's log, oldest first, for earlier releases
+ * @param terms the most recent terms in the sender's log, oldest first; read only if the history is
+ *     unknown
  * @param history the sender's log; {@link LogHistory#UNKNOWN} if omitted
  * @param members the sender's configuration; {@link MembershipEntry#UNKNOWN} if its log has none
  * @param counts whether the sender is a voter with an intact log; false if omitted
  */
-@SuppressWarnings("deprecation") // the sample is part of the wire format
 public record IntroductionReply(
     long requestId,
     boolean founded,
@@ -29,7 +28,6 @@ public record IntroductionReply(
     long heldIndex,
     long heldTerm,
     boolean leads,
-    LogSample sample,
     MembershipEntry.Ancestry ancestry,
     long commitIndex,
     long commitTerm,
@@ -51,7 +49,6 @@ public record IntroductionReply(
       long heldIndex,
       long heldTerm,
       boolean leads,
-      LogSample sample,
       MembershipEntry.Ancestry ancestry,
       long commitIndex,
       long commitTerm,
@@ -63,7 +60,6 @@ public record IntroductionReply(
         heldIndex,
         heldTerm,
         leads,
-        sample,
         ancestry,
         commitIndex,
         commitTerm,
@@ -75,13 +71,7 @@ public record IntroductionReply(
 
   /** Creates a reply without commit index, terms or ancestry. */
   public IntroductionReply(
-      long requestId,
-      boolean founded,
-      long term,
-      long heldIndex,
-      long heldTerm,
-      boolean leads,
-      LogSample sample) {
+      long requestId, boolean founded, long term, long heldIndex, long heldTerm, boolean leads) {
     this(
         requestId,
         founded,
@@ -89,29 +79,9 @@ public record IntroductionReply(
         heldIndex,
         heldTerm,
         leads,
-        sample,
         MembershipEntry.Ancestry.NONE,
         0,
         0,
         List.of());
-  }
-
-  /** Returns a copy with the given sample. */
-  public IntroductionReply with(LogSample newSample) {
-    return new IntroductionReply(
-        requestId,
-        founded,
-        term,
-        heldIndex,
-        heldTerm,
-        leads,
-        newSample,
-        ancestry,
-        commitIndex,
-        commitTerm,
-        terms,
-        history,
-        members,
-        counts);
   }
 }

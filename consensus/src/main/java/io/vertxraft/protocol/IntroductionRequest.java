@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param requestId correlates the reply
  * @param founded whether the sender has evidence that the group exists
- * @param lastIndex unused and 0; earlier releases answer with a sample of their log up to it
+ * @param lastIndex unused and 0
  * @param contradicts whether the sender has found that its log and the receiver's have different
  *     histories
  * @param claim the committed membership of the sender's group, if the sender leads it and has found

@@ -8,7 +8,7 @@ import static io.vertxraft.impl.text.Text.format;
  *
  * @param groupId the random identity of the sender's group; 0 while the sender does not know it
  * @param incarnation the random number assigned to the sender's storage directory at its creation;
- *     0 if its storage has none, as in earlier versions
+ *     0 if its storage has none
  */
 public record Origin(long groupId, long incarnation) {
   /** An unknown origin. */

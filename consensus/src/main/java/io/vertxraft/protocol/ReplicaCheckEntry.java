@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>Format: the byte {@code 'C'}; for a repair, the two node ids follow in UTF-8, separated by a
  * line feed. The first byte is no {@link Envelope#VERSION}, so a member forwards the payload as an
- * envelope, and a leader of an earlier release refuses it.
+ * envelope.
  *
  * @param source the member that is to take a snapshot for a repair, or null
  * @param target the member that will be repaired from that snapshot, or null

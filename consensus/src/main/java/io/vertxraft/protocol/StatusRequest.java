@@ -1,8 +1,7 @@
 package io.vertxraft.protocol;
 
 /**
- * Asks a member for its own view of the group. Earlier versions return the full status, whichever
- * part is requested.
+ * Asks a member for its own view of the group.
  *
  * @param requestId correlates the reply
  * @param membersOnly whether only the membership is requested

@@ -16,7 +16,6 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.IntroductionReply;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.Origin;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When an empty node helps to create a group, and how the logs of two groups are kept apart. */
-@SuppressWarnings("deprecation") // handshake replies have a sample
 class BootstrapGuardTest {
   private static final long OTHER_GROUP = 88;
   private static final Origin EMPTY_N2 = new Origin(0, 2);
@@ -42,7 +40,7 @@ class BootstrapGuardTest {
   private final DrivenCore n1 = new DrivenCore();
 
   private void introduction(String from, Origin origin, boolean founded) {
-    IntroductionReply reply = new IntroductionReply(1, founded, 0, 0, 0, false, LogSample.NONE);
+    IntroductionReply reply = new IntroductionReply(1, founded, 0, 0, 0, false);
     n1.core.handshake().answered(from, origin, reply, n1.now);
     n1.endTurn();
   }

@@ -10,7 +10,6 @@ import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogHistory;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,22 +29,11 @@ class CatchUpTargetTest {
     n1.start(LINEAGE, 5, withLearner("n3", THREE));
   }
 
-  @SuppressWarnings("deprecation") // handshake replies have a sample
   private void answerFromN3(boolean leads, long commitIndex) {
     n1.answerFrom(
         "n3",
         new IntroductionReply(
-            1,
-            true,
-            1,
-            0,
-            0,
-            leads,
-            LogSample.NONE,
-            MembershipEntry.Ancestry.NONE,
-            commitIndex,
-            1,
-            List.of()));
+            1, true, 1, 0, 0, leads, MembershipEntry.Ancestry.NONE, commitIndex, 1, List.of()));
   }
 
   private void offer(String leader, long lastIndex, LogHistory history) {

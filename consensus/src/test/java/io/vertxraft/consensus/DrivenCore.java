@@ -12,7 +12,6 @@ import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.LogHistory;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -143,7 +142,6 @@ final class DrivenCore {
   }
 
   /** Returns the reply of a peer with this log. */
-  @SuppressWarnings("deprecation") // handshake replies have a sample
   static IntroductionReply report(
       long term, boolean leads, LogHistory history, MembershipEntry members) {
     return new IntroductionReply(
@@ -153,7 +151,6 @@ final class DrivenCore {
         0,
         0,
         leads,
-        LogSample.NONE,
         MembershipEntry.Ancestry.NONE,
         0,
         0,
@@ -363,11 +360,7 @@ final class DrivenCore {
   /** A follower answers the newest heartbeat, with a promise of the given length. */
   void heartbeatReplyFrom(String follower, Origin origin, long promiseNanos) {
     long sentAt = lastSent(follower, Heartbeat.class).sentAtNanos();
-    receive(
-        follower,
-        origin,
-        new HeartbeatReply(
-            core.term(), sentAt, now, 0, HeartbeatReply.CONFIGURATIONS, 0, promiseNanos));
+    receive(follower, origin, new HeartbeatReply(core.term(), sentAt, now, 0, 0, 0, promiseNanos));
   }
 
   /**

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.IntroductionReply;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry.Ancestry;
 import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The startup handshake keeps a directory that was restored from a backup from doing harm. */
-@SuppressWarnings("deprecation") // handshake replies have a sample
 class HandshakeTest {
   private final DrivenCore n1 = new DrivenCore();
 
@@ -53,7 +51,6 @@ class HandshakeTest {
             heldIndex,
             heldTerm,
             false,
-            LogSample.NONE,
             Ancestry.NONE,
             commitIndex,
             commitTerm,

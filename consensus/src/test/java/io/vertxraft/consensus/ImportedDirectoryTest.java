@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.IntroductionReply;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The first election among directories that have imported a backup. */
-@SuppressWarnings("deprecation") // handshake replies have a sample
 class ImportedDirectoryTest {
   private static final long INDEX = IndexGap.INDEXES_MIN + 10;
   private static final Origin N2 = new Origin(0, MembershipEntry.Member.imported(INDEX, 2L << 32));
@@ -37,7 +35,6 @@ class ImportedDirectoryTest {
             0,
             0,
             false,
-            LogSample.NONE,
             MembershipEntry.Ancestry.NONE,
             commitIndex,
             Math.min(1, commitIndex),

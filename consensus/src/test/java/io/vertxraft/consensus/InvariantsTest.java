@@ -13,7 +13,6 @@ import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.protocol.IntroductionReply;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.VoteReply;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member stops as soon as its state, or a message, contradicts a safety rule. */
-@SuppressWarnings("deprecation") // handshake replies have a sample
 class InvariantsTest {
   private final DrivenCore n1 = new DrivenCore();
 
@@ -65,7 +63,7 @@ class InvariantsTest {
                 .answered(
                     "n2",
                     originOf("n2"),
-                    new IntroductionReply(1, true, 1, 0, 0, false, LogSample.NONE),
+                    new IntroductionReply(1, true, 1, 0, 0, false),
                     node.now));
   }
 

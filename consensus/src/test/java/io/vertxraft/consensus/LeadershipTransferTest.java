@@ -52,7 +52,7 @@ class LeadershipTransferTest {
 
   private void replays(String follower) {
     long round = n1.lastSent(follower, Heartbeat.class).sentAtNanos();
-    int features = HeartbeatReply.CONFIGURATIONS | HeartbeatReply.RECOVERING;
+    int features = HeartbeatReply.RECOVERING;
     n1.receive(follower, new HeartbeatReply(n1.core.term(), round, n1.now, 0, features, 0, 0));
   }
 

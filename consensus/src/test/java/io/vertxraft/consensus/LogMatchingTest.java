@@ -5,7 +5,6 @@ import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.Heartbeat;
@@ -87,14 +86,8 @@ class LogMatchingTest {
     assertThat(reply()).isEqualTo(AppendEntriesReply.accepted(2, 5));
     n1.receive("n2", new Heartbeat(2, 0, 0, 0, 0));
     assertThat(n1.lastSent("n2", HeartbeatReply.class).features())
-        .isEqualTo(
-            HeartbeatReply.CONFIGURATIONS
-                | HeartbeatReply.APPLYING
-                | HeartbeatReply.READ_ONLY_MODE
-                | HeartbeatReply.RECOVERING
-                | HeartbeatReply.DISK_FULL);
-    assertThat(n1.lastSent("n2", HeartbeatReply.class).protocolLevel())
-        .isEqualTo(PeerCapability.ANNOUNCED);
+        .isEqualTo(HeartbeatReply.APPLYING | HeartbeatReply.RECOVERING | HeartbeatReply.DISK_FULL);
+    assertThat(n1.lastSent("n2", HeartbeatReply.class).protocolLevel()).isEqualTo(4);
   }
 
   @Test

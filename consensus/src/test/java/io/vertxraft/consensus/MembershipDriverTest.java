@@ -318,9 +318,7 @@ class MembershipDriverTest {
   }
 
   static Stream<long[]> hindrances() {
-    return Stream.of(
-        new long[] {1, HeartbeatReply.CONFIGURATIONS},
-        new long[] {0, HeartbeatReply.CONFIGURATIONS | HeartbeatReply.DISK_FULL});
+    return Stream.of(new long[] {1, 0}, new long[] {0, HeartbeatReply.DISK_FULL});
   }
 
   @ParameterizedTest
@@ -363,14 +361,6 @@ class MembershipDriverTest {
   }
 
   @Test
-  void aChangeIsRefusedWhileAMemberDoesNotUnderstandConfigurations() {
-    lead();
-    reportFrom("n3", 0, 0);
-
-    assertThat(ask(add("n4")).why()).contains("n3 runs a version that cannot change members");
-  }
-
-  @Test
   void aStorageWithoutIncarnationsNeverChangesTheMembers() {
     n1.incarnation = 0;
     n1.start(1, 1, Map.of()).leading("n2", "n3");
@@ -381,7 +371,7 @@ class MembershipDriverTest {
   }
 
   @Test
-  void aGroupWithoutIdentityGetsOneWhenAllMembersAreUpgradedAndHaveTheLog() {
+  void aGroupWithoutIdentityGetsOneWhenAllMembersHaveTheLog() {
     n1.start(1, 1, Map.of()).electedBy("n2");
     assertThat(ask(add("n4")).verdict()).isEqualTo(Verdict.NOT_YET);
     run(2, "n2");
@@ -390,10 +380,6 @@ class MembershipDriverTest {
     n1.heartbeats(2, "n2", "n3");
     assertThat(inForce().isKnown()).as("n3 lacks the log").isFalse();
     acknowledge("n3");
-    reportFrom("n3", 0, 0);
-    n1.heartbeats(1, "n2", "n3");
-    assertThat(inForce().isKnown()).as("n3 ran an earlier version").isFalse();
-
     n1.heartbeats(1);
     assertThat(inForce().members()).extracting(Member::incarnation).containsExactly(1L, 2L, 3L);
     assertThat(inForce().groupId()).isPositive();

@@ -26,8 +26,7 @@ import java.util.function.Function;
  * ForwardDrain} and {@link BootstrapCalls}.
  *
  * <p>A call is a JSON object in a {@link ForwardRequest} of type envelope, whose receiver already
- * drops duplicates. The payload begins with a tag that is no envelope version, so an earlier
- * release answers with a fatal outcome and appends nothing.
+ * drops duplicates. The payload begins with a tag that is no envelope version.
  */
 final class AdminRequests implements MemberAdmin {
   /** The field that names a request's call. */
@@ -100,9 +99,7 @@ final class AdminRequests implements MemberAdmin {
   }
 
   private static Future<JsonObject> result(String peer, ForwardReply reply) {
-    if (reply.outcome() == ForwardReply.Outcome.FATAL) {
-      return Future.failedFuture(unsupported(peer));
-    } else if (reply.outcome() != ForwardReply.Outcome.APPLIED) {
+    if (reply.outcome() != ForwardReply.Outcome.APPLIED) {
       return Future.failedFuture(ForwardReplies.failureOf(peer, reply));
     }
     JsonObject answer = new JsonObject(Buffer.buffer(reply.reply()));

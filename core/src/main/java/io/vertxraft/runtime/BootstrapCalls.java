@@ -214,8 +214,9 @@ final class BootstrapCalls {
     String obstacle = null;
     for (Map.Entry<String, Future<JsonObject>> each : answers.entrySet()) {
       Future<JsonObject> answer = each.getValue();
-      if (answer.cause() instanceof Rejected rejected && isFinal(rejected)) {
-        fail(explained(each.getKey(), rejected), Unknown.Reason.FORWARD_LOST);
+      if (answer.cause() instanceof Rejected rejected
+          && rejected.reason() == Rejected.Reason.MEMBERSHIP_REFUSED) {
+        fail(rejected, Unknown.Reason.FORWARD_LOST);
         return;
       }
       String trouble =
@@ -239,20 +240,6 @@ final class BootstrapCalls {
     } else {
       pollAgain(obstacle);
     }
-  }
-
-  private static boolean isFinal(Rejected rejected) {
-    return rejected.reason() == Rejected.Reason.VERSION_UNSUPPORTED
-        || rejected.reason() == Rejected.Reason.MEMBERSHIP_REFUSED;
-  }
-
-  private static Rejected explained(String member, Rejected rejected) {
-    return rejected.reason() == Rejected.Reason.VERSION_UNSUPPORTED
-        ? new Rejected(
-            rejected.reason(),
-            member + " runs a release that cannot bootstrap on request: upgrade it",
-            null)
-        : rejected;
   }
 
   private void pollAgain(String obstacle) {

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
@@ -65,7 +64,8 @@ final class ForwardDrain {
     if (asked.add(peer)) {
       AdminRequests.send(parts, calls, peer, JsonObject.of(AdminRequests.CALL, CALL))
           .map(result -> result.getBoolean(DRAINED))
-          .otherwise(EarlierMembers.IS_DRAINED)
+          // A peer that cannot answer is not waited for.
+          .otherwise(true)
           .onSuccess(
               isDrained -> {
                 asked.remove(peer);

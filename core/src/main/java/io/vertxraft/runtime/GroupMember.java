@@ -415,8 +415,7 @@ final class GroupMember {
         peerCalls,
         new ReadRouter(parts, calls.reads(), applier, peerCalls, gate),
         new EntrySkipCalls(parts, peerCalls, opened.state().skips(), () -> stuck),
-        new MembershipRequests(
-            parts, peerCalls, health::candidates, identity::reachesOthers, health::isOlder),
+        new MembershipRequests(parts, peerCalls, health::candidates, identity::reachesOthers),
         new RemovalWatch(parts, peerCalls, calls::exclude));
   }
 

@@ -56,7 +56,7 @@ import java.util.function.Supplier;
 final class MessageReceiver {
   /**
    * The request id of the unsolicited status that a member sends when it shuts down. No request
-   * uses this id, so earlier versions ignore the message.
+   * uses this id.
    */
   static final long FAREWELL = 0;
 

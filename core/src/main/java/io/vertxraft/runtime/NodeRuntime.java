@@ -500,18 +500,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
    */
   public Future<Void> submitReadOnly(boolean readOnly) {
     // Submitted like a command, so that it keeps its place among the caller's commands.
-    return calls
-        .proposals()
-        .offer(Envelope.readOnly(readOnly), 0, 0)
-        .recover(
-            failure ->
-                onContext(
-                    scheduler,
-                    () ->
-                        life.takesPart()
-                            ? member().replicas().explain(failure, "read-only mode")
-                            : Future.failedFuture(failure)))
-        .mapEmpty();
+    return calls.proposals().offer(Envelope.readOnly(readOnly), 0, 0).mapEmpty();
   }
 
   @Override

@@ -121,10 +121,7 @@ public record ClientRequest(
      * as a first request.
      */
     FEED,
-    /**
-     * Like {@link #COMMAND}, with an expected term. It is a separate kind so that older members
-     * reject it instead of ignoring the term.
-     */
+    /** Like {@link #COMMAND}, with an expected term. */
     COMMAND_IN_TERM,
     /** Like {@link #COMMANDS}, with an expected term. */
     COMMANDS_IN_TERM,

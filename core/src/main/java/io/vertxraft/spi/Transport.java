@@ -15,9 +15,9 @@ import java.util.concurrent.Executor;
  * must never deliver a message to the wrong cluster, group or node, or from a sender that fails the
  * transport's own authentication.
  *
- * <p>It must carry every component of a message. A missing component is interpreted as a message
- * from an earlier release: without {@link io.vertxraft.protocol.HeartbeatReply#promiseNanos()}, for
- * example, leases are safe only if all members have the same election timeout.
+ * <p>It must carry every component of a message. Without {@link
+ * io.vertxraft.protocol.HeartbeatReply#promiseNanos()}, for example, leases are safe only if all
+ * members have the same election timeout.
  */
 public interface Transport {
   /**

@@ -8,7 +8,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.Command;
 import io.vertxraft.LogCompactedException;
-import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateUpdate;
@@ -245,27 +244,6 @@ class ClientFeedTest {
         .isInstanceOfSatisfying(
             LogCompactedException.class, gone -> assertThat(gone.firstIndex()).isEqualTo(70))
         .hasMessageContaining("the log of n2 starts at index 70; index 3 was compacted");
-  }
-
-  /** In the words of version 1dc2ad6, over gRPC and over the event bus. */
-  @Test
-  void membersOfAnEarlierVersionAreNamedAsTheReason() {
-    for (ClientReply reply :
-        List.of(
-            ClientReply.refused("node 'n1' does not understand the call: kind 8 is not known"),
-            Replies.failed(
-                null,
-                new IllegalArgumentException(
-                    "No enum constant io.vertxraft.spi.ClientRequest.Kind.FEED")))) {
-      failures.clear();
-      way.instead = reply;
-      read(client.committed(1));
-      group.advance(6_000);
-
-      assertThat(failures.get(0))
-          .isInstanceOf(Rejected.class)
-          .hasMessageContaining("a member's version does not support client feeds; upgrade it");
-    }
   }
 
   @Test

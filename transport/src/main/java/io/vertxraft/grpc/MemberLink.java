@@ -76,8 +76,6 @@ final class MemberLink {
   private boolean isStale;
   private boolean lastAttemptFailed;
   private boolean closed;
-  private boolean listsMembers;
-  private boolean servesWatches;
 
   /** Whether the link carries the calls of a host client. */
   private boolean servesGroups;
@@ -148,13 +146,6 @@ final class MemberLink {
     return nodeId.equals(id);
   }
 
-  /**
-   * Returns whether the link is open and, for a membership poll or a watch, the member supports it.
-   */
-  boolean accepts(OutgoingCall call) {
-    return isOpen() && (listsMembers || !call.isMemberPoll()) && (servesWatches || !call.isWatch());
-  }
-
   LinkHealth health() {
     return health;
   }
@@ -223,15 +214,6 @@ final class MemberLink {
                   "a call of %d bytes is larger than the %d that member '%s' accepts"
                       + " (messageBytesMax)",
                   call.bytes, callBytesMax, nodeId),
-              null));
-      return;
-    }
-    if (call.isWatch() && !servesWatches) {
-      owner.failed(
-          call,
-          new Rejected(
-              Rejected.Reason.NOT_LEADER,
-              format("the version of member '%s' does not support watches; upgrade it", nodeId),
               null));
       return;
     }
@@ -389,16 +371,7 @@ final class MemberLink {
         return mismatch;
       }
       nodeId = expected;
-      // The header and the kind MEMBERS were introduced together.
-      listsMembers = headers.contains(ClientMethod.KIND_MAX);
-      servesWatches = knows(headers.get(ClientMethod.KIND_MAX), ClientRequest.Kind.WATCH);
       return readLimit(headers.get(Handshake.MESSAGE_BYTES_MAX));
-    }
-
-    private static boolean knows(String kindMax, ClientRequest.Kind kind) {
-      return kindMax != null
-          && kindMax.matches("[0-9]{1,9}")
-          && Integer.parseInt(kindMax) >= ClientCodec.wireNumber(kind);
     }
 
     private String readLimit(String announced) {

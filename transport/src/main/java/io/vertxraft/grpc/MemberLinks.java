@@ -79,21 +79,17 @@ final class MemberLinks {
   MemberLink choose(OutgoingCall call) {
     MemberLink link = call.preferredId == null ? null : preferred(call);
     if (link == null) {
-      link = find(each -> each.accepts(call) && each.health().isServing(), 0);
+      link = find(each -> each.isOpen() && each.health().isServing(), 0);
     }
     if (link != null) {
       return link;
     }
     links.forEach(MemberLink::connectIfDue);
-    link = next(each -> each.accepts(call) && !each.health().isSilent());
+    link = next(each -> each.isOpen() && !each.health().isSilent());
     if (link == null) {
       link = next(MemberLink::isLikelyToOpen);
     }
     if (link == null) {
-      link = next(each -> each.accepts(call));
-    }
-    if (link == null && call.isWatch()) {
-      // The link to an older member rejects the call with an explanation.
       link = next(MemberLink::isOpen);
     }
     return link == null ? next(MemberLink::isConnecting) : link;
@@ -102,7 +98,7 @@ final class MemberLinks {
   /** Returns a usable link to the preferred member, and connects in the background if needed. */
   private MemberLink preferred(OutgoingCall call) {
     for (MemberLink link : links) {
-      if (link.leadsTo(call.preferredId) && link.accepts(call) && link.health().isServing()) {
+      if (link.leadsTo(call.preferredId) && link.isOpen() && link.health().isServing()) {
         return link;
       }
     }
@@ -114,7 +110,7 @@ final class MemberLinks {
           // The discovered address is tried only if the seed's does not work.
           break;
         }
-        if (link.accepts(call) && !link.health().isAvoided()) {
+        if (link.isOpen() && !link.health().isAvoided()) {
           recovered = link;
         }
       }

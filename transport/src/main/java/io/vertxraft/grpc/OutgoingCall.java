@@ -45,10 +45,6 @@ final class OutgoingCall {
     return request.kind() == ClientRequest.Kind.MEMBERS;
   }
 
-  boolean isWatch() {
-    return request.kind() == ClientRequest.Kind.WATCH;
-  }
-
   /** Returns whether the call bypasses queues and limits. A session has at most one in flight. */
   boolean isKeepAlive() {
     return request.kind() == ClientRequest.Kind.KEEP_ALIVE;

@@ -51,8 +51,7 @@ record PeerDialogue(
 
   @Override
   public Ending whenUnknown() {
-    // Every protocol version has the other kinds, so a server without them is not a peer.
-    return kind.onDemand() ? Ending.UNKNOWN_KIND : Ending.REFUSED;
+    return Ending.REFUSED;
   }
 
   @Override

@@ -140,7 +140,7 @@ final class FrameParser {
         behindOrigin(in, 1 + 2 * Long.BYTES, "safe_index"));
   }
 
-  /** Reads the lease flag after the origin, which members of earlier versions omit. */
+  /** Reads the lease flag after the origin; in use if it is omitted. */
   private static boolean isLeaseInUse(ByteBuf in) {
     return in.readableBytes() <= ORIGIN_BYTES
         || in.getByte(in.readerIndex() + ORIGIN_BYTES) != FrameWriter.LEASE_UNUSED;
@@ -169,7 +169,7 @@ final class FrameParser {
         : in.getLong(in.readerIndex() + ORIGIN_BYTES + offset);
   }
 
-  /** Reads the origin after the content, which members of earlier versions omit. */
+  /** Reads the origin after the content, which is omitted if it is empty. */
   private static Origin origin(ByteBuf in) {
     return in.readableBytes() < ORIGIN_BYTES
         ? Origin.NONE

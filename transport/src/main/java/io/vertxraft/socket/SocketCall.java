@@ -146,9 +146,6 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
           switch (status) {
             case "UNAVAILABLE" -> Dialer.Ending.BROKEN;
             case "ALREADY_EXISTS" -> Dialer.Ending.DUPLICATE;
-            // Every protocol version has the other kinds, so a server without them is not a peer.
-            case "UNIMPLEMENTED" ->
-                kind.onDemand() ? Dialer.Ending.UNKNOWN_KIND : Dialer.Ending.REFUSED;
             default -> Dialer.Ending.REFUSED;
           };
       life.end(format("it refused: %s, %s", status, answer.get(Greeting.MESSAGE)), ending);

@@ -25,9 +25,9 @@
  * answers with {@code raft-status} and {@code raft-message} and closes the connection. The opener
  * sends nothing else before it has verified the answer. Both ends may add {@code raft-speaker}, a
  * random number of their process, and {@code raft-identities}, the identities of their groups as
- * {@code group:hex,group:hex}. {@code raft-host} is 1 if the sender runs a host, and 0 if it only
- * knows host messages. A host adds {@code raft-cluster-identity} in hexadecimal once it has one.
- * Unknown keys are ignored.
+ * {@code group:hex,group:hex}. {@code raft-host} is 1 if the sender runs a host, and 0 otherwise; a
+ * greeting without it is refused. A host adds {@code raft-cluster-identity} in hexadecimal once it
+ * has one. Unknown keys are ignored.
  *
  * <pre>
  * type  content
@@ -42,14 +42,14 @@
  *                           u32 features
  *  5    ping                nothing; sent by the opener
  *  6    pong                nothing; the listener's answer
- *  7    host message        the payload; sent only to a peer whose greeting has raft-host
+ *  7    host message        the payload
  *
  * group                     u8 length, and the group's id in ASCII
  * </pre>
  *
  * <p>The content of types 1 to 4 is followed by the origin, as in an Envelope: the u64 group
  * identity and the u64 incarnation of the sender's directory. It is omitted if both are 0 and
- * nothing follows. Earlier versions omit the origin and the features.
+ * nothing follows.
  *
  * <p>After the origin, AppendEntries has a u64 with the id of the previous term. A heartbeat has a
  * u8 of 1 if the leader's lease is not in use, a u64 with the index at which the follower is to

@@ -12,17 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.NetServer;
 import io.vertxraft.Member;
 import io.vertxraft.grpc.ServingMember.Served;
 import io.vertxraft.peer.impl.Certificates;
-import io.vertxraft.peer.impl.Handshake;
 import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
-import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.tools.harness.Await;
 import io.vertxraft.tools.harness.FreePorts;
@@ -220,34 +216,6 @@ class ClientFailoverTest {
         GROUP, List.of(new PeerAddress("n2", HOST, 2), new PeerAddress("n3", "n3.invalid", 3)));
 
     assertThat(links.troubles()).contains("n3=n3.invalid:3").doesNotContain("n2");
-  }
-
-  @Test
-  void aMemberOfAnEarlierVersionIsNotPolled() {
-    HttpServer earlier =
-        vertx
-            .createHttpServer()
-            .requestHandler(
-                request -> {
-                  HttpServerResponse response = request.response();
-                  Handshake.putResponse(response.headers(), new GroupIdentity("c", "g", "n1"));
-                  response
-                      .putHeader("content-type", "application/grpc")
-                      .putHeader(Handshake.MESSAGE_BYTES_MAX, "100000")
-                      .setChunked(true)
-                      .writeHead();
-                });
-    GrpcClientChannel channel =
-        channel(new Member("n1", HOST, get(earlier.listen(FreePorts.next(), HOST)).actualPort()));
-    ClientRequest poll = ClientRequest.members(0, LONG_MS);
-    rejected(channel.send("n1", poll, LONG_MS));
-    // The link is open: a command is sent, and stays unanswered.
-    unknown(channel.send("n1", command("put"), 1));
-
-    ServingMember upgraded = member("n2");
-    channel.updateMembers(GROUP, List.of(upgraded.address));
-    channel.send("n1", poll, LONG_MS);
-    assertThat(upgraded.next().request().kind()).isEqualTo(ClientRequest.Kind.MEMBERS);
   }
 
   @Test

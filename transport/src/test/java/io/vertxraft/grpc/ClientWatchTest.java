@@ -1,10 +1,8 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.grpc.GrpcClientChannelTest.rejected;
 import static io.vertxraft.grpc.ServingMember.client;
 import static io.vertxraft.grpc.ServingMember.command;
 import static io.vertxraft.grpc.ServingMember.serving;
-import static io.vertxraft.peer.impl.TestNode.HOST;
 import static io.vertxraft.peer.impl.TestNode.address;
 import static io.vertxraft.peer.impl.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,13 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.grpc.server.GrpcServer;
-import io.vertxraft.Member;
 import io.vertxraft.grpc.ServingMember.Served;
-import io.vertxraft.peer.impl.Handshake;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
-import io.vertxraft.spi.GroupIdentity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,25 +47,5 @@ class ClientWatchTest {
     assertThat(n1.next().request().kind()).isEqualTo(ClientRequest.Kind.KEEP_ALIVE);
     waiting.ok("page");
     assertThat(get(sixteenth).body()).hasToString("page");
-  }
-
-  @Test
-  void aWatchAvoidsAnOlderMemberOrNamesIt() {
-    GrpcServer older = GrpcServer.server(vertx);
-    older.callHandler(
-        ClientMethod.SERVER,
-        call -> {
-          Handshake.putResponse(call.response().headers(), new GroupIdentity("c", "g", "n1"));
-          call.response().headers().set(Handshake.MESSAGE_BYTES_MAX, "100000");
-          call.response().writeHead();
-        });
-    int port = get(vertx.createHttpServer().requestHandler(older).listen(0, HOST)).actualPort();
-    Member n1 = new Member("n1", HOST, port);
-    assertThat(rejected(GrpcClientChannel.create(vertx, client(n1)).send(null, WATCH, LONG_MS)))
-        .hasMessageContaining("member 'n1' does not support watches");
-
-    ServingMember n2 = new ServingMember(vertx, serving(), address("n2"));
-    GrpcClientChannel.create(vertx, client(n1, n2.seed())).send("n1", WATCH, LONG_MS);
-    assertThat(n2.next().request()).isEqualTo(WATCH);
   }
 }

@@ -124,18 +124,15 @@ class PeerTrafficTest extends PeerTrafficContract {
   }
 
   @Test
-  void aMemberThatAnnouncesNoLimitRestrictsNewEntries() {
+  void aMemberWithALowLimitRestrictsNewEntries() {
     fakePeer(call -> {}, call -> {});
     TestNode a = join("n1", o -> o.setMessageBytesMax(16_000_000));
     assertThat(a.endpoint.entryLimit().bytesMax()).isGreaterThan(15_000_000);
     Await.until(() -> a.endpoint.entryLimit().bytesMax() < 8 * 1024 * 1024);
-    assertThat(a.endpoint.entryLimit().cause()).contains("n2=", "earlier version", "upgrade it");
+    assertThat(a.endpoint.entryLimit().cause()).contains("n2=", "1000000 bytes", "more heap");
   }
 
-  /**
-   * A listener that passes for n2 of an earlier version and does with the streams what the test
-   * wants.
-   */
+  /** A listener that passes for n2 and does with the streams what the test wants. */
   private void fakePeer(Call bulk, Call control) {
     GrpcServer grpc = GrpcServer.server(vertx);
     for (StreamKind kind : StreamKind.values()) {
@@ -143,7 +140,10 @@ class PeerTrafficTest extends PeerTrafficContract {
           PeerMethod.server(kind),
           call -> {
             Handshake.putResponse(call.response().headers(), new GroupIdentity("c", "g", "n2"));
-            call.response().headers().remove(Handshake.MESSAGE_BYTES_MAX);
+            call.response()
+                .headers()
+                .set(Handshake.HOST, "0")
+                .set(Handshake.MESSAGE_BYTES_MAX, "1000000");
             call.response().writeHead();
             (kind == StreamKind.BULK ? bulk : control).open(call);
           });

@@ -61,6 +61,7 @@ final class RawCaller {
         Handshake.CLUSTER, cluster,
         Handshake.FROM, from,
         Handshake.TO, to,
+        Handshake.HOST, "0",
         Handshake.VERSION_KEY, Handshake.VERSION);
   }
 

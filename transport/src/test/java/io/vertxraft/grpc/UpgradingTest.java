@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Who speaks over plain sockets on the port for gRPC, and who does not. */
 @Tag("integration")
 class UpgradingTest {
-  private static final GrpcTransportOptions EARLIER_VERSION =
+  private static final GrpcTransportOptions GRPC_ONLY =
       new GrpcTransportOptions().setPlainSockets(false);
 
   private Vertx vertx;
@@ -60,13 +60,13 @@ class UpgradingTest {
   }
 
   @Test
-  void anEarlierVersionIsSpokenToByGrpc() {
-    assertMeet(new GrpcTransportOptions(), EARLIER_VERSION);
+  void aMemberWithoutPlainSocketsIsReachedByGrpc() {
+    assertMeet(new GrpcTransportOptions(), GRPC_ONLY);
   }
 
   @Test
-  void anEarlierVersionReachesThisOne() {
-    assertMeet(EARLIER_VERSION, new GrpcTransportOptions());
+  void aMemberWithoutPlainSocketsReachesOneWithThem() {
+    assertMeet(GRPC_ONLY, new GrpcTransportOptions());
   }
 
   @Test

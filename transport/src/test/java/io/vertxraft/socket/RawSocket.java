@@ -60,6 +60,7 @@ final class RawSocket {
     return MultiMap.caseInsensitiveMultiMap()
         .set(Handshake.VERSION_KEY, Handshake.VERSION)
         .set(Handshake.CLUSTER, cluster)
+        .set(Handshake.HOST, "0")
         .set(Handshake.FROM, from)
         .set(Handshake.TO, to);
   }

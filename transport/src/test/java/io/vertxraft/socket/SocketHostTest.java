@@ -12,13 +12,10 @@ import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.peer.Outgoing;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
-import io.vertxraft.peer.impl.Handshake;
 import io.vertxraft.peer.impl.HostContract;
 import io.vertxraft.peer.impl.StreamKind;
 import io.vertxraft.peer.impl.TestHost;
-import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.TimeoutNow;
-import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.PeerAddress;
 import java.io.IOException;
@@ -46,31 +43,15 @@ class SocketHostTest extends HostContract {
     return ByteBufUtil.getBytes(out);
   }
 
-  private RawSocket earlierRelease() {
+  private RawSocket plainNode() {
     return RawSocket.open(
         vertx, self.port(), StreamKind.CONTROL, RawSocket.greeting("c", "n2", "n1"));
   }
 
   @Test
-  void anEarlierReleaseReceivesNoHostMessage() {
-    TestHost host = new TestHost(vertx, transport(), "n1", self);
-    TestNode group = TestNode.join(vertx, host.transport, "c", "g", "n1", self);
-    RawSocket older = earlierRelease();
-    until(() -> host.endpoint.isOlder("n2"));
-
-    host.endpoint.send("n2", new byte[100]);
-    group.endpoint.send("n2", new VoteReply(1, true));
-
-    byte[] vote = RawSocket.frame("g", new VoteReply(1, true));
-    assertThat(older.awaitBeyondGreeting(vote.length - 1).getBytes()).isEqualTo(vote);
-    assertThat(older.answer().get(Handshake.HOST)).isEqualTo("1");
-    assertThat(older.answer().get(Handshake.VERSION_KEY)).isEqualTo("1");
-  }
-
-  @Test
   void invalidGroupIdsAndOversizedPayloadsDoNotReachTheHost() {
     TestHost host = new TestHost(vertx, transport(), "n1", self);
-    RawSocket peer = earlierRelease();
+    RawSocket peer = plainNode();
 
     peer.write("not an id", new TimeoutNow(1));
     peer.writeBytes(frame(new byte[HostEndpoint.PAYLOAD_BYTES_MAX + 1]));

@@ -21,7 +21,6 @@ import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.SnapshotReply;
-import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.tools.harness.Await;
@@ -37,9 +36,6 @@ import org.junit.jupiter.api.Test;
 
 /** What a stream over a socket bears, and what it costs a peer that breaks the rules. */
 class SocketStreamTest {
-  private static final MultiMap UNKNOWN =
-      Greeting.refusal(
-          new Handshake.Refusal(Handshake.Status.UNIMPLEMENTED, "unknown stream kind"));
 
   private Vertx vertx;
   private final PeerAddress n1 = address("n1");
@@ -158,11 +154,11 @@ class SocketStreamTest {
   }
 
   @Test
-  void aMemberThatAnnouncesNoLimitRestrictsNewEntries() {
+  void aMemberWithALowLimitRestrictsNewEntries() {
     fakePeer(new ConcurrentHashMap<>());
     TestNode a = join("n1", new SocketTransportOptions().setMessageBytesMax(16_000_000));
     Await.until(() -> a.endpoint.entryLimit().bytesMax() < 8 * 1024 * 1024);
-    assertThat(a.endpoint.entryLimit().cause()).contains("n2=", "earlier version", "upgrade it");
+    assertThat(a.endpoint.entryLimit().cause()).contains("n2=", "1000000 bytes", "more heap");
   }
 
   @Test
@@ -221,34 +217,11 @@ class SocketStreamTest {
         });
   }
 
-  @Test
-  void aPeerWithoutTheSnapshotStreamIsLoggedOnceAndNotRetriedAtOnce() {
-    Map<String, RawSocket> streams = new ConcurrentHashMap<>();
-    fakePeer(streams);
-    try (LogCapture log = new LogCapture(SocketTransport.class)) {
-      TestNode a = join("n1", new SocketTransportOptions());
-      Await.until(() -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
-      SnapshotRequest request = new SnapshotRequest(1, 1, "", 0, 100, false);
-      a.endpoint.send("n2", request);
-      log.await("n2=", "does not know the SNAPSHOT stream", "until it is upgraded");
-      long before = a.transport.stats().droppedDisconnected();
-      for (int i = 0; i < 100; i++) {
-        a.endpoint.send("n2", request);
-      }
-      assertThat(a.transport.stats().droppedDisconnected() - before).isEqualTo(100);
-      assertThat(log.with("n2=")).hasSize(1);
-      assertThat(a.snapshotStream().lastError()).contains("UNIMPLEMENTED");
-    }
-  }
-
-  /**
-   * A listener that passes for n2 of a version before snapshots, reads what comes, and says nothing
-   * more.
-   */
+  /** A listener that passes for n2, reads what comes, and says nothing more. */
   private void fakePeer(Map<String, RawSocket> streams) {
     MultiMap answer = MultiMap.caseInsensitiveMultiMap();
     Handshake.putResponse(answer, new GroupIdentity("c", "g", "n2"));
-    answer.remove(Handshake.MESSAGE_BYTES_MAX);
+    answer.set(Handshake.HOST, "0").set(Handshake.MESSAGE_BYTES_MAX, "1000000");
     get(
         vertx
             .createNetServer()
@@ -261,8 +234,7 @@ class SocketStreamTest {
     stream.whenGreeted(
         greeting -> {
           streams.put(greeting.get(Greeting.STREAM), stream);
-          boolean known = !greeting.get(Greeting.STREAM).equals("SNAPSHOT");
-          socket.write(BufferInternal.buffer(Greeting.encode(known ? answer : UNKNOWN)));
+          socket.write(BufferInternal.buffer(Greeting.encode(answer)));
         });
   }
 

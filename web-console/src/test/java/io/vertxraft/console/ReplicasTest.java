@@ -113,17 +113,6 @@ class ReplicasTest {
     }
 
     @Test
-    void aLeaderOfAnEarlierReleaseIsNamedAsTheObstacle() {
-      server.says(diverged("n1", "n2"), Reports.leader("n2", 7), Reports.follower("n3", "n2", 7));
-      Await.until(() -> "n2".equals(server.get("/raft/api/v1/state").json().getString("leaderId")));
-
-      for (String action : List.of("check-replicas", "repair-replica")) {
-        assertThat(act(action, new JsonObject()).getString("error"))
-            .startsWith("the leader n2 runs a release without replica checks");
-      }
-    }
-
-    @Test
     void theLeadershipIsNotTransferredToAnIsolatedMember() {
       n1LeadsAndN3HasDiverged();
 

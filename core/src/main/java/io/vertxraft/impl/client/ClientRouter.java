@@ -6,7 +6,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -94,30 +93,9 @@ final class ClientRouter implements RequestSender {
               null));
       return;
     }
-    boolean isWatch = request.kind() == ClientRequest.Kind.WATCH;
-    if ((isWatch || request.kind() == ClientRequest.Kind.FEED)
-        && reply.outcome() != ClientReply.Outcome.OK
-        && EarlierMessages.isUnknownRequest(reply.message())) {
-      // During a rolling upgrade, another member may support feeds.
-      leaderId = null;
-      promise.fail(Replies.unsupported(isWatch ? "watches" : "client feeds", reply));
-      return;
-    }
     switch (reply.outcome()) {
       case OK -> promise.complete(reply.body());
-      case FAILED -> {
-        if (request.term() == 0) {
-          promise.fail(new VertxException(reply.message(), true));
-        } else {
-          // This member's release does not support expected terms; another member's may.
-          leaderId = null;
-          promise.fail(
-              new Rejected(
-                  Rejected.Reason.NOT_LEADER,
-                  "the member does not support expectedTerm: " + reply.message(),
-                  null));
-        }
-      }
+      case FAILED -> promise.fail(new VertxException(reply.message(), true));
       case REJECTED, UNKNOWN -> promise.fail(Replies.failureOf(reply));
     }
   }

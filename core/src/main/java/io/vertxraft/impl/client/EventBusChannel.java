@@ -9,7 +9,6 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
-import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -42,8 +41,8 @@ public final class EventBusChannel implements ClientChannel {
     return ask(address, request, delivery)
         .recover(
             cause ->
-                isNobody(cause)
-                    ? ask(EarlierMessages.address(clusterId, groupId), request, delivery)
+                target != null && isNobody(cause)
+                    ? ask(EventBusWire.address(clusterId, groupId), request, delivery)
                     : Future.failedFuture(cause))
         .transform(
             done -> {

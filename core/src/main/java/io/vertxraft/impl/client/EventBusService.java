@@ -11,7 +11,6 @@ import io.vertx.core.streams.ReadStream;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftService;
-import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.spi.ClientReply;
@@ -24,8 +23,6 @@ public final class EventBusService implements RaftService {
   private final MessageConsumer<Buffer> shared;
   private final MessageConsumer<Buffer> own;
 
-  private final MessageConsumer<Buffer> former;
-
   private volatile Future<Void> unregistered;
 
   private EventBusService(Vertx vertx, RaftNode node, String clusterId, String groupId) {
@@ -36,8 +33,6 @@ public final class EventBusService implements RaftService {
         vertx
             .eventBus()
             .consumer(EventBusWire.address(clusterId, groupId, node.nodeId()), this::handle);
-    this.former =
-        vertx.eventBus().consumer(EarlierMessages.address(clusterId, groupId), this::handle);
   }
 
   /** Registers a member; completes when it is reachable. */
@@ -48,9 +43,7 @@ public final class EventBusService implements RaftService {
     // A closed member that stayed registered would reject requests that others can serve.
     service.events.endHandler(closed -> service.unregister()).handler(event -> {});
     return CallerFutures.bind(
-        Future.all(
-                service.shared.completion(), service.own.completion(), service.former.completion())
-            .map(service));
+        Future.all(service.shared.completion(), service.own.completion()).map(service));
   }
 
   private void handle(Message<Buffer> message) {
@@ -79,6 +72,6 @@ public final class EventBusService implements RaftService {
 
   private Future<Void> leave() {
     events.handler(null);
-    return Future.all(shared.unregister(), own.unregister(), former.unregister()).mapEmpty();
+    return Future.all(shared.unregister(), own.unregister()).mapEmpty();
   }
 }

@@ -13,7 +13,7 @@ final class EventBusWire {
   private static final String TERM = "in-term";
   private static final String GROUP = "group-identity";
 
-  /** The header that names the member that replies. Earlier versions do not send it. */
+  /** The header that names the member that replies. */
   static final String NODE = "node";
 
   private EventBusWire() {}

@@ -57,17 +57,6 @@ public final class Replies {
     return new ClientReply(Outcome.FAILED, "", message, leaderId, 0, 0, NO_BYTES);
   }
 
-  /** Returns the failure for a request that a member's release does not know. */
-  static Rejected unsupported(String feature, ClientReply reply) {
-    return new Rejected(
-        Rejected.Reason.NOT_LEADER,
-        "a member's version does not support "
-            + feature
-            + "; upgrade it. Its reply: "
-            + reply.message(),
-        null);
-  }
-
   /** Converts a reply that is not {@link Outcome#OK} to the caller's exception. */
   static RaftException failureOf(ClientReply reply) {
     return reply.outcome() == Outcome.REJECTED

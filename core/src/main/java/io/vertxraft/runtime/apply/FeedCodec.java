@@ -7,7 +7,6 @@ import io.vertxraft.Command;
 import io.vertxraft.LogCompactedException;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.StateUpdate;
-import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -21,11 +20,11 @@ import java.util.List;
 
 /** Encodes and decodes replies of the kinds {@link ClientRequest.Kind#FEED} and {@code WATCH}. */
 public final class FeedCodec {
-  private static final byte COMMANDS = 1;
+  // The type 1 is reserved.
   private static final byte STATE = 2;
   private static final byte GONE = 3;
   private static final byte CHUNK = 4;
-  private static final byte VERSIONED_COMMANDS = 5;
+  private static final byte COMMANDS = 5;
   private static final byte EVENTS = 6;
 
   /** Index and length. */
@@ -52,20 +51,14 @@ public final class FeedCodec {
   /**
    * Encodes a page.
    *
-   * @param bytesMax the page ends at the last entry that fits, but has at least one
+   * @param bytesMax the page ends at the last entry that fits, but has at least one; 0 for no limit
    */
   static Buffer commands(Page<Command> whole, long bytesMax) {
-    boolean isVersioned = EarlierMessages.readsVersions(bytesMax);
-    Page<Command> page = isVersioned ? truncated(whole, bytesMax) : whole;
-    Buffer out =
-        Buffer.buffer()
-            .appendByte(isVersioned ? VERSIONED_COMMANDS : COMMANDS)
-            .appendLong(page.nextIndex());
+    Page<Command> page = bytesMax > 0 ? truncated(whole, bytesMax) : whole;
+    Buffer out = Buffer.buffer().appendByte(COMMANDS).appendLong(page.nextIndex());
     for (Command command : page.items()) {
       out.appendLong(command.index()).appendLong(command.term()).appendLong(command.sessionId());
-      if (isVersioned) {
-        out.appendUnsignedShort(command.applicationVersion());
-      }
+      out.appendUnsignedShort(command.applicationVersion());
       out.appendInt(command.payloadBytes()).appendBuffer(command.payload());
     }
     return out;
@@ -166,8 +159,8 @@ public final class FeedCodec {
     try {
       byte kind = in.get();
       long index = in.getLong();
-      if (kind == COMMANDS || kind == VERSIONED_COMMANDS) {
-        return Future.succeededFuture(new Page<>(commands(in, kind == VERSIONED_COMMANDS), index));
+      if (kind == COMMANDS) {
+        return Future.succeededFuture(new Page<>(commands(in), index));
       }
       if (kind == GONE) {
         String nodeId = StandardCharsets.UTF_8.decode(in).toString();
@@ -214,14 +207,14 @@ public final class FeedCodec {
         answer.slice(bytesAt, answer.length()));
   }
 
-  private static List<Command> commands(ByteBuffer in, boolean isVersioned) {
+  private static List<Command> commands(ByteBuffer in) {
     EntryCodec codec = new EntryCodec(NO_GROUP);
     List<Command> commands = new ArrayList<>();
     while (in.hasRemaining()) {
       long index = in.getLong();
       long term = in.getLong();
       long sessionId = in.getLong();
-      int version = isVersioned ? in.getChar() : 0;
+      int version = in.getChar();
       int length = in.getInt();
       if (length < 0 || length > in.remaining()) {
         throw new BufferUnderflowException();

@@ -5,9 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
@@ -16,7 +14,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Enforces read-only mode and the limits of the session table on the leader, before the log.
@@ -64,7 +61,7 @@ public final class AppendPolicy {
     return switch (kind) {
       case COMMAND -> !knowsMode();
       case OPEN_SESSION -> rejectsOverflow() && !core.isReady();
-      case READ_ONLY -> !knowsMode() || core.followers().stream().anyMatch(this::mayStillReport);
+      case READ_ONLY -> !knowsMode();
       default -> false;
     };
   }
@@ -76,12 +73,6 @@ public final class AppendPolicy {
 
   private boolean rejectsOverflow() {
     return options.getSessions().getOverflowPolicy() == OverflowPolicy.REJECT;
-  }
-
-  private boolean mayStillReport(Progress follower) {
-    long silentNanos = parts.scheduler().nanoTime() - follower.lastContact();
-    return follower.applicationVersion() < 0
-        && silentNanos < TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
   }
 
   private void enterTerm() {
@@ -130,7 +121,10 @@ public final class AppendPolicy {
     return switch (Envelope.kindOfUnsealed(entry)) {
       case COMMAND -> command(Envelope.ofUnsealed(entry), index);
       case OPEN_SESSION -> rejectsOverflow() ? open(Envelope.ofUnsealed(entry), index) : null;
-      case READ_ONLY -> switchMode(Envelope.ofUnsealed(entry).sequence() != 0);
+      case READ_ONLY -> {
+        readOnly = Envelope.ofUnsealed(entry).sequence() != 0;
+        yield null;
+      }
       default -> null;
     };
   }
@@ -182,25 +176,6 @@ public final class AppendPolicy {
           null);
     }
     opening.add(index);
-    return null;
-  }
-
-  private Rejected switchMode(boolean wanted) {
-    List<String> older =
-        core.followers().stream()
-            .filter(follower -> follower.lacks(PeerCapability.READ_ONLY_MODE))
-            .map(Progress::nodeId)
-            .toList();
-    // A member that cannot apply the entry would stop, unless it has stopped at the earlier one.
-    if (!older.isEmpty() && !readOnly) {
-      return new Rejected(
-          Rejected.Reason.VERSION_UNSUPPORTED,
-          format(
-              "the release on %s has no read-only mode: upgrade all members first",
-              String.join(", ", older)),
-          null);
-    }
-    readOnly = wanted;
     return null;
   }
 }

@@ -6,12 +6,9 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.consensus.compat.PeerCapability;
-import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.MemberContext;
-import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +28,6 @@ import java.util.function.LongSupplier;
  * only if the operator has finalized the upgrade, by a request or by the leader's options.
  */
 public final class VersionGate {
-  private static final Logger LOG = Logs.of(VersionGate.class);
 
   /** Marks a raise that converts the state, in the otherwise unused field {@code acknowledged}. */
   private static final long CONVERTS = 1;
@@ -53,9 +49,6 @@ public final class VersionGate {
   private long leadingSince;
   private int appended;
   private int appendedFormat;
-
-  /** The members that were last reported to keep the group from evaluating commands. */
-  private List<String> reported = List.of();
 
   /**
    * Creates the gate of one member.
@@ -143,29 +136,9 @@ public final class VersionGate {
         commonFormat = Math.min(commonFormat, counts ? follower.formatVersion() : 0);
       }
     }
-    List<String> older = lackingEvaluation(common);
-    if (!older.isEmpty() && !older.equals(reported) && !isNew()) {
-      reported = older;
-      LOG.log(
-          Logger.Level.WARNING,
-          format(
-              "group '%s' cannot switch to application version %d (%s): upgrade all members",
-              parts.options().getGroupId(), common, String.join(", ", older)));
-    }
     if (mayRaise()) {
-      raise(older.isEmpty() ? common : 0, commonFormat);
+      raise(common, commonFormat);
     }
-  }
-
-  /** Returns the members that keep the group from a version at which it starts to evaluate. */
-  private List<String> lackingEvaluation(int version) {
-    if (!evaluatesAt.test(version) || evaluatesAt.test(effective())) {
-      return List.of();
-    }
-    return core.followers().stream()
-        .filter(follower -> follower.lacks(PeerCapability.EVALUATED_ENTRIES))
-        .map(follower -> follower.nodeId() + " runs an earlier release of vertx-raft")
-        .toList();
   }
 
   private void enterTerm(long now) {
@@ -294,7 +267,7 @@ public final class VersionGate {
   /** Returns the rejection of a command that is not admitted. */
   Rejected rejection(int required) {
     long now = parts.scheduler().nanoTime();
-    List<String> lagging = new ArrayList<>(lackingEvaluation(required));
+    List<String> lagging = new ArrayList<>();
     if (supported < required) {
       lagging.add(format("%s supports only version %d", core.nodeId(), supported));
     }

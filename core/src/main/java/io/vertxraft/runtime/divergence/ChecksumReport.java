@@ -3,7 +3,6 @@ package io.vertxraft.runtime.divergence;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaChecksum;
@@ -18,7 +17,7 @@ import java.util.List;
  *
  * <p>The format is the byte 1, the state, the verdict, the number of checksums, and the fields of
  * each. Numbers are big-endian, and a text is its length in four bytes, -1 for null, and its UTF-8.
- * Later versions may only append. A member of an earlier release sends JSON instead.
+ * Later versions may only append.
  */
 public final class ChecksumReport {
   private static final byte VERSION = 1;
@@ -52,11 +51,11 @@ public final class ChecksumReport {
     }
   }
 
-  /** Reads a report, or a whole status in JSON. Throws an unchecked exception if it is neither. */
+  /** Reads a report. Throws an unchecked exception if it is malformed. */
   static RaftStatus decode(byte[] reply) {
     ByteBuffer in = ByteBuffer.wrap(reply);
     if (in.get() != VERSION) {
-      return new RaftStatus(new JsonObject(Buffer.buffer(reply)));
+      throw new IllegalArgumentException("a checksum report has the unknown version " + reply[0]);
     }
     RaftStatus status = new RaftStatus().setState(NodeState.valueOf(text(in)));
     String verdict = text(in);

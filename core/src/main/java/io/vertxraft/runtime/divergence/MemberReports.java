@@ -8,7 +8,6 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.ReplicaVerdict;
-import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
@@ -154,7 +153,6 @@ final class MemberReports {
 
     private boolean lags(RaftStatus status) {
       return status.getState() == NodeState.RUNNING
-          && EarlierMessages.checksReplicas(status.getReplicaVerdict())
           && status.getChecksums().stream().noneMatch(taken -> taken.getIndex() >= index);
     }
   }

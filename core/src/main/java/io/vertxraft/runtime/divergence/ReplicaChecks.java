@@ -4,14 +4,12 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.NodeState;
-import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.ReplicaResult;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.ReplicaCheckEntry;
 import io.vertxraft.runtime.apply.Applier;
@@ -192,31 +190,6 @@ public final class ReplicaChecks {
     return proposals.offer(check.toEntry(), 0, 0).map(reply -> reply.getLong(0));
   }
 
-  /**
-   * Replaces a failure if the leader runs a release that lacks {@code feature}, and has therefore
-   * refused the request as malformed. Such a release reports no replica verdict.
-   */
-  public <T> Future<T> explain(Throwable failure, String feature) {
-    String leader = core.leaderId();
-    if (stopped || leader == null || core.isLeader()) {
-      return Future.failedFuture(failure);
-    }
-    Rejected tooOld =
-        new Rejected(
-            Rejected.Reason.VERSION_UNSUPPORTED,
-            format("the leader %s runs a release without %s: upgrade it first", leader, feature),
-            leader);
-    return reports
-        .of(leader)
-        .transform(
-            status ->
-                Future.failedFuture(
-                    status.succeeded()
-                            && !EarlierMessages.checksReplicas(status.result().getReplicaVerdict())
-                        ? tooOld
-                        : failure));
-  }
-
   /** See {@link Applier.Listener#reachedCheck}. */
   public void reached(LogEntry entry, ReplyChecksum replies) {
     long index = entry.index();
@@ -288,7 +261,6 @@ public final class ReplicaChecks {
   /** Runs a check now, and returns each member's result. */
   public Future<List<ReplicaResult>> check() {
     return append(ReplicaCheckEntry.PLAIN)
-        .recover(failure -> explain(failure, "replica checks"))
         .compose(index -> reports.collect(index, all -> false).map(all -> results(all, index)));
   }
 
@@ -317,9 +289,6 @@ public final class ReplicaChecks {
   private static String whyUnverified(RaftStatus status, ReplicaChecksum taken) {
     if (status == null) {
       return "it does not answer";
-    }
-    if (!EarlierMessages.checksReplicas(status.getReplicaVerdict())) {
-      return "it runs a release without replica checks";
     }
     if (status.getState() != NodeState.RUNNING) {
       return "its state is " + status.getState();

@@ -149,11 +149,6 @@ public final class MemberHealth {
     return monitor.candidates();
   }
 
-  /** Returns whether a member runs a release whose messages carry no incarnation. */
-  public boolean isOlder(String member) {
-    return monitor.isOlder(member);
-  }
-
   /**
    * Returns a view of the problems that prevent nodes from becoming members.
    *

@@ -20,7 +20,6 @@ import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
-import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberAddresses;
@@ -144,13 +143,6 @@ final class MemberMonitor {
 
   void watchDisk(Supplier<String> shortage) {
     diskShortage = shortage;
-  }
-
-  /** Returns whether a member is known to be unable to change the membership. */
-  boolean isOlder(String member) {
-    return contacts.heardAgeMs(member, scheduler.nanoTime()) >= 0
-        && EarlierMembers.lacksIncarnation(
-            core.handshake().incarnation(), contacts.incarnation(member));
   }
 
   /**

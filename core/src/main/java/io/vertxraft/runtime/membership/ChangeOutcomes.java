@@ -92,10 +92,6 @@ public final class ChangeOutcomes {
 
   private void heard(StatusReply reply) {
     JsonObject json = new JsonObject(new String(reply.json(), UTF_8)).getJsonObject(KEY);
-    if (json == null) {
-      // The peer runs an earlier version.
-      return;
-    }
     if (json.getLong("version") > reportedChange.version()) {
       reportedChange =
           new MembershipEntry.Change(json.getLong("version"), json.getLong("requestId"), 0);

@@ -14,7 +14,6 @@ import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Seat;
-import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import java.util.ArrayList;
@@ -87,12 +86,12 @@ final class MembershipAnswers {
     return json(given).put("report", report.toJson());
   }
 
-  static boolean hasWitness(MembershipChange change) {
+  private static boolean hasWitness(MembershipChange change) {
     return Stream.concat(change.getVoters().stream(), change.getLearners().stream())
         .anyMatch(Member::isWitness);
   }
 
-  static JsonObject refusal(String why) {
+  private static JsonObject refusal(String why) {
     return JsonObject.of("verdict", MembershipRequest.Verdict.REFUSED.name(), "why", why);
   }
 
@@ -108,8 +107,7 @@ final class MembershipAnswers {
 
   private static JsonObject json(MembershipRequest.Answer answer) {
     return new JsonObject()
-        .put("verdict", EarlierMembers.known(answer.verdict()).name())
-        .put("ended", answer.verdict() == MembershipRequest.Verdict.ENDED)
+        .put("verdict", answer.verdict().name())
         .put("version", answer.version())
         .put("why", answer.why());
   }

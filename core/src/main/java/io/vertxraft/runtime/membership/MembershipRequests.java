@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -42,7 +41,7 @@ public final class MembershipRequests {
   static final String ASK = "ask";
   static final String CHANGE = "change";
 
-  /** A leader without witnesses would ignore the role. It answers this request with no verdict. */
+  /** The name under which 0.0.9 requests a change that has a witness. */
   static final String CHANGE_WITH_WITNESS = "changeWithWitness";
 
   static final String CANCEL = "cancel";
@@ -90,7 +89,6 @@ public final class MembershipRequests {
   private final PeerCalls peerCalls;
   private final MembershipAnswers answers;
   private final ChangeOutcomes outcomes;
-  private final Predicate<String> isOlder;
   private final List<Waiting> waiting = new ArrayList<>();
   private final List<Promise<Void>> cancelling = new ArrayList<>();
   private boolean stopped;
@@ -103,15 +101,12 @@ public final class MembershipRequests {
    *
    * @param candidates supplies the non-members that have recently sent messages
    * @param reachesOthers whether the transport can reach members that are added later
-   * @param isOlder whether a member runs a version without membership changes
    */
   public MembershipRequests(
       MemberContext parts,
       PeerCalls peerCalls,
       Supplier<List<String>> candidates,
-      BooleanSupplier reachesOthers,
-      Predicate<String> isOlder) {
-    this.isOlder = isOlder;
+      BooleanSupplier reachesOthers) {
     this.parts = parts;
     this.scheduler = parts.scheduler();
     this.core = parts.core();
@@ -187,18 +182,8 @@ public final class MembershipRequests {
     if (call.asking || call.pausing || call.promise.future().isComplete()) {
       return;
     }
-    String leader = core.leaderId();
-    if (!core.isLeader() && leader != null && isOlder.test(leader)) {
-      end(
-          call,
-          rejected(
-              Rejected.Reason.MEMBERSHIP_REFUSED,
-              leader + " runs a version that cannot change members: update it first"));
-      return;
-    }
     call.asking = true;
-    String kind = MembershipAnswers.hasWitness(call.change) ? CHANGE_WITH_WITNESS : CHANGE;
-    JsonObject question = new JsonObject().put(ASK, kind).put(CHANGE, call.change.toJson());
+    JsonObject question = new JsonObject().put(ASK, CHANGE).put(CHANGE, call.change.toJson());
     long versionBefore = outcomes.newest().version();
     ask(question)
         .onComplete(
@@ -207,11 +192,6 @@ public final class MembershipRequests {
               if (done.failed()) {
                 call.unanswered(versionBefore);
                 later(call, done.cause().getMessage());
-              } else if (done.result() != null && !done.result().containsKey("verdict")) {
-                answered(
-                    call,
-                    MembershipAnswers.refusal(
-                        leader + " runs a release without witnesses: upgrade it first"));
               } else if (done.result() != null) {
                 answered(call, done.result());
               } else {
@@ -221,6 +201,7 @@ public final class MembershipRequests {
   }
 
   private void answered(Waiting call, JsonObject answer) {
+    // A leader of 0.0.9 reports an ended change as refused, with this field.
     boolean ended = answer.getBoolean("ended", false);
     switch (ended ? Verdict.ENDED : Verdict.valueOf(answer.getString("verdict"))) {
       case BEGUN -> {
@@ -235,10 +216,7 @@ public final class MembershipRequests {
         if (call.report == null) {
           call.report = new MembershipReport(answer.getJsonObject("report"));
         }
-        // A leader of an earlier version also reports DONE for an aborted change.
-        MembershipEntry.Ended last = outcomes.ended();
-        boolean givenUp = last.requestId() == id(call) && last.outcome() != Outcome.DONE;
-        end(call, givenUp ? withdrawn(last.cause()) : null);
+        end(call, null);
       }
       case ENDED -> end(call, withdrawn(answer.getString("why")));
       case NOT_YET -> later(call, "the leader is not ready for it");

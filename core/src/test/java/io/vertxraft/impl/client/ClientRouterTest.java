@@ -38,26 +38,6 @@ class ClientRouterTest implements ClientChannel {
     return new ClientReply(outcome, "", "No enum constant", leaderId, 0, 0, Buffer.buffer());
   }
 
-  /**
-   * Members that know nothing of such commands see a kind that they do not know, and refuse it.
-   * What they know of the leader is no reason to ask them again.
-   */
-  @Test
-  void aCommandForOneTermThatAnOlderMemberDoesNotKnowMayGoToAnother() {
-    ClientRequest command =
-        ClientRequest.commands(false, 7, 1, 1, 100, Buffer.buffer("x")).inTerm(5);
-    assertThat(command.kind().name()).isEqualTo("COMMAND_IN_TERM");
-    replies.add(reply(Outcome.FAILED, "n1"));
-    replies.add(reply(Outcome.OK, "n2"));
-
-    Future<Buffer> refused = router.execute(command);
-    Future<Buffer> applied = router.execute(command);
-
-    assertThat(((Rejected) refused.cause()).reason()).isEqualTo(Rejected.Reason.NOT_LEADER);
-    assertThat(applied.succeeded()).isTrue();
-    assertThat(asked).containsExactly("null", "null");
-  }
-
   @Test
   void aFailedLeaderThatNamesItselfIsNotAskedAgain() {
     replies.add(Replies.ok("n1", Buffer.buffer()));

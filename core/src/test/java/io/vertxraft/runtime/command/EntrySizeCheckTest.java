@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** What some member could not be sent does not get into the log. */
 class EntrySizeCheckTest {
   private static final Transport.Endpoint NARROW =
-      endpoint(new EntryLimit(100_000, "n3 runs an earlier version: update it"));
+      endpoint(new EntryLimit(100_000, "n3 has a small heap"));
 
   @Test
   void anEntryThatAMemberCannotBeSentIsRejectedWithTheRemedy() {
@@ -38,7 +38,7 @@ class EntrySizeCheckTest {
     assertThat(said(new RaftOptions().setCommandBytesMax(200_000), NARROW))
         .singleElement()
         .asString()
-        .contains("commandBytesMax 200000", "more than 99940 bytes", "n3 runs an earlier version");
+        .contains("commandBytesMax 200000", "more than 99940 bytes", "n3 has a small heap");
     assertThat(said(new RaftOptions().setCommandBytesMax(99_940), NARROW)).isEmpty();
     assertThat(said(new RaftOptions(), endpoint(EntryLimit.NONE))).isEmpty();
   }

@@ -15,8 +15,6 @@ import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
-import io.vertxraft.protocol.HeartbeatReply;
-import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.runtime.MemberGroup;
 import io.vertxraft.runtime.NodeFixture;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 class EvaluationsTest {
   private static final long SECOND = 1_000_000_000L;
-  private static final int LEVEL_WITHOUT_EVALUATION = 3;
 
   private final NodeFixture fixture = new NodeFixture();
 
@@ -328,37 +325,6 @@ class EvaluationsTest {
       group.advance(10_000);
       deploy(group, id, 1);
     }
-  }
-
-  private static Message ofEarlierRelease(Message message) {
-    return message instanceof HeartbeatReply reply
-        ? new HeartbeatReply(
-            reply.term(),
-            reply.sentAtNanos(),
-            reply.clockNanos(),
-            reply.damagedTerm(),
-            reply.features(),
-            reply.windowBytes(),
-            reply.promiseNanos(),
-            LEVEL_WITHOUT_EVALUATION)
-        : message;
-  }
-
-  @Test
-  void aMemberOfAnEarlierReleaseKeepsTheGroupFromTheSwitchAndIsNamed() {
-    MemberGroup group = new MemberGroup();
-    group.network = (from, message) -> from.equals("n3") ? ofEarlierRelease(message) : message;
-    group.fixtures.values().forEach(each -> each.validator = command -> command.length() - 1);
-    upgrade(group);
-    group.advance(10_000);
-
-    assertThat(group.apply(group.leader(), "a").result()).hasToString("a");
-    assertThat(group.apply(group.leader(), "v1").cause())
-        .hasMessageContaining("n3 runs an earlier release of vertx-raft");
-
-    group.network = (from, message) -> message;
-    group.advance(1_000);
-    assertThat(group.apply(group.leader(), "b").result()).hasToString("effects of b");
   }
 
   private static boolean hasSwitch(NodeFixture member) {

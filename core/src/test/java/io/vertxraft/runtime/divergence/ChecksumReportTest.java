@@ -58,11 +58,6 @@ class ChecksumReportTest {
   }
 
   @Test
-  void anEarlierReleaseAnswersWithItsWholeStatus() {
-    assertReads(status.setTerm(7).toJson().toBuffer().getBytes());
-  }
-
-  @Test
   void aTruncatedReportIsRefused() {
     byte[] whole = ChecksumReport.encode(status);
     for (int length = 0; length < whole.length; length++) {

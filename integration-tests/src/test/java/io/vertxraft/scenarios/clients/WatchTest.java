@@ -3,7 +3,6 @@ package io.vertxraft.scenarios.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
@@ -14,7 +13,6 @@ import io.vertxraft.RaftClient;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.WatchUpdate;
 import io.vertxraft.scenarios.ApplicationGroup;
-import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -226,25 +224,5 @@ class WatchTest {
     group.apply("n1", "a1");
     group.until(() -> reader.failure != null);
     assertThat(reader.failure).hasMessageContaining("return the events from fromIndex on");
-  }
-
-  @Test
-  void skipsMembersThatDoNotKnowTheCallAndExplainsIfAllAreOlder() {
-    start(10_000);
-    List<String> older = new ArrayList<>(List.of("n1", "n2"));
-    ClientReply unknownKind =
-        new ClientReply(
-            ClientReply.Outcome.FAILED, "", "No enum constant WATCH", null, 0, 0, Buffer.buffer());
-    remote.server =
-        (node, request) ->
-            older.contains(node.nodeId())
-                ? Future.succeededFuture(unknownKind)
-                : node.serve(request);
-    Reader reader = started(client.watch(A));
-    group.apply("n1", "a1");
-    group.until(() -> reader.seen().contains("a1"));
-    older.add("n3");
-    group.until(() -> reader.failure != null);
-    assertThat(reader.failure).hasMessageContaining("does not support watches; upgrade it");
   }
 }

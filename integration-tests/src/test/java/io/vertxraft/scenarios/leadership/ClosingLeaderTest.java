@@ -161,7 +161,7 @@ class ClosingLeaderTest {
   }
 
   @Test
-  void itDoesNotWaitForAFollowerOfAnEarlierRelease() {
+  void itDoesNotWaitForAFollowerThatFailsThePoll() {
     start(1);
     MessageRule polls = cluster.network().drop(ForwardRequest.class).to(follower.nodeId());
     Internals.onEachSend(

@@ -9,19 +9,15 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.PreVoteRequest;
-import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.testkit.impl.run.SimCluster;
 import io.vertxraft.testkit.impl.run.SimNode;
 import io.vertxraft.testkit.impl.sim.MessageRule;
 import io.vertxraft.testkit.impl.sim.SimCommand;
 import io.vertxraft.testkit.impl.sim.SimCommand.Operation;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -270,34 +266,6 @@ class ExplicitBootstrapTest {
 
     assertRejected(second, Rejected.Reason.NODE_UNAVAILABLE, "n1 does not answer");
     assertStaysEmpty(n(2), n(3));
-  }
-
-  @Test
-  void aMemberOfAnEarlierReleaseIsNamed() {
-    start(3);
-    List<Long> polls = new ArrayList<>();
-    cluster
-        .network()
-        .drop(ForwardRequest.class)
-        .to("n3")
-        .when(message -> polls.add(((ForwardRequest) message).requestId()));
-    Future<Boolean> call = bootstrap(1);
-    until(() -> !polls.isEmpty(), "n3 is asked");
-
-    ForwardReply unknownCall =
-        new ForwardReply(
-            polls.get(0),
-            ForwardReply.Outcome.REJECTED,
-            "VERSION_UNSUPPORTED",
-            "n3 runs a release that does not accept this request",
-            null,
-            new byte[0]);
-    GroupIdentity third = new GroupIdentity("vertx-raft", "sim", "n3");
-    Origin origin = cluster.network().originOf(third);
-    cluster.network().inject(third, origin, "n1", unknownCall);
-
-    assertRejected(call, Rejected.Reason.VERSION_UNSUPPORTED, "n3", "upgrade it");
-    assertStaysEmpty(n(1), n(2), n(3));
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.PeerRpc;
 import io.vertxraft.protocol.ReadIndexReply;
@@ -92,7 +91,6 @@ public final class CallCodec {
     ConsensusCodec.encodeHistory(m.history(), request::setHistory);
   }
 
-  @SuppressWarnings("deprecation") // the sample is part of the wire format
   private static void encodeIntroductionReply(Envelope.Builder envelope, IntroductionReply m) {
     var reply =
         envelope
@@ -103,10 +101,6 @@ public final class CallCodec {
             .setHeldIndex(m.heldIndex())
             .setHeldTerm(m.heldTerm())
             .setLeads(m.leads())
-            .setSampleFirstIndex(m.sample().firstIndex())
-            .setSampleLastIndex(m.sample().lastIndex())
-            .setSampleLastTerm(m.sample().lastTerm())
-            .setSampleHash(m.sample().hash())
             .setBeganAnewFrom(m.ancestry().from())
             .addAllFormerGroupIdentities(m.ancestry().formerIds())
             .setCommitIndex(m.commitIndex())
@@ -223,7 +217,6 @@ public final class CallCodec {
     };
   }
 
-  @SuppressWarnings("deprecation") // the sample is part of the wire format
   private static IntroductionReply decodeIntroductionReply(
       io.vertxraft.grpc.proto.IntroductionReply m) {
     return new IntroductionReply(
@@ -233,11 +226,6 @@ public final class CallCodec {
         number("held_index", m.getHeldIndex()),
         number("held_term", m.getHeldTerm()),
         m.getLeads(),
-        new LogSample(
-            number("sample_first_index", m.getSampleFirstIndex()),
-            number("sample_last_index", m.getSampleLastIndex()),
-            number("sample_last_term", m.getSampleLastTerm()),
-            m.getSampleHash()),
         new MembershipEntry.Ancestry(m.getBeganAnewFrom(), m.getFormerGroupIdentitiesList()),
         number("commit_index", m.getCommitIndex()),
         number("commit_term", m.getCommitTerm()),

@@ -47,7 +47,7 @@ public interface Dialer {
     UNRESOLVED,
     /** One end rejected the other in the handshake. */
     REFUSED,
-    /** The peer does not support this kind of stream. */
+    /** The member does not serve clients. */
     UNKNOWN_KIND,
     /** The peer declined the requested protocol. */
     OTHER_PROTOCOL,

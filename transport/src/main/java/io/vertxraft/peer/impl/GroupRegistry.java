@@ -41,6 +41,7 @@ public final class GroupRegistry {
   private final AddressIndex hostAddresses = new AddressIndex();
   private final AtomicInteger identified = new AtomicInteger();
   private final long speaker = ThreadLocalRandom.current().nextLong();
+  private final OlderPeers olderPeers = new OlderPeers();
   private volatile JoinedHost host;
   private volatile List<PeerAddress> hostNodes = List.of();
 
@@ -54,6 +55,10 @@ public final class GroupRegistry {
    */
   long speaker() {
     return speaker;
+  }
+
+  OlderPeers olderPeers() {
+    return olderPeers;
   }
 
   /** Returns the group with this id, or null if it is not joined here. */

@@ -42,10 +42,7 @@ public final class Handshake {
   /** The key of the random number that distinguishes processes with the same node id. */
   public static final String SPEAKER = "raft-speaker";
 
-  /**
-   * The key whose presence states that the sender can read host messages. Its value is 1 if the
-   * sender runs a host, and 0 otherwise.
-   */
+  /** The key whose value is 1 if the sender runs a host, and 0 otherwise. */
   public static final String HOST = "raft-host";
 
   /** The key of the identity of a host's cluster, in hexadecimal; absent while it has none. */
@@ -64,9 +61,6 @@ public final class Handshake {
    */
   public static final int PEER_MESSAGE_BYTES_MAX = 513 * 1024 * 1024;
 
-  /** The limit assumed for members of earlier versions, which do not announce theirs. */
-  static final int SILENT_MESSAGE_BYTES_MAX = PeerTransportOptions.DEFAULT_MESSAGE_BYTES_MAX;
-
   private Handshake() {}
 
   /** The category of a refusal. */
@@ -75,7 +69,7 @@ public final class Handshake {
     UNAUTHENTICATED,
     /** The caller is not a permitted peer, for example because it belongs to another cluster. */
     PERMISSION_DENIED,
-    /** The caller expects another node, or uses another protocol version. */
+    /** The caller expects another node, or uses an unsupported protocol. */
     FAILED_PRECONDITION,
     /** The node is temporarily unable to accept streams. */
     UNAVAILABLE,
@@ -101,7 +95,9 @@ public final class Handshake {
    * form.
    */
   public static int peerMessageBytesMax() {
-    long fitting = Math.max(SILENT_MESSAGE_BYTES_MAX, Runtime.getRuntime().maxMemory() / 3);
+    long fitting =
+        Math.max(
+            PeerTransportOptions.DEFAULT_MESSAGE_BYTES_MAX, Runtime.getRuntime().maxMemory() / 3);
     return (int) Math.min(PEER_MESSAGE_BYTES_MAX, fitting);
   }
 
@@ -154,8 +150,8 @@ public final class Handshake {
 
   /** Records what the other end states about its host and groups, ignoring malformed parts. */
   static void readProcess(MultiMap headers, PeerProcess process) {
-    if (headers.contains(HOST)) {
-      process.readsHostMessages("1".equals(headers.get(HOST)));
+    if ("1".equals(headers.get(HOST))) {
+      process.showedHost();
     }
     if (hex(headers.get(CLUSTER_IDENTITY)) != 0) {
       process.statedCluster();
@@ -198,18 +194,16 @@ public final class Handshake {
   }
 
   /**
-   * Returns the largest message that a peer accepts.
+   * Returns the largest message that a peer accepts; the default if it states no valid limit.
    *
    * @param said its handshake headers
    */
   public static int messageBytesMax(MultiMap said) {
-    String bytes = said.get(MESSAGE_BYTES_MAX);
     try {
-      return bytes == null
-          ? SILENT_MESSAGE_BYTES_MAX
-          : Math.max(ConnectionSettings.MESSAGE_BYTES_MIN, Integer.parseInt(bytes));
+      return Math.max(
+          ConnectionSettings.MESSAGE_BYTES_MIN, Integer.parseInt(said.get(MESSAGE_BYTES_MAX)));
     } catch (NumberFormatException e) {
-      return SILENT_MESSAGE_BYTES_MAX;
+      return PeerTransportOptions.DEFAULT_MESSAGE_BYTES_MAX;
     }
   }
 
@@ -253,6 +247,10 @@ public final class Handshake {
               "the caller claims to be node %s, and this is node '%s'",
               shown(from), self.nodeId()));
     }
+    String tooOld = groups.olderPeers().refusal(from, headers);
+    if (tooOld != null) {
+      return new Refusal(Status.FAILED_PRECONDITION, tooOld);
+    }
     if (groups.isEmpty()) {
       return new Refusal(
           Status.UNAVAILABLE, format("'%s' has joined no group at present", self.nodeId()));
@@ -272,10 +270,16 @@ public final class Handshake {
             own, other);
   }
 
-  /** Like {@link #checkResponse(MultiMap, String, String)}, and compares the hosts' clusters. */
+  /**
+   * Like {@link #checkResponse(MultiMap, String, String)}, and checks the peer's protocol level and
+   * the hosts' clusters.
+   */
   public static String checkResponse(
       MultiMap headers, GroupIdentity self, GroupRegistry groups, String peerId) {
     String mismatch = checkResponse(headers, self.clusterId(), peerId);
+    if (mismatch == null) {
+      mismatch = groups.olderPeers().refusal(peerId, headers);
+    }
     return mismatch == null ? checkClusterIdentity(headers, groups) : mismatch;
   }
 

@@ -85,8 +85,7 @@ public final class IdGuard {
       boolean mayAnswer = stream == null ? !finder.known(peerId).isEmpty() : stream.mayReconnect();
       return mayAnswer ? Incumbent.SILENT : Incumbent.GONE;
     }
-    // Earlier versions identify their process only when they dial.
-    if (known.isForeign() || known.speaker() == 0 || known.speaker() == caller.speaker()) {
+    if (known.isForeign() || known.speaker() == caller.speaker()) {
       return Incumbent.GONE;
     }
     long messages = known.messages();

@@ -221,16 +221,6 @@ public final class InboundStreams {
     }
   }
 
-  /**
-   * Counts and logs a refused stream of a caller without handshake headers.
-   *
-   * @deprecated use {@link #refused(Handshake.Refusal, SocketAddress, MultiMap)}
-   */
-  @Deprecated
-  public void refused(Handshake.Refusal refusal, SocketAddress caller) {
-    refused(refusal, caller, MultiMap.caseInsensitiveMultiMap());
-  }
-
   private static String refusalKey(Handshake.Status status, String caller) {
     return "refuse " + status + " " + caller;
   }
@@ -274,11 +264,6 @@ public final class InboundStreams {
     String peerId = hello.get(Handshake.FROM);
     return new Inbound(
         new StreamId(peerId, kind), peers.heard(peerId, hello, realCaller.apply(caller)));
-  }
-
-  /** Accepts the stream of a peer of which only the id is known. */
-  public Inbound accept(String peerId, StreamKind kind) {
-    return new Inbound(new StreamId(peerId, kind), new PeerProcess(parts.groups(), 0));
   }
 
   /** Ends all streams of a peer. */
@@ -408,10 +393,10 @@ public final class InboundStreams {
       @Override
       public boolean admitsToHost(boolean fromHost) {
         if (fromHost) {
-          process.readsHostMessages(true);
+          process.showedHost();
         }
         process.heard();
-        if (isMuted()) {
+        if (closeIfOlder() || isMuted()) {
           return false;
         }
         if (isContender()) {
@@ -445,7 +430,7 @@ public final class InboundStreams {
       this.caller = realCaller.apply(caller);
       end = endIt;
       peers.inboundOpened(id.peerId);
-      replies.attach(outlet, process.readsHostMessages());
+      replies.attach(outlet);
       slot = streams.computeIfAbsent(id, ignored -> new Slot());
       slot.open.add(this);
       if (announcements.bars(process)) {
@@ -477,6 +462,17 @@ public final class InboundStreams {
       if (slot.current == null && !process.isForeign()) {
         slot.current = this;
       }
+    }
+
+    /**
+     * Ends the stream of a process that {@link OlderPeers} refuses, and returns whether it does.
+     */
+    private boolean closeIfOlder() {
+      String refusal = parts.groups().olderPeers().refusal(id.peerId, process.speaker());
+      if (refusal != null && slot != null) {
+        close(refusal);
+      }
+      return refusal != null;
     }
 
     /** Returns whether another process has the id, so that this one's messages are dropped. */
@@ -544,7 +540,7 @@ public final class InboundStreams {
       String groupId = group.identity().groupId();
       boolean isNews = process.stated(groupId, origin.groupId());
       process.heard();
-      if (isMuted()) {
+      if (closeIfOlder() || isMuted()) {
         parts.counters().droppedForeign.increment();
         return false;
       }
@@ -586,16 +582,7 @@ public final class InboundStreams {
     /** Returns whether this node is connected to the real member, and that is another process. */
     private boolean isContender() {
       PeerProcess member = peers.confirmed(id.peerId);
-      if (member == null || process.isConfirmed()) {
-        return false;
-      }
-      if (member.speaker() != 0) {
-        return member.speaker() != process.speaker();
-      }
-      // Earlier versions identify their process only when they dial.
-      return openStreams(id.peerId, StreamKind.CONTROL).stream()
-          .anyMatch(
-              other -> other.process.speaker() != process.speaker() && other.process.isConfirmed());
+      return member != null && !process.isConfirmed() && member.speaker() != process.speaker();
     }
 
     /** A contender may learn that the group exists, and nothing else. */

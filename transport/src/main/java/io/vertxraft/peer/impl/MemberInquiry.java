@@ -12,8 +12,7 @@ import java.util.function.Function;
  * Asks known members for their member lists. This is how a node with an outdated configuration
  * recognizes a newer member whose certificate does not state a role, and how a member that has lost
  * its disk finds the members to which it must announce its address. The {@link IdGuard} asks in the
- * same way whether a member still answers. It uses the ordinary status request, which members of
- * earlier versions answer too.
+ * same way whether a member still answers. It uses the ordinary status request.
  */
 final class MemberInquiry {
   /** The request ids of the runtime are never negative. */

@@ -28,7 +28,6 @@ public final class PeerProcess {
   private final Map<String, Long> identities = new ConcurrentHashMap<>();
   private final AtomicLong messages = new AtomicLong();
   private volatile boolean statesCluster;
-  private volatile boolean readsHostMessages;
   private volatile boolean runsHost;
 
   PeerProcess(GroupRegistry groups, long speaker) {
@@ -41,20 +40,9 @@ public final class PeerProcess {
     return speaker;
   }
 
-  /**
-   * Records that the process can read host messages.
-   *
-   * @param asHost whether it has shown that it runs a host, which may join after the handshake
-   */
-  void readsHostMessages(boolean asHost) {
-    readsHostMessages = true;
-    if (asHost) {
-      runsHost = true;
-    }
-  }
-
-  boolean readsHostMessages() {
-    return readsHostMessages;
+  /** Records that the process runs a host, which may join after the handshake. */
+  void showedHost() {
+    runsHost = true;
   }
 
   public boolean runsHost() {

@@ -34,9 +34,6 @@ import java.util.function.Function;
 public final class PeerStream {
   private static final Logger LOGGER = Logs.of(PeerStream.class);
 
-  /** The retry delay for a peer that does not support this kind of stream and may be upgraded. */
-  private static final long UNKNOWN_KIND_PAUSE_MS = TimeUnit.SECONDS.toMillis(30);
-
   private static final long NO_TIMER = -1;
 
   private static final String NO_ADDRESS =
@@ -55,6 +52,9 @@ public final class PeerStream {
 
     /** Disconnects from an address at which a node of another group listens. */
     void leave(PeerAddress foreign);
+
+    /** Ends the connections, which then connect again. */
+    void reconnect(String reason);
 
     /** Reports the members that the peer lists for a group that has no identity here. */
     void listed(JoinedGroup group, List<PeerAddress> members);
@@ -91,7 +91,6 @@ public final class PeerStream {
   private long retryTimer = NO_TIMER;
   private long idleTimer = NO_TIMER;
   private long foreignTimer = NO_TIMER;
-  private boolean saidUnknown;
   private long openedAtNanos;
   private boolean closed;
 
@@ -401,6 +400,11 @@ public final class PeerStream {
     /** Counts a message, and returns whether its sender may use the peer's id. */
     private boolean heard() {
       process.heard();
+      String tooOld = parts.groups().olderPeers().refusal(peer.nodeId(), process.speaker());
+      if (tooOld != null) {
+        siblings.reconnect(tooOld);
+        return false;
+      }
       if (announcements.bars(process) && !guard.reached(peer.nodeId(), process)) {
         reconnect("the control stream is connected to another process with this node id");
         return false;
@@ -411,13 +415,14 @@ public final class PeerStream {
     @Override
     public boolean admitsToHost(boolean fromHost) {
       if (fromHost) {
-        process.readsHostMessages(true);
+        process.showedHost();
       }
       return heard() && !process.isForeign();
     }
 
     @Override
     public boolean admits(JoinedGroup group, Origin origin, Message message) {
+      parts.groups().olderPeers().inspect(peer.nodeId(), process, message);
       boolean isNews = process.stated(group.identity().groupId(), origin.groupId());
       if (!heard()) {
         return false;
@@ -455,11 +460,10 @@ public final class PeerStream {
     connects++;
     lost.connected();
     isAbsent = false;
-    saidUnknown = false;
     if (!process.isForeign()) {
       messageBytesMax = outlet.messageBytesMax();
     }
-    queue.attach(outlet, process.readsHostMessages());
+    queue.attach(outlet);
     // Set the flag only now, so that a sender that sees it cannot have its message dropped.
     connected = true;
     lastOpenAt = peer;
@@ -537,13 +541,9 @@ public final class PeerStream {
     lastError = located(reason);
     // Clear the flag last, so that a sender that sees it cannot have its message dropped above.
     connected = false;
-    logEnd(lastError, wasOpen, ending);
+    logEnd(lastError, wasOpen);
     if (!closed) {
-      long pauseMs = lost.pauseMs(backoff.nextPauseMs());
-      retryTimer =
-          vertx.setTimer(
-              ending == Dialer.Ending.UNKNOWN_KIND ? UNKNOWN_KIND_PAUSE_MS : pauseMs,
-              id -> retry());
+      retryTimer = vertx.setTimer(lost.pauseMs(backoff.nextPauseMs()), id -> retry());
     }
   }
 
@@ -572,29 +572,15 @@ public final class PeerStream {
     }
   }
 
-  private void logEnd(String reason, boolean wasOpen, Dialer.Ending ending) {
+  private void logEnd(String reason, boolean wasOpen) {
     LOGGER.log(
         Level.DEBUG,
         () ->
             format(
                 "%s: %s stream to %s %s: %s",
                 self, kind, peer, wasOpen ? "ended" : "cannot be opened", reason));
-    if (closed) {
-      return;
-    }
-    if (!kind.onDemand()) {
+    if (!closed && !kind.onDemand()) {
       outage.failed(kind, reason);
-    } else if (ending == Dialer.Ending.UNKNOWN_KIND && !saidUnknown) {
-      saidUnknown = true;
-      parts
-          .log()
-          .say(
-              Level.WARNING,
-              () ->
-                  format(
-                          "%s does not know the %s stream, because it runs an older version: nothing is",
-                          peer, kind)
-                      + " fetched from it until it is upgraded");
     }
   }
 

@@ -137,6 +137,11 @@ public final class Peers {
       }
 
       @Override
+      public void reconnect(String reason) {
+        Peers.this.reconnect(peerId, reason);
+      }
+
+      @Override
       public void listed(JoinedGroup group, List<PeerAddress> members) {
         home.runOnContext(
             v -> {
@@ -266,7 +271,7 @@ public final class Peers {
             ? format(
                 "messageBytesMax of the transport is %d, and must exceed it by 1 KiB", bytesMax)
             : format(
-                "%s runs an earlier version, which accepts messages of up to %d bytes: upgrade it",
+                "%s accepts messages of up to %d bytes, a third of its heap: give it more heap",
                 narrowest, bytesMax));
   }
 

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,9 +31,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class SendQueue {
   private static final Logger LOGGER = Logs.of(SendQueue.class);
-
-  /** The minimum interval between resends of an entry that may exceed the peer's limit. */
-  private static final long TRY_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** The capacity for messages of the host; an empty queue also admits a larger one. */
   static final long HOST_BYTES_MAX = 16L * 1024 * 1024;
@@ -60,19 +56,11 @@ final class SendQueue {
   private volatile Outlet stream;
   private volatile Runnable wanted;
 
-  /** Whether the peer at the other end of the stream can read host messages. */
-  private volatile boolean carriesHosts;
-
   /** Messages up to this size are never split. */
   private volatile long wholeBytesMax;
 
   private boolean draining;
-  private boolean saidTooLarge;
 
-  /** The log position of the last entry that was sent although it may be too large. */
-  private long triedPosition = -1;
-
-  private long triedAtNanos;
   private long batchesWritten;
 
   /**
@@ -130,10 +118,10 @@ final class SendQueue {
   /**
    * Queues a message of the host, or drops it if the queue is full. Any thread.
    *
-   * @return false if there is no stream that can carry it
+   * @return false if there is no stream
    */
   boolean offerHost(byte[] payload) {
-    if (stream == null || !carriesHosts) {
+    if (stream == null) {
       return false;
     }
     Outgoing item = Outgoing.ofHost(payload);
@@ -189,16 +177,11 @@ final class SendQueue {
   /**
    * Starts writing to {@code opened}, beginning with the held messages. Drops messages that were
    * queued by a race while nothing was held. Call on the connection's context.
-   *
-   * @param toHosts whether the peer can read host messages
    */
-  void attach(Outlet opened, boolean toHosts) {
-    carriesHosts = toHosts;
+  void attach(Outlet opened) {
     if (wanted == null) {
       clear();
     }
-    saidTooLarge = false;
-    triedPosition = -1;
     wholeBytesMax = Math.min(limits.messageBytesMax, opened.messageBytesMax());
     stream = opened;
     wanted = null;
@@ -292,7 +275,8 @@ final class SendQueue {
         return;
       }
       batchesWritten++;
-      if (head.bytesMax() > to.messageBytesMax() && !isWorthTrying(head, to)) {
+      if (head.bytesMax() > to.messageBytesMax()) {
+        warnTooLarge(head, to);
         counters.droppedTooLarge.increment();
         batch.clear();
         continue;
@@ -308,39 +292,19 @@ final class SendQueue {
     }
   }
 
-  /**
-   * Returns whether to send a message that exceeds the peer's known limit. The peer may accept it
-   * anyway, but resending the same entry continuously would flood the network.
-   */
-  private boolean isWorthTrying(Outgoing large, Outlet to) {
-    long position = large.message() instanceof AppendEntries append ? append.prevLogIndex() : -1;
-    long now = System.nanoTime();
-    if (position >= 0 && position == triedPosition && now - triedAtNanos < TRY_AGAIN_NANOS) {
-      return false;
-    }
-    triedPosition = position;
-    triedAtNanos = now;
-    if (!saidTooLarge) {
-      saidTooLarge = true;
-      warnTooLarge(large, to);
-    }
-    return true;
-  }
-
   private void warnTooLarge(Outgoing large, Outlet to) {
     log.warn(
         "size " + name,
         () ->
             format(
-                    "%s of %d bytes exceeds the known limit of %s, %d: if it is dropped there,"
-                        + " upgrade",
-                    large.message() == null
-                        ? "a host message"
-                        : large.message().getClass().getSimpleName(),
-                    large.bytesMax(),
-                    name,
-                    to.messageBytesMax())
-                + " that member, which runs an earlier version");
+                "%s of %d bytes is dropped, because it exceeds the limit of %s, %d: give that member"
+                    + " a heap of at least three times that size",
+                large.message() == null
+                    ? "a host message"
+                    : large.message().getClass().getSimpleName(),
+                large.bytesMax(),
+                name,
+                to.messageBytesMax()));
   }
 
   /** Takes as many messages as fit, or one that is larger. */
@@ -353,11 +317,6 @@ final class SendQueue {
         break;
       }
       release(item);
-      if (item.hostPayload() != null && !carriesHosts) {
-        // Queued for an earlier stream by a race.
-        counters.droppedDisconnected.increment();
-        continue;
-      }
       bytes += item.bytesMax();
       batch.add(item);
       counters.countSent(item.message());

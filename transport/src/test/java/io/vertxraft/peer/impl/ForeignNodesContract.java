@@ -14,7 +14,9 @@ import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
-import io.vertxraft.protocol.LogSample;
+import io.vertxraft.protocol.Lineage;
+import io.vertxraft.protocol.LogHistory;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.protocol.StatusRequest;
@@ -28,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of another deployment that use the same cluster, group and node ids. */
-@SuppressWarnings("deprecation") // handshake replies have a sample
 public abstract class ForeignNodesContract extends ContractTest {
   private static final long OURS = 7;
   private static final long THEIRS = -8;
@@ -71,7 +72,20 @@ public abstract class ForeignNodesContract extends ContractTest {
   }
 
   private static IntroductionReply introduction(long requestId) {
-    return new IntroductionReply(requestId, true, 1, 0, 0, false, LogSample.NONE);
+    return new IntroductionReply(
+        requestId,
+        true,
+        1,
+        0,
+        0,
+        false,
+        MembershipEntry.Ancestry.NONE,
+        0,
+        0,
+        List.of(),
+        new LogHistory(Lineage.NONE, 0, 0),
+        MembershipEntry.UNKNOWN,
+        true);
   }
 
   private IntroductionRequest introduce(TestNode from, TestNode to) {

@@ -14,7 +14,6 @@ import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogHistory;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.PreVoteReply;
@@ -32,7 +31,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Every message, and every variant of its form, for the golden files of all wire formats. */
-@SuppressWarnings("deprecation") // handshake replies have a sample
 public final class GoldenMessages {
   public static final String GROUP = "orders";
 
@@ -74,9 +72,9 @@ public final class GoldenMessages {
           new SnapshotReply(15, SnapshotReply.Outcome.NOT_FOUND, bytes("gone"), false, 0),
           new SnapshotReply(15, SnapshotReply.Outcome.FAILED, bytes("disk"), false, 0),
           new IntroductionRequest(16, true, 300, true),
-          new IntroductionReply(16, true, 7, 300, 6, true, new LogSample(237, 300, 6, 99)),
+          new IntroductionReply(16, true, 7, 300, 6, true),
           new StatusRequest(17, true),
-          new HeartbeatReply(7, -5, 99, 0, HeartbeatReply.CONFIGURATIONS, 0, 1_000_000_000),
+          new HeartbeatReply(7, -5, 99, 0, 1, 0, 1_000_000_000),
           new IntroductionRequest(
               0,
               true,
@@ -114,7 +112,6 @@ public final class GoldenMessages {
               0,
               0,
               false,
-              LogSample.NONE,
               MembershipEntry.Ancestry.NONE,
               298,
               6,

@@ -98,7 +98,7 @@ class ManyGroupsTest {
     Vertx vertx = Vertx.vertx();
     try {
       SendQueue queue = queue(vertx.getOrCreateContext(), StreamKind.CONTROL);
-      queue.attach(new Recording(true), true);
+      queue.attach(new Recording(true));
       for (int i = 0; i < GROUPS; i++) {
         join("g" + i, Runnable::run);
       }
@@ -150,7 +150,7 @@ class ManyGroupsTest {
       Context connection = EventLoops.newContext(vertx);
       SendQueue queue = queue(connection, StreamKind.BULK);
       Recording stream = new Recording(false);
-      queue.attach(stream, true);
+      queue.attach(stream);
 
       inOneTurn(
           () -> {

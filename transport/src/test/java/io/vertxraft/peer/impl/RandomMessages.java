@@ -16,7 +16,6 @@ import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.LogHistory;
-import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.PreVoteReply;
@@ -38,7 +37,6 @@ import java.util.List;
 import java.util.Random;
 
 /** Well-formed messages of every type with random contents, small numbers and extreme ones. */
-@SuppressWarnings("deprecation") // handshake replies have a sample
 public final class RandomMessages {
   /** One above the largest argument of {@link #ofType}. */
   public static final int TYPES = 21;
@@ -106,7 +104,6 @@ public final class RandomMessages {
               number(),
               number(),
               random.nextBoolean(),
-              new LogSample(number(), number(), number(), random.nextInt()),
               random.nextBoolean()
                   ? MembershipEntry.Ancestry.NONE
                   : new MembershipEntry.Ancestry("n1", List.of(random.nextLong(), 7L)),

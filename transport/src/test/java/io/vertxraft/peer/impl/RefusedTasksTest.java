@@ -65,7 +65,7 @@ class RefusedTasksTest {
             Bandwidth.unlimited(),
             parts,
             "n2");
-    queue.attach(new Nowhere(), false);
+    queue.attach(new Nowhere());
     get(vertx.close());
 
     queue.offer("g", Origin.NONE, new Heartbeat(1, 1, 1, 1, 0));

@@ -77,11 +77,11 @@ class SendQueueTest {
   }
 
   @Test
-  void anEntryThatAnEarlierVersionMayNotAcceptIsTriedAndNotRepeatedAtOnce() {
+  void anEntryAboveThePeersLimitIsDropped() {
     List<Message> written = new CopyOnWriteArrayList<>();
     Context context = vertx.getOrCreateContext();
     SendQueue queue = queue(1_000_000, 1_000, context);
-    context.runOnContext(v -> queue.attach(narrow(written), false));
+    context.runOnContext(v -> queue.attach(narrow(written)));
     EntryCodec codec = new EntryCodec("g");
     AppendEntries large =
         new AppendEntries(
@@ -90,11 +90,10 @@ class SendQueueTest {
     context.runOnContext(
         v -> {
           queue.offer("g", Origin.NONE, large);
-          queue.offer("g", Origin.NONE, large);
           queue.offer("g", Origin.NONE, last);
         });
     Await.until(() -> written.contains(last));
-    assertThat(written).containsExactly(large, last);
+    assertThat(written).containsExactly(last);
     assertThat(counters.snapshot().droppedTooLarge()).isEqualTo(1);
   }
 

@@ -23,13 +23,11 @@ final class ClusterStatus {
     if (!isDetailed) {
       return new ClusterText(nodes, new JsonObject(), new JsonObject());
     }
-    // An older console has its warnings only among its capabilities.
-    JsonObject source = nodes.containsKey("access") ? nodes : console.peek("capabilities");
     JsonObject counts = nodes.getJsonObject("counts", new JsonObject());
     boolean hasUnhealthy = counts.getLong("NO_LEADER", 0L) + counts.getLong("DEGRADED", 0L) > 0;
     return new ClusterText(
         nodes,
-        source.getJsonObject("access", new JsonObject()),
+        nodes.getJsonObject("access", new JsonObject()),
         hasUnhealthy ? worst(console) : new JsonObject());
   }
 

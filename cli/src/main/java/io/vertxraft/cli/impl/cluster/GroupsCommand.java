@@ -7,7 +7,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
-import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
@@ -120,16 +119,6 @@ public final class GroupsCommand extends ConsoleCommand {
       throw usageError(
           format(
               "--state, --on-node, --leader, --read-only and --after need the console of a RaftHost, and %s is none",
-              console.address()));
-    }
-    // An older host ignores the filter, and would list all groups.
-    if (readOnly
-        && !StatusText.objects(list.getJsonArray("groups")).stream()
-            .allMatch(group -> group.containsKey("readOnly"))) {
-      throw new ConsoleException(
-          ExitCodes.REFUSED,
-          format(
-              "the console at %s is too old for --read-only: upgrade the node, or check a group with 'raftctl status --group'",
               console.address()));
     }
     if (json()) {

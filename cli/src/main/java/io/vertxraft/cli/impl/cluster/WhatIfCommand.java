@@ -47,7 +47,7 @@ public final class WhatIfCommand extends ConsoleCommand {
     } else {
       out.println(text(answer));
       Table table = new Table("CONFIGURATION", "VOTERS", "UP", ">REQUIRED", "QUORUM", ">TOLERATES");
-      for (JsonObject half : StatusText.objects(current(answer).getJsonArray("configurations"))) {
+      for (JsonObject half : StatusText.objects(answer.getJsonArray("configurations"))) {
         long tolerance = half.getLong("faultTolerance", -1L);
         table.row(
             half.getString("name"),
@@ -65,21 +65,12 @@ public final class WhatIfCommand extends ConsoleCommand {
     return isSafe(answer) ? ExitCodes.OK : ExitCodes.NO_LEADER;
   }
 
-  /** An older console counts dead members as up, except in its part {@code now}. */
-  private static JsonObject current(JsonObject answer) {
-    return answer.containsKey("safe") ? answer : answer.getJsonObject("now", answer);
-  }
-
   static boolean isSafe(JsonObject answer) {
-    return answer.getBoolean("safe", current(answer).getBoolean("hasMajority", false));
+    return answer.getBoolean("safe", false);
   }
 
   static String text(JsonObject answer) {
-    boolean misleads =
-        !answer.containsKey("safe") && !isSafe(answer) && answer.getBoolean("hasMajority", false);
-    return misleads
-        ? "Not safe: too few of the other voters are up and in sync."
-        : PlainText.text(answer.getString("text"));
+    return PlainText.text(answer.getString("text"));
   }
 
   private static String ids(JsonArray ids) {

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Formats a console's status of a cluster of hosts as text. The responses of earlier releases may
- * have no banner and no warnings.
+ * Formats a console's status of a cluster of hosts as text.
  *
  * @param json a response of the {@code nodes} endpoint
  * @param access the console's {@code access} object

@@ -119,18 +119,12 @@ public final class StatusText implements StatusReport {
     return part == null ? new JsonObject() : part;
   }
 
-  /** Returns the alerts, which an older console does not merge across members. */
+  /** Returns the alerts, which the console has merged across members. */
   private List<JsonObject> findings() {
-    if (state.containsKey("alerts")) {
-      return objects(state.getJsonArray("alerts"));
-    }
-    List<JsonObject> findings = objects(state.getJsonArray("sentences"));
-    findings.removeIf(sentence -> "INFO".equals(sentence.getString("severity")));
-    findings.addAll(objects(state.getJsonArray("disagreements")));
-    return findings;
+    return objects(state.getJsonArray("alerts"));
   }
 
-  /** Returns the member's row of the console's node table; empty with an older console. */
+  /** Returns the member's row of the console's node table; empty if it has none. */
   private JsonObject node(String id) {
     for (JsonObject node : objects(state.getJsonArray("nodes"))) {
       if (Objects.equals(id, node.getString("nodeId"))) {

@@ -8,11 +8,9 @@ import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.compat.Capability;
-import io.vertxraft.coordination.impl.compat.EarlierVoters;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
-import java.util.List;
 
 /**
  * Notices voters whose data was rolled back.
@@ -127,14 +125,7 @@ final class HistoryCheck {
   private Future<ClientReply> check(String nodeId, long group) {
     long sentNanos = scheduler.nanoTime();
     Query.History query = new Query.History(doubted.revision());
-    // An empty page of a feed shows the revision too.
-    Query.Feed empty = new Query.Feed("", 0, false, false, List.of());
     return read(nodeId, group, query)
-        .compose(
-            reply ->
-                EarlierVoters.lacksHistory(reply)
-                    ? read(nodeId, group, empty)
-                    : Future.succeededFuture(reply))
         .map(
             reply -> {
               if (reply.group() != 0 && group != 0 && reply.group() != group) {
@@ -158,7 +149,7 @@ final class HistoryCheck {
   }
 
   private ClientReply judge(Page<Views.History> page, long sentNanos) {
-    Views.History answer = page.items().isEmpty() ? new Views.History(0, false) : page.first();
+    Views.History answer = page.first();
     lost =
         answer.skipped()
             || page.revision() < doubted.revision()

@@ -16,7 +16,6 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
-import io.vertxraft.coordination.impl.compat.EarlierVoters;
 import io.vertxraft.impl.client.ClientSession;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.ClientChannel;
@@ -156,16 +155,12 @@ final class SessionKeeper implements HistoryCheck.Results {
     Query.History query = new Query.History(0);
     return client()
         .read(Consistency.LINEARIZABLE, query.encode(null))
-        .transform(
+        .map(
             answer -> {
-              if (answer.succeeded() && mine == attempt) {
-                commands
-                    .history()
-                    .sawFormat(Page.decode(query, answer.result()).first().formatVersion());
+              if (mine == attempt) {
+                commands.history().sawFormat(Page.decode(query, answer).first().formatVersion());
               }
-              return answer.succeeded() || EarlierVoters.lacksHistory(answer.cause())
-                  ? Future.succeededFuture()
-                  : Future.failedFuture(answer.cause());
+              return null;
             });
   }
 

@@ -13,7 +13,6 @@ import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.MemberReport;
-import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,20 +24,6 @@ final class ReplicaActions {
 
   static List<ConsoleAction> all() {
     return List.of(new Check(), new Repair());
-  }
-
-  /** Refuses if the leader runs an earlier release, which would reject the log entry obscurely. */
-  private static ActionEffect needsCurrentLeader(ActionCall call, ActionEffect effect) {
-    return call.view()
-        .claimant()
-        .filter(leader -> !EarlierMessages.checksReplicas(leader.status().getReplicaVerdict()))
-        .map(
-            leader ->
-                effect.refused(
-                    format(
-                        "the leader %s runs a release without replica checks: upgrade it, or transfer the leadership",
-                        leader.nodeId())))
-        .orElse(effect);
   }
 
   /** Runs a replica check now. */
@@ -66,13 +51,11 @@ final class ReplicaActions {
     @Override
     public Future<ActionEffect> effect(ActionCall call) {
       return Future.succeededFuture(
-          needsCurrentLeader(
-              call,
-              ActionEffect.of(
-                  call.view(),
-                  "the members compare their checksums",
-                  Set.of(),
-                  "a member that differs raises an alarm and may isolate itself")));
+          ActionEffect.of(
+              call.view(),
+              "the members compare their checksums",
+              Set.of(),
+              "a member that differs raises an alarm and may isolate itself"));
     }
 
     @Override
@@ -164,7 +147,7 @@ final class ReplicaActions {
           .map(
               own -> {
                 String refusal = refusal(call, own);
-                return refusal == null ? needsCurrentLeader(call, effect) : effect.refused(refusal);
+                return refusal == null ? effect : effect.refused(refusal);
               });
     }
 
