@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.impl.compat.EarlierJson;
+import io.vertxraft.impl.format.EarlierJson;
 import io.vertxraft.impl.json.JsonMapping;
 import java.io.IOException;
 import java.lang.reflect.Type;

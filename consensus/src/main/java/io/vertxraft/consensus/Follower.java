@@ -1,6 +1,6 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.consensus.compat.PlannedElections;
+import io.vertxraft.consensus.format.PlannedElections;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.Heartbeat;

@@ -1,6 +1,6 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.consensus.compat.EarlierHistories;
+import io.vertxraft.consensus.format.EarlierHistories;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.LogHistory;

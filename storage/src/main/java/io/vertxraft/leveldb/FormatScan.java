@@ -1,10 +1,10 @@
 package io.vertxraft.leveldb;
 
-import io.vertxraft.leveldb.impl.compat.DirectoryFormat;
-import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
+import io.vertxraft.leveldb.impl.format.DirectoryFormat;
+import io.vertxraft.leveldb.impl.format.RequiredFormat;
 import io.vertxraft.leveldb.impl.snapshot.ManifestFile;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.protocol.UnknownFormatException;

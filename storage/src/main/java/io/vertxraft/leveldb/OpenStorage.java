@@ -1,7 +1,6 @@
 package io.vertxraft.leveldb;
 
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.Closer;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DirectoryAccess;
@@ -12,6 +11,7 @@ import io.vertxraft.leveldb.impl.directory.SafeLog;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
+import io.vertxraft.leveldb.impl.format.RequiredFormat;
 import io.vertxraft.leveldb.impl.log.ChangeBatch;
 import io.vertxraft.leveldb.impl.log.Database;
 import io.vertxraft.leveldb.impl.log.GroupState;

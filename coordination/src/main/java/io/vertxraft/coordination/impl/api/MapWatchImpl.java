@@ -14,7 +14,7 @@ import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.logging.Logs;

@@ -16,7 +16,7 @@ import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import java.util.List;
 
 /**

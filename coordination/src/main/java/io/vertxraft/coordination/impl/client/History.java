@@ -3,7 +3,7 @@ package io.vertxraft.coordination.impl.client;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Reply;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import java.util.function.LongSupplier;
 
 /** What a node has seen of its group's state. */

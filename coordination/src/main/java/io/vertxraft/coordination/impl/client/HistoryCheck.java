@@ -7,7 +7,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;

@@ -8,7 +8,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.time.Instant;

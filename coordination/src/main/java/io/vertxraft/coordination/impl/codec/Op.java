@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.JobOutcome;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import java.util.List;
 
 /**

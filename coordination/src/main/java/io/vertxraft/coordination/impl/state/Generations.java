@@ -1,7 +1,7 @@
 package io.vertxraft.coordination.impl.state;
 
 import io.vertxraft.coordination.impl.codec.Out;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import java.util.List;
 import java.util.Set;
 

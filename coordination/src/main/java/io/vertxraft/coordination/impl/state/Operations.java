@@ -11,7 +11,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import java.util.List;
 import java.util.function.BiConsumer;
 

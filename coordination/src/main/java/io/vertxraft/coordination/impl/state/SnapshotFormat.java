@@ -12,7 +12,7 @@ import io.vertxraft.coordination.impl.codec.In;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import io.vertxraft.impl.state.Thrown;
 import java.util.Iterator;
 import java.util.Map;

@@ -19,7 +19,7 @@ import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
-import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.format.Capability;
 import io.vertxraft.coordination.impl.host.Voter;
 import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
 import io.vertxraft.impl.memory.InMemoryStorage;

@@ -12,7 +12,7 @@ import io.vertxraft.Member;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
-import io.vertxraft.runtime.compat.EarlierHosts;
+import io.vertxraft.runtime.format.EarlierHosts;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.Intent;

@@ -3,7 +3,7 @@ package io.vertxraft.leveldb.impl.directory;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.leveldb.impl.compat.DirectoryFormat;
+import io.vertxraft.leveldb.impl.format.DirectoryFormat;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.leveldb.impl.compat.DirectoryFormat;
+import io.vertxraft.leveldb.impl.format.DirectoryFormat;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.vertxraft.consensus.compat;
+package io.vertxraft.consensus.format;
 
 import io.vertxraft.impl.release.Since;
 import io.vertxraft.protocol.IntroductionReply;

@@ -1,4 +1,4 @@
-package io.vertxraft.impl.compat;
+package io.vertxraft.impl.format;
 
 import io.vertxraft.impl.release.Since;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.compat;
+package io.vertxraft.runtime.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

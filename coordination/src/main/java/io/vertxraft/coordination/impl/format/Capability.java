@@ -1,4 +1,4 @@
-package io.vertxraft.coordination.impl.compat;
+package io.vertxraft.coordination.impl.format;
 
 import io.vertxraft.impl.release.Since;
 

@@ -1,4 +1,4 @@
-package io.vertxraft.leveldb.impl.compat;
+package io.vertxraft.leveldb.impl.format;
 
 import io.vertxraft.impl.release.Since;
 

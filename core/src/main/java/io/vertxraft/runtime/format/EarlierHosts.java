@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.compat;
+package io.vertxraft.runtime.format;
 
 import io.vertxraft.impl.release.Since;
 import java.util.Collection;

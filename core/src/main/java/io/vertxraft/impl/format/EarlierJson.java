@@ -1,4 +1,4 @@
-package io.vertxraft.impl.compat;
+package io.vertxraft.impl.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
