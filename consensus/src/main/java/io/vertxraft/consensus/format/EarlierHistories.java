@@ -1,6 +1,5 @@
 package io.vertxraft.consensus.format;
 
-import io.vertxraft.impl.release.Since;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogHistory;
@@ -8,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Derives the history of a member that sends no lineage. Its terms have no ids. */
-@Since("0.0.6")
 public final class EarlierHistories {
   private EarlierHistories() {}
 

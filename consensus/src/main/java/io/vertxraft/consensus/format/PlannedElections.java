@@ -1,12 +1,9 @@
 package io.vertxraft.consensus.format;
 
-import io.vertxraft.impl.release.Since;
-
 /**
  * The causes of an election that the leader has initiated. Before events had the detail {@code
  * planned}, these texts identified such an election, so they cannot change.
  */
-@Since("0.0.3")
 public final class PlannedElections {
   /** The cause if a leader needs a later term. */
   public static final String NEW_TERM = "begins a new term";

@@ -3,10 +3,8 @@ package io.vertxraft.impl.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.Redaction;
-import io.vertxraft.impl.release.Since;
 
 /** The JSON mapping of earlier releases, which knew only objects. */
-@Since("0.0.3")
 public final class EarlierJson {
   private EarlierJson() {}
 

@@ -1,6 +1,5 @@
 package io.vertxraft.impl.format;
 
-import io.vertxraft.impl.release.Since;
 import java.util.Locale;
 
 /** Recognizes the texts in the stored events of earlier releases. */
@@ -8,7 +7,6 @@ public final class EarlierMessages {
   private EarlierMessages() {}
 
   /** Returns whether the cause of a leader's loss, which may be null, is a refused connection. */
-  @Since("0.0.3")
   public static boolean isConnectionRefused(String cause) {
     return cause != null && cause.toLowerCase(Locale.ROOT).contains("refused");
   }

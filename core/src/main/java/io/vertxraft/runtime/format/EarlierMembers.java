@@ -1,6 +1,5 @@
 package io.vertxraft.runtime.format;
 
-import io.vertxraft.impl.release.Since;
 import io.vertxraft.protocol.Origin;
 
 /** Recognizes the members of a group that 0.0.1 has bootstrapped without an identity. */
@@ -14,7 +13,6 @@ public final class EarlierMembers {
    *
    * @param epoch the number of this group's forced recoveries
    */
-  @Since("0.0.2")
   public static boolean isOfUnnamedPredecessor(Origin sender, Origin own, long epoch) {
     return sender.groupId() == 0 && own.groupId() != 0 && epoch > 0;
   }

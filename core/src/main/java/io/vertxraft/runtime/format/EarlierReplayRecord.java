@@ -1,12 +1,9 @@
 package io.vertxraft.runtime.format;
 
-import io.vertxraft.impl.release.Since;
-
 /**
  * The checksum of replies that 0.0.4 has recorded for its next start. It includes the wording of
  * refusals, so it has a basis of its own, and that release ignores today's records.
  */
-@Since("0.0.5")
 public final class EarlierReplayRecord {
   /** Stands in for the position of a difference. */
   public static final String WHERE = "the record of the earlier release does not locate the write";

@@ -7,7 +7,6 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.codec.CommandDecoding;
-import io.vertxraft.impl.release.Since;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
@@ -28,7 +27,6 @@ import java.util.function.Consumer;
  * <p>The record is a range of indexes with the skipped commands in it, in the storage's metadata.
  * Its keys are part of the format on disk. Confined to the state machine's context.
  */
-@Since("0.0.3")
 public final class UnvalidatedCommands extends DelegatingStateMachine {
   private static final String AFTER = "validAfter";
   private static final String UP_TO = "validUpTo";

@@ -1,6 +1,5 @@
 package io.vertxraft.leveldb.impl.format;
 
-import io.vertxraft.impl.release.Since;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -19,7 +18,6 @@ import java.util.List;
  * <p>A value is compared with a copy of the fields that the releases of formats 6 and 7 all know.
  * So any further field requires format 8 as soon as it differs from its default.
  */
-@Since("0.0.5")
 public final class RequiredFormat {
   private RequiredFormat() {}
 
