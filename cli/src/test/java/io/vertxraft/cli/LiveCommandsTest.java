@@ -174,7 +174,7 @@ class LiveCommandsTest extends LiveStory {
             .put("text", "Without n2 and n3, 1 of 3 voters is left and 2 are needed")
             .put("hasMajority", false)
             .put("configurations", new JsonArray().add(half)));
-    console.on("api/v1/what-if", new JsonObject().put("text", "fine").put("hasMajority", true));
+    console.on("api/v1/what-if", new JsonObject().put("text", "fine").put("safe", true));
 
     assertThat(raftctl("what-if", "--down", "n2,n3")).isEqualTo(ExitCodes.NO_LEADER);
     assertThat(out())

@@ -164,11 +164,8 @@ final class ScriptedConsole implements AutoCloseable {
                         .put("lagEntries", 600)
                         .put("lastContactAgeMs", 12_000)))
         .put(
-            "sentences",
-            new JsonArray()
-                .add(sentence("WARNING", "n3 is falling behind: 600 entries behind n2"))
-                .add(sentence("INFO", "4 members, quorum 3, tolerates 1 failure")))
-        .put("disagreements", new JsonArray())
+            "alerts",
+            JsonArray.of(sentence("WARNING", "n3 is falling behind: 600 entries behind n2")))
         .put("events", new JsonArray());
   }
 
