@@ -37,7 +37,7 @@ class GlossaryTest {
 
   /** The first quotes source code; the other holds a text that earlier releases parse. */
   private static final String EXEMPT =
-      ".*/testkit/bugs/\\w+Bugs\\.java|.*/compat/PlannedElections\\.java";
+      ".*/testkit/bugs/\\w+Bugs\\.java|.*/format/PlannedElections\\.java";
 
   private static final String DOCUMENTS =
       ".*\\.md|.*/src/main/.*\\.(js|html)|docs/.*\\.(json|ya?ml)";
