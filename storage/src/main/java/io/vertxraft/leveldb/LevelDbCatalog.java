@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.leveldb.impl.archive.ClusterImport;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord.State;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** The catalogue of a {@link LevelDbStorage}. Each change runs on the writer thread. */
-final class LevelDbCatalog implements GroupCatalog {
+final class LevelDbCatalog implements ClusterImport.Catalog {
   private final LevelDbStorage storage;
   private final Executor context;
   private final List<Replica> replicas;
@@ -70,6 +71,11 @@ final class LevelDbCatalog implements GroupCatalog {
 
   @Override
   public Future<Replica> create(String groupId, byte[] record) {
+    return create(groupId, record, IdentityFile.draw());
+  }
+
+  @Override
+  public Future<Replica> create(String groupId, byte[] record, long incarnation) {
     return storage.change(
         null,
         context,
@@ -77,7 +83,7 @@ final class LevelDbCatalog implements GroupCatalog {
             replica(
                 opened
                     .groups()
-                    .create(id(groupId), GroupCatalog.requireRecord(record), IdentityFile.draw())));
+                    .create(id(groupId), GroupCatalog.requireRecord(record), incarnation)));
   }
 
   @Override

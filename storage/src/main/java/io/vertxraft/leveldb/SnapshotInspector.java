@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.leveldb.impl.archive.SnapshotZip;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
@@ -158,7 +159,7 @@ public final class SnapshotInspector implements AutoCloseable {
     if (snapshot.manifest() == null) {
       throw new StorageException(StorageException.Kind.CORRUPT, snapshot.problem());
     }
-    SnapshotArchive.write(files, snapshot.directory(), snapshot.manifest(), archive);
+    SnapshotZip.write(files, snapshot.directory(), snapshot.manifest(), archive);
   }
 
   /** Releases the lock, so that a member can start. */

@@ -31,18 +31,12 @@ import java.util.stream.Stream;
  * unset, and is reported.
  *
  * <p>An unknown key in JSON or in a file is an error. A variable with the prefix takes effect, is
- * an error, or is reported as unused. It is always an error if it is unknown and concerns security,
- * or is blank and leaves a protection off. All errors are {@link IllegalArgumentException}s with
- * the source, the problem and the remedy. Not thread-safe.
+ * an error, or is reported as unused. It is an error if it is unknown and resembles an option or
+ * concerns security, or if it is blank and leaves a protection off. All errors are {@link
+ * IllegalArgumentException}s with the source, the problem and the remedy. Not thread-safe.
  */
 public final class OptionLoader {
-  /** The treatment of an unknown variable that resembles an option, or begins with a nested one. */
-  public enum Strictness {
-    /** It is an error. */
-    STRICT,
-    /** It is reported as unused, as earlier releases of the programs started with it. */
-    LENIENT
-  }
+  private static final int FILE_BYTES_MAX = 1024 * 1024;
 
   /** Keys that are comments or editor metadata, such as {@code $schema}. */
   private static final Pattern REMARK = Pattern.compile("(?:[_$#]|//).*");
@@ -59,13 +53,12 @@ public final class OptionLoader {
    * A blank value.
    *
    * @param known null if it is no option
-   * @param mayRefuse false for files and JSON, with which earlier releases started
+   * @param mayRefuse false for files and JSON, where a blank value only warns
    */
   private record Blank(String where, Known known, boolean mayRefuse) {}
 
   private final OptionSchema schema;
   private final String prefix;
-  private final Strictness strictness;
   private final Consumer<String> warnings;
   private final Map<String, Given> given = new LinkedHashMap<>();
   private final List<String> sources = new ArrayList<>();
@@ -79,11 +72,9 @@ public final class OptionLoader {
    *     {@code RAFT_SNAPSHOTS_ENTRIES}
    * @param warnings receives a message for each unused setting, without its value
    */
-  public OptionLoader(
-      OptionSchema schema, String prefix, Strictness strictness, Consumer<String> warnings) {
+  public OptionLoader(OptionSchema schema, String prefix, Consumer<String> warnings) {
     this.schema = schema;
     this.prefix = prefix;
-    this.strictness = strictness;
     this.warnings = warnings;
   }
 
@@ -108,8 +99,8 @@ public final class OptionLoader {
               "configuration file '%s' does not exist: its full path is '%s'",
               file, file.toAbsolutePath()));
     }
-    try {
-      addText(file.toString(), TextFile.read(file));
+    try (InputStream in = Files.newInputStream(file)) {
+      addContent(file.toString(), in);
     } catch (IOException e) {
       throw unreadable(file.toString(), e);
     }
@@ -120,7 +111,7 @@ public final class OptionLoader {
   public boolean addResource(String name, ClassLoader loader) {
     try (InputStream in = loader.getResourceAsStream(name)) {
       if (in != null) {
-        addText(name, TextFile.decode(in.readAllBytes()));
+        addContent(name, in);
       }
       return in != null;
     } catch (IOException e) {
@@ -133,7 +124,11 @@ public final class OptionLoader {
         format("configuration file '%s' cannot be read: %s", file, cause.getMessage()), cause);
   }
 
-  private void addText(String file, String text) throws IOException {
+  private void addContent(String file, InputStream in) throws IOException {
+    byte[] content = in.readNBytes(FILE_BYTES_MAX + 1);
+    if (content.length > FILE_BYTES_MAX) {
+      throw new IOException("it is larger than 1 MiB: check that it is the right file");
+    }
     String where = format("configuration file '%s'", file);
     sources.add(where);
     Source source = new Source();
@@ -141,9 +136,9 @@ public final class OptionLoader {
     try {
       Predicate<String> isOption = key -> schema.find(withoutPrefix(key)) != null;
       for (ConfigEntry entry :
-          JsonConfig.isJson(text)
-              ? JsonConfig.parse(text)
-              : PropertiesConfig.parse(text, isOption)) {
+          JsonConfig.isJson(content)
+              ? JsonConfig.parse(content)
+              : PropertiesConfig.parse(OptionText.ofFile("it", content), isOption)) {
         at = where + ", line " + entry.line();
         source.put(entry, withoutPrefix(entry.key()), format("'%s' in '%s'", entry.key(), file));
       }
@@ -311,7 +306,7 @@ public final class OptionLoader {
       throw new IllegalArgumentException(
           format("unknown %s, which seems to concern security%s", where, advice));
     }
-    if (strictness == Strictness.STRICT && (meant != null || beginsWithParent(name))) {
+    if (meant != null || beginsWithParent(name)) {
       throw new IllegalArgumentException(format("unknown %s%s", where, advice));
     }
     warnings.accept(format("unknown %s is unused%s", where, advice));
@@ -423,7 +418,7 @@ public final class OptionLoader {
   /**
    * Returns the value of an option as a path, or null; see {@link ConfiguredPath#resolve}. Blocks.
    */
-  public Path path(String name, Consumer<String> pathWarnings) {
+  public Path path(String name) {
     Given value = given(name);
     if (value == null) {
       return null;
@@ -434,8 +429,7 @@ public final class OptionLoader {
     String meant = Objects.requireNonNullElse(entry.asPath(), text);
     // The libraries have always removed comments from a properties file, and the programs have not.
     String earlier = !isFlag && entry.asPath() != null ? "" + entry.value() : entry.earlier();
-    return ConfiguredPath.resolve(
-        name, meant, Objects.requireNonNullElse(earlier, meant), pathWarnings);
+    return ConfiguredPath.resolve(name, meant, Objects.requireNonNullElse(earlier, meant));
   }
 
   static String join(List<?> parts, String separator) {
@@ -552,7 +546,7 @@ public final class OptionLoader {
       }
     }
 
-    /** Earlier releases of the programs let a blank value clear the one above it. */
+    /** A blank value after another one is ambiguous: it may be meant to clear it. */
     private void requireNotCleared(String name, Known known) {
       Given first = values.get(known.path());
       if (known.kind() == Kind.FLAG && first != null && first.entry().key().equals(name)) {

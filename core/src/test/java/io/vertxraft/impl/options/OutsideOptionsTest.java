@@ -125,16 +125,21 @@ class OutsideOptionsTest {
                 "RAFT_KV_SERVICE_HOST", "10.0.0.1",
                 "RAFT_KV_PORT", "tcp://10.0.0.1:8101",
                 "RAFT_KV_VERSION", "1.2",
-                "RAFT_KV_ELECTION_TIMEOUT", "2000",
                 "PATH", "/bin"),
             List.of(),
             FLAGS);
 
     assertThat(options.warnings())
         .containsExactly(
-            "unknown environment variable RAFT_KV_ELECTION_TIMEOUT is unused; did you mean"
-                + " RAFT_KV_ELECTION_TIMEOUT_MS?",
             "unknown environment variable RAFT_KV_VERSION is unused: correct or remove it");
+  }
+
+  @Test
+  void a_variable_that_resembles_a_flag_is_refused() {
+    assertThatThrownBy(() -> read(Map.of("RAFT_KV_ELECTION_TIMEOUT", "2000"), ""))
+        .hasMessage(
+            "unknown environment variable RAFT_KV_ELECTION_TIMEOUT; did you mean"
+                + " RAFT_KV_ELECTION_TIMEOUT_MS?");
   }
 
   @ParameterizedTest
@@ -162,17 +167,16 @@ class OutsideOptionsTest {
   }
 
   @Test
-  void a_file_that_is_not_there_is_named_and_any_editor_may_have_saved_it() throws IOException {
+  void a_file_that_is_not_there_or_not_in_utf8_is_named() throws IOException {
     assertThatThrownBy(
             () -> OutsideOptions.read("X_", Map.of(), List.of("--config", "/no/such"), FLAGS))
         .hasMessageStartingWith("configuration file '" + Path.of("/no/such") + "' does not exist");
     Path file = directory.resolve("utf-16");
     Files.write(file, "\uFEFFid=n1\r\n".getBytes(StandardCharsets.UTF_16LE));
 
-    assertThat(
-            OutsideOptions.read("X_", Map.of(), List.of("--config", "" + file), FLAGS)
-                .value("--id", ","))
-        .isEqualTo("n1");
+    assertThatThrownBy(
+            () -> OutsideOptions.read("X_", Map.of(), List.of("--config", "" + file), FLAGS))
+        .hasMessage("configuration file '" + file + "': it is not UTF-8 text: save it as UTF-8");
   }
 
   @Test
