@@ -29,16 +29,13 @@ class FeedCodecTest {
   }
 
   @Test
-  void onlyClientsThatStateAPageSizeGetApplicationVersions() {
+  void aPageKeepsItsEncodingAndCarriesApplicationVersions() {
     Page<Command> page = new Page<>(List.of(command(7)), 8);
-    Buffer earlier = FeedCodec.commands(page, 0);
     Buffer versioned = FeedCodec.commands(page, 1_000);
 
     String indexes =
         "0000000000000008" + "0000000000000007" + "0000000000000002" + "0000000000000000";
-    assertThat(hex(earlier)).isEqualTo("01" + indexes + "0000000178");
     assertThat(hex(versioned)).isEqualTo("05" + indexes + "0003" + "0000000178");
-    assertThat(decode(earlier).items().get(0).applicationVersion()).isZero();
     assertThat(decode(versioned).items().get(0).applicationVersion()).isEqualTo(3);
   }
 

@@ -86,23 +86,25 @@ class CommandOrderTest {
 
   @Test
   void commandsWaitBehindAnEntryOnWhichANewLeaderCannotDecideButKeepAlivesPass() {
-    DirectoryGroup group = new DirectoryGroup("n1", "n2", "n3").startAll();
-    group.advance(200);
+    DirectoryGroup group = new DirectoryGroup("n1", "n2", "n3");
+    group.directory("n2").applicationVersion = 1;
+    group.directory("n2").validator = command -> command.toString().equals("new") ? 1 : 0;
+    group.startAll().advance(200);
     group.crash("n3");
     group.await(group.node("n1").transferLeadership("n2"));
     NodeRuntime leader = group.node("n2");
     group.until(() -> leader.core().isReady());
     long lastIndex = leader.core().log().lastIndex();
 
-    // The leader gives n3 an election timeout to report whether it supports the mode.
-    Future<Void> readOnly = leader.setReadOnly(true);
+    // The leader gives n3 an election timeout to report its application version.
+    Future<Buffer> undecided = group.submit("n2", "new");
     group.run();
     Future<Buffer> behind = group.submit("n2", "a");
     group.await(leader.serve(ClientRequest.keepAlive(7, 0, 0)));
     assertThat(leader.core().log().lastIndex()).isEqualTo(lastIndex + 1);
     assertThat(behind.isComplete()).isFalse();
 
-    group.await(readOnly);
-    assertThat(group.failureOf(behind)).hasMessageContaining("read-only mode");
+    assertThat(group.failureOf(undecided)).hasMessageContaining("needs application version 1");
+    group.await(behind);
   }
 }

@@ -25,10 +25,7 @@ class EntrySizeCheckTest {
   void anEntryThatAMemberCannotBeSentIsRejectedWithTheRemedy() {
     Rejected refusal = EntrySizeCheck.refusal(100_001, NARROW);
     assertThat(refusal.reason()).isEqualTo(Rejected.Reason.TOO_LARGE);
-    assertThat(refusal)
-        .hasMessageContaining("100001")
-        .hasMessageContaining("n3")
-        .hasMessageContaining("update");
+    assertThat(refusal).hasMessageContaining("100001").hasMessageContaining("n3 has a small heap");
     assertThat(EntrySizeCheck.refusal(100_000, NARROW)).isNull();
     assertThat(EntrySizeCheck.refusal(Integer.MAX_VALUE, endpoint(EntryLimit.NONE))).isNull();
   }

@@ -26,10 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OlderPeersTest {
-  private static final String REFUSAL =
-      "'n2' runs a release of vertx-raft with protocol level %d or lower, but level 4 is required:"
-          + " upgrade it to 0.0.9 first";
-
   private final Vertx vertx = Vertx.vertx();
   private final PeerAddress n1 = address("n1");
   private final PeerAddress n2 = address("n2");
@@ -47,6 +43,12 @@ class OlderPeersTest {
 
   private TestNode member(PeerTransport transport, String id) {
     return TestNode.join(vertx, transport, "c", "g", id, n1, n2);
+  }
+
+  private static String refusal(int level) {
+    return "'n2' runs a release of vertx-raft with protocol level "
+        + level
+        + " or lower, but level 4 is required: upgrade it to 0.0.9 first";
   }
 
   private static HeartbeatReply heartbeatReply(int features, int level) {
@@ -75,13 +77,13 @@ class OlderPeersTest {
 
     older.endpoint.send("n1", reply);
 
-    member.awaitTrouble("n2", REFUSAL.formatted(level));
+    member.awaitTrouble("n2", refusal(level));
     Await.until(
         () -> {
           older.endpoint.send("n1", new TimeoutNow(1));
           olderHost.endpoint.sendBulk("n1", "call".getBytes(UTF_8));
           return older.lastingStreams().stream()
-              .allMatch(stream -> stream.lastError().contains(REFUSAL.formatted(level)));
+              .allMatch(stream -> stream.lastError().contains(refusal(level)));
         });
     assertThat(member.received).isEmpty();
     assertThat(host.received).isEmpty();
@@ -113,9 +115,8 @@ class OlderPeersTest {
     Handshake.putResponse(response, older);
 
     assertThat(Handshake.checkRequest(request, self, new GroupRegistry()))
-        .isEqualTo(
-            new Handshake.Refusal(Handshake.Status.FAILED_PRECONDITION, REFUSAL.formatted(1)));
+        .isEqualTo(new Handshake.Refusal(Handshake.Status.FAILED_PRECONDITION, refusal(1)));
     assertThat(Handshake.checkResponse(response, self, new GroupRegistry(), "n2"))
-        .isEqualTo(REFUSAL.formatted(1));
+        .isEqualTo(refusal(1));
   }
 }

@@ -111,7 +111,10 @@ public final class RandomMessages {
               number(),
               random.nextBoolean()
                   ? List.of()
-                  : List.of(new TermStart(number(), 0), new TermStart(number(), number())));
+                  : List.of(new TermStart(number(), 0), new TermStart(number(), number())),
+              new LogHistory(lineage(), number(), 0),
+              MembershipEntry.UNKNOWN,
+              random.nextBoolean());
       default -> throw new IllegalArgumentException("type " + type);
     };
   }
@@ -276,7 +279,7 @@ public final class RandomMessages {
         random.nextLong(),
         random.nextLong(),
         number(),
-        random.nextInt(4),
+        random.nextInt(4) << HeartbeatReply.FORMAT_VERSION_SHIFT,
         random.nextBoolean() ? 0 : number(),
         random.nextBoolean() ? 0 : number(),
         random.nextBoolean() ? 0 : random.nextInt(1_000));
