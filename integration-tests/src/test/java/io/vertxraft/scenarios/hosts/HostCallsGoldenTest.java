@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException;
@@ -21,6 +22,7 @@ import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.host.HostBackups;
+import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.tools.harness.Baselines;
@@ -42,13 +44,32 @@ class HostCallsGoldenTest {
   /** The manifest of a jar supplies this field, so a run on a directory of classes lacks it. */
   private static final String VERSION = "status reply body.process.version: string";
 
+  /**
+   * The previous release requires these fields, but did not transmit them while it was recorded.
+   */
+  private static final List<String> UNRECORDED =
+      List.of(
+          "registry.apply request body.ops[].drained: boolean",
+          "registry.apply request body.ops[].replaces: boolean");
+
+  /** The messages that only clusters without a registry and releases before 0.0.9 have needed. */
+  private static final List<String> REMOVED =
+      List.of(
+          "group.create.confirm ",
+          "operation.retire ",
+          "registry.format.1 ",
+          "operation.begin reply body.kind = DECOMMISSION",
+          "operation.begin reply body.kind = REBALANCE",
+          "operation.report reply body.kind = DECOMMISSION");
+
   /** The source of the next baseline. */
   private static final Path OBSERVED = Path.of("target/host-calls.txt");
 
   private final SimHosts hosts =
       new SimHosts(1, 4, new RaftHostOptions().setBalanceLeaders(false))
           .withoutOracles()
-          .withoutRegistry();
+          .withoutRegistry()
+          .withEarlierGroup("e", "n1", "n2");
 
   @Test
   void everyRequestAndReplyHasTheRecordedFields() throws IOException {
@@ -75,7 +96,9 @@ class HostCallsGoldenTest {
   }
 
   private static Set<String> recorded() throws IOException {
-    return qualified(Baselines.file(Baselines.newest(), "host-calls.txt"));
+    Set<String> lines = qualified(Baselines.file(Baselines.newest(), "host-calls.txt"));
+    lines.removeIf(line -> REMOVED.stream().anyMatch(line::startsWith));
+    return lines;
   }
 
   /** Returns each section, and each field preceded by its section. */
@@ -93,6 +116,7 @@ class HostCallsGoldenTest {
   @Test
   void everyCallWorksWithOnlyTheRecordedFields() throws IOException {
     Set<String> recorded = recorded();
+    recorded.addAll(UNRECORDED);
     CallShapes shapes = new CallShapes();
     hosts
         .traffic()
@@ -195,20 +219,36 @@ class HostCallsGoldenTest {
         "the nodes learn of each other");
     hosts.run(500);
     RaftHost caller = hosts.api("n4");
+    repeatACreationLikeThePreviousRelease();
+    hosts.await(caller.destroyGroup("e"));
+    hosts.await(caller.finalizeUpgrade());
     createAndFail(caller);
     loseALeaderUnnoticed();
     operate(caller);
     recoverAndDestroy(caller);
+    reportAStalledDrain(caller);
     loseANode(caller);
     useTheRegistry(caller);
   }
 
+  private void repeatACreationLikeThePreviousRelease() {
+    GroupOptions options = on("n1", "n2");
+    List<Member> founders = hosts.host("n1").options().getNodes().subList(0, 2);
+    JsonObject overrides = JsonObject.of("watchesMax", 3);
+    JsonObject request =
+        JsonObject.of("group", "e", "token", 1, "early", false, "options", options.toJson())
+            .put("charter", GroupCharter.of(0, founders, overrides).toJson());
+    hosts.await(call("n4", "n1", "group.create", request));
+
+    request.put("group", "new").put("options", options.setOverrides(overrides).toJson());
+    assertRejected(
+        hosts, call("n4", "n1", "group.create", request), Reason.VERSION_UNSUPPORTED, "finalize");
+  }
+
   private void useTheRegistry(RaftHost caller) {
     hosts.startAll().run(3_000);
-    hosts.await(caller.finalizeUpgrade());
     hosts.await(caller.setReadOnly(false));
     hosts.await(call("n4", "n1", "registry.check", new JsonObject()));
-    hosts.await(call("n4", "n1", "registry.format.1", new JsonObject()));
     hosts.await(call("n4", "n1", "lostGroups", new JsonObject()));
     RaftHost outsider = hosts.api("n2");
     hosts.await(outsider.undrain());
@@ -281,8 +321,6 @@ class HostCallsGoldenTest {
         .isNotEmpty();
     assertThat(hosts.await(caller.drain(drain)).finished()).isTrue();
     hosts.await(caller.undrain(leader));
-    JsonObject rebalance = JsonObject.of("kind", "REBALANCE", "node", "n1", "dryRun", true);
-    hosts.await(call("n4", "n1", "operation.begin", rebalance));
     hosts.await(caller.rebalance(new DrainOptions().setDryRun(true)));
     hosts.await(caller.cancelRebalance());
 
@@ -313,14 +351,37 @@ class HostCallsGoldenTest {
     requireOn(hosts, "g", "n2");
   }
 
+  /** Group g has no other voter than n2, and the offers of h are lost. */
+  private void reportAStalledDrain(RaftHost caller) {
+    OperatedHosts.leadAll(hosts, "n2");
+    Runnable heal = hosts.traffic().drop(sent -> sent.mentions("leaderships"));
+    hosts.await(caller.drain(new DrainOptions().setNodeId("n2").setWaitMs(0)));
+    hosts.await(call("n4", "n2", "operation.report", duty("DRAIN")));
+    assertThat(hosts.await(caller.nodeStatus("n2")).operations().get(0).steps()).hasSize(2);
+    heal.run();
+    hosts.await(caller.undrain("n2"));
+
+    // The previous release sends these until its upgrade is finalized.
+    for (String kind : List.of("DECOMMISSION", "REBALANCE")) {
+      JsonObject report = hosts.await(call("n4", "n2", "operation.report", duty(kind)));
+      assertThat(report.containsKey("kind")).isFalse();
+      Future<JsonObject> begun = call("n4", "n2", "operation.begin", duty(kind));
+      assertRejected(hosts, begun, Reason.VERSION_UNSUPPORTED, "finalize");
+    }
+  }
+
+  private static JsonObject duty(String kind) {
+    return JsonObject.of("kind", kind, "node", "n2", "dryRun", false);
+  }
+
   private void loseANode(RaftHost caller) {
     Runnable heal =
         hosts.traffic().drop(sent -> sent.to().equals("n3") && sent.mentions("create.prepare"));
-    Future<Void> creation = caller.createGroup("aborted", on("n1", "n2", "n3"));
+    Future<Void> creation = caller.createGroup("aborted", on("n2", "n3"));
     hosts.require(() -> hosts.host("n2").stores("aborted"), SETTLE_MS, "n2 is prepared");
     JsonObject question = JsonObject.of("group", "aborted", "identity", 0);
     hosts.await(
-        call("n4", "n1", "replica.inventory", JsonObject.of("groups", JsonArray.of(question))));
+        call("n1", "n4", "replica.inventory", JsonObject.of("groups", JsonArray.of(question))));
     hosts.host("n3").kill();
     heal.run();
     assertThat(hosts.failureOf(creation)).hasMessageContaining("n3");
