@@ -36,7 +36,6 @@ class CoreArchitectureTest {
 
   private static final String API = "io.vertxraft";
   private static final String TEXT = "io.vertxraft.impl.text";
-  private static final String RELEASE = "io.vertxraft.impl.release";
   private static final String WITNESS = "io.vertxraft.impl.witness";
   private static final String SPI = "io.vertxraft.spi..";
   private static final String PROTOCOL = "io.vertxraft.protocol..";
@@ -75,7 +74,7 @@ class CoreArchitectureTest {
         .resideInAPackage(CONSENSUS)
         .should()
         .onlyDependOnClassesThat()
-        .resideInAnyPackage(CONSENSUS, PROTOCOL, TEXT, RELEASE, WITNESS, "java..")
+        .resideInAnyPackage(CONSENSUS, PROTOCOL, TEXT, WITNESS, "java..")
         .check(CORE);
   }
 

@@ -1,23 +1,17 @@
 package io.vertxraft.app.impl.compat;
 
-import io.vertxraft.impl.release.Since;
-
 /** The formats of a snapshot's head. Each keeps out the releases that would misread the state. */
 public final class HeadFormat {
   /** For a state that every release loads. */
-  @Since("0.0.3")
   public static final int FIRST = 1;
 
   /** For a JSON state that must not be loaded without its marks. */
-  @Since("0.0.5")
   public static final int MARKED = 2;
 
   /** For a JSON state with null keys, and a managed one, whose rows hold the timers. */
-  @Since("0.0.6")
   public static final int EXTENDED = 3;
 
   /** For a transactional state, which no managed model may continue. */
-  @Since("0.0.7")
   public static final int TRANSACTIONAL = 4;
 
   private HeadFormat() {}

@@ -1,46 +1,35 @@
 package io.vertxraft.app.impl.compat;
 
-import io.vertxraft.impl.release.Since;
-
 /**
  * A behaviour that all members of a group adopt at the same log entry, the one that raises the
  * group's format version. Until then they behave like the earlier release, which may be a member.
  */
 public enum ModelCapability {
   /** Calls and timers are numbered apart from events. Before, all share one counter. */
-  @Since("0.0.4")
   SEPARATE_COUNTERS(1),
 
   /** Maps and sets keep their order in writes and replies. Before, those of a write are sorted. */
-  @Since("0.0.4")
   ORDERED_VALUES(1),
 
   /** A JSON state has a checksum. Earlier releases compute another, which cannot be compared. */
-  @Since("0.0.4")
   STATE_CHECKSUM(1),
 
   /** Every snapshot describes its model. Before, a load function may not expect that file. */
-  @Since("0.0.4")
   MODEL_FILE(1),
 
   /** Snapshots of a JSON state have references, for cycles and heavily shared objects. */
-  @Since("0.0.5")
   LINKS(2),
 
   /** The sorted containers of a write arrive sorted. Before, they arrive as linked ones. */
-  @Since("0.0.5")
   SORTED_INPUTS(2),
 
   /** The checksum covers entries and the details of values. */
-  @Since("0.0.5")
   DETAILED_CHECKSUM(2),
 
   /** Snapshots of a JSON state hold null keys. Before, a state that has one cannot be saved. */
-  @Since("0.0.6")
   NULL_KEYS(3),
 
   /** A conversion keeps the containers that it does not write. Before, it empties them. */
-  @Since("0.0.7")
   KEPT_CONTAINERS(4);
 
   /** The newest format version. */
@@ -70,7 +59,6 @@ public enum ModelCapability {
   }
 
   /** Returns whether a group compares checksums, but without details. */
-  @Since("0.0.5")
   public static boolean hasPlainChecksum(int groupFormat) {
     return STATE_CHECKSUM.isIn(groupFormat) && !DETAILED_CHECKSUM.isIn(groupFormat);
   }
