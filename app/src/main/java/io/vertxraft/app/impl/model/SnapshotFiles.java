@@ -12,6 +12,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.format.HeadFormat;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.impl.state.Thrown;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -126,11 +127,13 @@ final class SnapshotFiles {
       start.nextToken();
       int found = "format".equals(start.nextFieldName()) ? start.nextIntValue(0) : 0;
       if (found < HeadFormat.FIRST || found > HeadFormat.TRANSACTIONAL) {
-        throw new IOException(
+        // Unlike other failures of a model with its own snapshots, this one reaches the status.
+        throw new Thrown.Redacted(
             format(
                 "%s has format %d, but this release reads only formats up to %d: upgrade vertx-raft on"
                     + " this member",
-                HEAD_FILE, found, HeadFormat.TRANSACTIONAL));
+                HEAD_FILE, found, HeadFormat.TRANSACTIONAL),
+            null);
       }
     }
     return MAPPER.readValue(file.drain(), Head.class);
