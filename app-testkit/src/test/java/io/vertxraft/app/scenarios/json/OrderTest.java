@@ -80,10 +80,13 @@ class OrderTest {
   }
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION)
-  @JsonSubTypes(@JsonSubTypes.Type(Sets.class))
+  @JsonSubTypes({@JsonSubTypes.Type(Sets.class), @JsonSubTypes.Type(Named.class)})
   interface Buffered {}
 
-  record Sets(Set<Long> linked, Set<Long> sorted) implements Buffered {}
+  record Sets(Set<Long> linked, Set<Long> sorted, int size) implements Buffered {}
+
+  /** Only the last property tells it from {@link Sets}. */
+  record Named(Set<Long> linked, Set<Long> sorted, String name) implements Buffered {}
 
   @Test
   void aSortedContainerArrivesSortedWithinASubtypeThatJacksonBuffers() {
@@ -103,8 +106,8 @@ class OrderTest {
 
     assertThat(
             model.apply(
-                new Wrap(new Sets(new LinkedHashSet<>(Set.of(5L)), new TreeSet<>(Set.of(5L))))))
-        .isEqualTo("Sets[linked=[5, 1], sorted=[1, 5]]");
+                new Wrap(new Sets(new LinkedHashSet<>(Set.of(5L)), new TreeSet<>(Set.of(5L)), 1))))
+        .isEqualTo("Sets[linked=[5, 1], sorted=[1, 5], size=1]");
   }
 
   record Names(NavigableSet<String> names, SortedMap<Long, Long> bids) {}
