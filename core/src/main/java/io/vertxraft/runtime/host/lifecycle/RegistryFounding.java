@@ -63,7 +63,7 @@ public final class RegistryFounding {
   /**
    * The answers of the nodes.
    *
-   * @param older the nodes of releases without a registry
+   * @param older the plain nodes, which run no host
    * @param silent the other nodes without an answer, including those that only an answer has named
    */
   private record Survey(
@@ -111,7 +111,7 @@ public final class RegistryFounding {
       if (!older.isEmpty()) {
         throw LifecycleErrors.rejected(
             Rejected.Reason.VERSION_UNSUPPORTED,
-            format("%s runs no host that supports the registry: upgrade it first", older.get(0)));
+            format("%s runs no host: restart it with a RaftHost first", older.get(0)));
       }
       if (!silent.isEmpty()) {
         throw LifecycleErrors.rejected(
@@ -179,7 +179,7 @@ public final class RegistryFounding {
         && parts.replicas().hasHistory();
   }
 
-  /** Never fails with the exception by which an earlier release refuses the request. */
+  /** Never fails with the exception that a host of 0.0.9 takes for a node without a registry. */
   public Future<SurveyAnswer> accept(RosterNews news) {
     return GuardedCalls.guarded(() -> parts.cluster().adopt(news.roster()))
         .compose(stored -> registry.removeFormerRegistry())
@@ -501,12 +501,6 @@ public final class RegistryFounding {
         asked.add(
             calls
                 .whileUp(id, HostProtocol.SURVEY, news)
-                .andThen(
-                    done -> {
-                      if (done.cause() instanceof IllegalStateException) {
-                        found.older().add(id);
-                      }
-                    })
                 .compose(
                     answer ->
                         parts

@@ -155,7 +155,6 @@ final class GroupMerge {
       }
     }
     GroupInfo.Quorum known = group.quorum();
-    GroupInfo.Quorum informed = best.isEarlier() ? ofCurrentRelease(best, rows) : known;
     return withQuorum(
         group,
         new GroupInfo.Quorum(
@@ -164,9 +163,9 @@ final class GroupMerge {
             conditions,
             known.changing(),
             known.leaderReady(),
-            informed.readOnly(),
+            known.readOnly(),
             stuck,
-            ineligible(informed, rows)));
+            ineligible(known, rows)));
   }
 
   /** Only a member itself knows that it is isolated. */
@@ -175,16 +174,6 @@ final class GroupMerge {
         rows.keySet().stream()
             .filter(node -> rows.get(node).info().quorum().ineligible().contains(node));
     return Stream.concat(informed.ineligible().stream(), own).distinct().toList();
-  }
-
-  /** Returns the facts of the best informed replica that reports any, or else those of the best. */
-  private static GroupInfo.Quorum ofCurrentRelease(ReplicaRow best, Map<String, ReplicaRow> rows) {
-    return rows.values().stream()
-        .filter(row -> !row.isEarlier() && row.identity() == best.identity())
-        .max(INFORMED)
-        .orElse(best)
-        .info()
-        .quorum();
   }
 
   private static GroupInfo withQuorum(GroupInfo group, GroupInfo.Quorum quorum) {

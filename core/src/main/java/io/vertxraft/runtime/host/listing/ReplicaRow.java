@@ -21,17 +21,11 @@ import java.util.stream.Stream;
  *
  * @param identity the group's identity, or 0 if it is not known
  * @param leads whether the replica is the leader
- * @param isEarlier whether it runs an earlier release, which reports no quorum
  * @param isDiverged whether its state differs from that of other members
- * @param bytes see {@link ReplicaView#bytes}; 0 from an earlier release
+ * @param bytes see {@link ReplicaView#bytes}
  */
 public record ReplicaRow(
-    GroupInfo info,
-    long identity,
-    boolean leads,
-    boolean isEarlier,
-    boolean isDiverged,
-    long bytes) {
+    GroupInfo info, long identity, boolean leads, boolean isDiverged, long bytes) {
   private static final int DETAIL_CHARS_MAX = 500;
 
   /**
@@ -88,7 +82,6 @@ public record ReplicaRow(
         GroupJudge.judge(info, Map.of()),
         view.identity(),
         view.leads(),
-        false,
         view.divergence() != null,
         view.bytes());
   }
@@ -209,7 +202,7 @@ public record ReplicaRow(
     return new Condition(view.quiescent() ? GroupState.QUIESCENT : GroupState.ACTIVE, null);
   }
 
-  /** Returns the condition of the replica itself. An earlier release reports only its state. */
+  /** Returns the condition of the replica itself, from its state if the quorum lacks it. */
   MemberCondition own(String nodeId) {
     MemberCondition reported = QuorumSummary.conditionOf(nodeId, info);
     if (reported != MemberCondition.UNKNOWN) {

@@ -64,13 +64,12 @@ final class RowCodec {
             list(json.getString(5)),
             json.getLong(6),
             json.getString(7),
-            json.size() > 10 ? list(json.getString(10)) : List.of(),
-            json.size() > 11 ? quorums.computeIfAbsent(json.getString(11), this::quorum) : null);
+            list(json.getString(10)),
+            quorums.computeIfAbsent(json.getString(11), this::quorum));
     return new ReplicaRow(
         info,
         json.getLong(8),
         json.getBoolean(9),
-        json.size() <= 11,
         json.size() > 12 && Boolean.TRUE.equals(json.getValue(12)),
         json.size() > 13 && json.getValue(13) instanceof Number bytes ? bytes.longValue() : 0);
   }

@@ -77,7 +77,7 @@ public final class PeerHost {
   }
 
   int groupsMax() {
-    return (last == null ? Ping.Traits.UNKNOWN : last.traits()).groupsMax();
+    return last == null ? Integer.MAX_VALUE : last.traits().groupsMax();
   }
 
   boolean isDiskFull() {

@@ -34,18 +34,13 @@ record Ping(
     Member sender,
     Traits traits) {
   /**
-   * The fields that earlier releases do not send.
+   * The facts that rarely change.
    *
    * @param cluster the identity of the sender's cluster, or 0
    * @param zone the sender's zone, or null
    */
   record Traits(long cluster, int groupsMax, String zone) {
-    static final Traits UNKNOWN = new Traits(0, Integer.MAX_VALUE, null);
-
     private static Traits decode(ByteBuffer in) {
-      if (!in.hasRemaining()) {
-        return UNKNOWN;
-      }
       long cluster = in.getLong();
       int groupsMax = in.getInt();
       String zone = text(in);

@@ -28,7 +28,7 @@ public final class RegisteredGroups {
     for (Member node : parts.nodes().all()) {
       String id = node.getNodeId();
       if (parts.liveness().isUp(id)) {
-        // An earlier release refuses the request like a node without a replica.
+        // A node without a replica refuses the request.
         ids =
             ids.recover(
                 cause ->

@@ -51,7 +51,7 @@ final class GroupLookup {
       if (result.future().isComplete()) {
         break;
       }
-      // A node of an earlier release may hold the group, but cannot say so.
+      // A plain node may hold the group, but cannot say so.
       if (peer.state() == NodeLiveness.State.NO_HOST
           || (!peer.isUp() && parts.scheduler().nanoTime() - peer.since() > timeoutNanos)) {
         unreachable.add(peer.nodeId());

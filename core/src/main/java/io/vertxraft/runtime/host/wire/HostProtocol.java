@@ -91,7 +91,7 @@ public final class HostProtocol {
           new Codec<>(Move::toJson, Move::fromJson),
           new Codec<>(MoveProgress::toJson, MoveProgress::fromJson));
 
-  /** A move without a source, which earlier releases cannot make. */
+  /** A move without a source. */
   public static final HostCall<Move, MoveProgress> ADD =
       new HostCall<>("replica.add", MOVE.request(), MOVE.reply());
 

@@ -85,7 +85,7 @@ public final class ReplicaMessages {
   /**
    * Asks a member without a replica to create an empty one.
    *
-   * @param isLost whether the member has had a voting replica; earlier releases do not say
+   * @param isLost whether the member has had a voting replica
    */
   public record Join(String groupId, ReplicaRecord record, Stamp stamp, boolean isLost) {
 

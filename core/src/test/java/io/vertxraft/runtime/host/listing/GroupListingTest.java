@@ -30,7 +30,6 @@ class GroupListingTest {
         identity,
         leads,
         false,
-        false,
         0);
   }
 
@@ -41,7 +40,7 @@ class GroupListingTest {
 
     assertThat(RowCodec.encode(row).encode())
         .isEqualTo(sent + ",\"\",\"n1,n2,n3;n1,n2,n3;;L;\",false,0]");
-    assertThat(new RowCodec().decode(new JsonArray(sent + "]"))).isEqualTo(earlier(row));
+    assertThat(new RowCodec().decode(RowCodec.encode(row))).isEqualTo(row);
     JsonArray grown =
         new JsonArray(
             sent + ",\"n1,n3\",\"n1,n2|n1,n3;n1,n3;n1=UP,n3=NEW;CRX;n3;later\",\"later\"]");
@@ -57,32 +56,15 @@ class GroupListingTest {
                 true,
                 List.of(),
                 List.of("n3")));
-    JsonArray newer = new JsonArray(sent.replace("DEGRADED", "SPLITTING") + "]");
-    assertThat(new RowCodec().decode(newer)).isEqualTo(earlier(row));
+    JsonArray newer = RowCodec.encode(row).set(1, "SPLITTING");
+    assertThat(new RowCodec().decode(newer)).isEqualTo(row);
   }
 
   private static ReplicaRow ledByN1(boolean leads, long term, String... inSync) {
     GroupInfo info =
         new GroupInfo(
             "g", GroupState.ACTIVE, "n1", term, THREE, List.of(), 9, null, List.of(inSync));
-    return new ReplicaRow(info, 1, leads, false, false, 0);
-  }
-
-  private static ReplicaRow earlier(ReplicaRow row) {
-    return new ReplicaRow(row.info(), row.identity(), row.leads(), true, false, 0);
-  }
-
-  @Test
-  void aFollowerReportsTheReadOnlyModeThatALeaderOfAnEarlierReleaseOmits() {
-    ReplicaRow leader = ledByN1(true, 4, "n1", "n2", "n3");
-    JsonArray sent = RowCodec.encode(ledByN1(false, 4, "n2"));
-    ReplicaRow n2 = new RowCodec().decode(sent.set(11, sent.getString(11).replace(";L;", ";R;")));
-
-    assertThat(
-            GroupMerge.of(Map.of("n1", earlier(leader), "n2", n2), ALL, false).quorum().readOnly())
-        .isTrue();
-    assertThat(GroupMerge.of(Map.of("n1", leader, "n2", n2), ALL, false).quorum().readOnly())
-        .isFalse();
+    return new ReplicaRow(info, 1, leads, false, 0);
   }
 
   private static List<String> inSync(Map<String, ReplicaRow> rows) {

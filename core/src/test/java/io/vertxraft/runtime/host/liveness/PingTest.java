@@ -27,7 +27,7 @@ class PingTest {
           10,
           new Member("n2", "h", 40_000, 3),
           new Ping.Traits(8, 9, "z"));
-  private static final String EARLIER =
+  private static final String WITHOUT_TRAITS =
       "01"
           + "0000000000000001"
           + "0000000000000002"
@@ -43,7 +43,8 @@ class PingTest {
           + "9c40"
           + "0001"
           + "68";
-  private static final String GOLDEN = EARLIER + "0000000000000008" + "00000009" + "0001" + "7a";
+  private static final String GOLDEN =
+      WITHOUT_TRAITS + "0000000000000008" + "00000009" + "0001" + "7a";
 
   @Test
   void theFormatIsStableAndMayBeExtended() {
@@ -52,15 +53,10 @@ class PingTest {
   }
 
   @Test
-  void aTruncatedPingIsDroppedUnlessItHasTheEarlierFormat() {
+  void aTruncatedPingIsDropped() {
     byte[] frame = PING.encode();
     for (int length = 1; length < frame.length; length++) {
-      Ping ping = Ping.decode("n2", Arrays.copyOf(frame, length), PING);
-      if (length == EARLIER.length() / 2) {
-        assertThat(ping.traits()).isEqualTo(Ping.Traits.UNKNOWN);
-      } else {
-        assertThat(ping).isNull();
-      }
+      assertThat(Ping.decode("n2", Arrays.copyOf(frame, length), PING)).isNull();
     }
   }
 
