@@ -1,7 +1,6 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.consensus.compat.PeerCapability;
-import io.vertxraft.consensus.compat.PlannedElections;
+import io.vertxraft.consensus.format.PlannedElections;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.Heartbeat;
@@ -374,7 +373,7 @@ final class Follower extends Role {
             state.features() | acknowledgement,
             state.receiveWindow().advertisedBytes(),
             state.eligibility().promiseNanos(),
-            PeerCapability.ANNOUNCED);
+            HeartbeatReply.PROTOCOL_LEVEL);
     state.effects().send(to, reply);
   }
 

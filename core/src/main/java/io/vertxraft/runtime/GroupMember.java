@@ -42,7 +42,6 @@ import io.vertxraft.runtime.command.Proposal;
 import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.command.VersionGate;
-import io.vertxraft.runtime.compat.UnvalidatedCommands;
 import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.ConsensusHost;
@@ -56,6 +55,7 @@ import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
+import io.vertxraft.runtime.format.UnvalidatedCommands;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.runtime.identity.ForeignGroups;
 import io.vertxraft.runtime.identity.MemberIdentity;
@@ -415,8 +415,7 @@ final class GroupMember {
         peerCalls,
         new ReadRouter(parts, calls.reads(), applier, peerCalls, gate),
         new EntrySkipCalls(parts, peerCalls, opened.state().skips(), () -> stuck),
-        new MembershipRequests(
-            parts, peerCalls, health::candidates, identity::reachesOthers, health::isOlder),
+        new MembershipRequests(parts, peerCalls, health::candidates, identity::reachesOthers),
         new RemovalWatch(parts, peerCalls, calls::exclude));
   }
 

@@ -19,16 +19,13 @@ import org.junit.jupiter.api.Test;
 /** What some member could not be sent does not get into the log. */
 class EntrySizeCheckTest {
   private static final Transport.Endpoint NARROW =
-      endpoint(new EntryLimit(100_000, "n3 runs an earlier version: update it"));
+      endpoint(new EntryLimit(100_000, "n3 has a small heap"));
 
   @Test
   void anEntryThatAMemberCannotBeSentIsRejectedWithTheRemedy() {
     Rejected refusal = EntrySizeCheck.refusal(100_001, NARROW);
     assertThat(refusal.reason()).isEqualTo(Rejected.Reason.TOO_LARGE);
-    assertThat(refusal)
-        .hasMessageContaining("100001")
-        .hasMessageContaining("n3")
-        .hasMessageContaining("update");
+    assertThat(refusal).hasMessageContaining("100001").hasMessageContaining("n3 has a small heap");
     assertThat(EntrySizeCheck.refusal(100_000, NARROW)).isNull();
     assertThat(EntrySizeCheck.refusal(Integer.MAX_VALUE, endpoint(EntryLimit.NONE))).isNull();
   }
@@ -38,7 +35,7 @@ class EntrySizeCheckTest {
     assertThat(said(new RaftOptions().setCommandBytesMax(200_000), NARROW))
         .singleElement()
         .asString()
-        .contains("commandBytesMax 200000", "more than 99940 bytes", "n3 runs an earlier version");
+        .contains("commandBytesMax 200000", "more than 99940 bytes", "n3 has a small heap");
     assertThat(said(new RaftOptions().setCommandBytesMax(99_940), NARROW)).isEmpty();
     assertThat(said(new RaftOptions(), endpoint(EntryLimit.NONE))).isEmpty();
   }

@@ -3,12 +3,12 @@ package io.vertxraft.app.impl.model;
 import com.fasterxml.jackson.databind.JavaType;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
-import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.Losses;
+import io.vertxraft.app.impl.json.SortedInputs;
 import io.vertxraft.app.impl.json.StoredJson;
-import io.vertxraft.app.impl.json.graph.SortedInputs;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -40,7 +40,7 @@ public record Encoding(
   static Encoding json(
       JsonFormat json, JavaType type, boolean isInput, String what, Set<Class<?>> inRows) {
     Codec<Object> codec = isInput ? json.inputCodec(type, what) : json.outputCodec(type, what);
-    // A timer must hold the same bytes as on a member of an earlier release.
+    // A timer must hold the same bytes in a replay of an earlier format version.
     Codec<Object> unmarked =
         Codec.of(
             value -> SortedInputs.withoutMarks(codec.encode(value)),

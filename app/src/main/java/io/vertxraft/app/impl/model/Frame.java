@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.model;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.compat.CallMarks;
+import io.vertxraft.app.impl.format.CallMarks;
 
 /**
  * A tagged value in the log or on the network: the format (1 byte), the version that it needs (2),
@@ -12,7 +12,7 @@ import io.vertxraft.app.impl.compat.CallMarks;
  * <p>The version is outside the payload so that a member which does not know the tag can still tell
  * the caller that it needs an upgrade.
  *
- * @param ignored null, or the components whose values an earlier release would lose; see {@link
+ * @param ignored null, or the components whose values a managed model would lose; see {@link
  *     CallMarks#BEFORE_IGNORED}
  */
 public record Frame(int since, String tag, Buffer payload, String ignored) {

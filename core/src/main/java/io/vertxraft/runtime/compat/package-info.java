@@ -1,2 +1,0 @@
-/** What a member does for the data and the groups of earlier releases. */
-package io.vertxraft.runtime.compat;
