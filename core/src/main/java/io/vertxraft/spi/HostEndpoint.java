@@ -44,10 +44,10 @@ public interface HostEndpoint {
   }
 
   /**
-   * Returns whether a node is connected and known not to run a host, because it runs an earlier
-   * release or only plain members. Thread-safe.
+   * Returns whether a node is connected and known not to run a host, because it runs only plain
+   * members. Thread-safe.
    */
-  boolean isOlder(String node);
+  boolean isPlainNode(String node);
 
   /**
    * Returns whether a node may be running even if it does not answer. It is not if the last attempt

@@ -130,7 +130,7 @@ public final class InMemoryNetwork {
     }
 
     @Override
-    public boolean isOlder(String other) {
+    public boolean isPlainNode(String other) {
       Node peer = new Node(node.clusterId(), other);
       return groupCounts.containsKey(peer)
           && !hosts.containsKey(peer)

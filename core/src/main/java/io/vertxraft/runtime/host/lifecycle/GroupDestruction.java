@@ -139,8 +139,8 @@ public final class GroupDestruction {
       return Future.succeededFuture();
     }
     for (String member : target.members()) {
-      if (parts.endpoint().isOlder(member)) {
-        throw LifecycleErrors.older(member);
+      if (parts.endpoint().isPlainNode(member)) {
+        throw LifecycleErrors.plainNode(member);
       }
     }
     return registry
@@ -370,9 +370,9 @@ public final class GroupDestruction {
 
   public Future<Termination> terminate(GroupRef group) {
     Replica replica = LeaderRequest.leading(parts, group);
-    Rejected older = LeaderRequest.olderMember(parts, replica.view().configuration(), null);
-    if (older != null) {
-      return Future.failedFuture(older);
+    Rejected plain = LeaderRequest.plainMember(parts, replica.view().configuration(), null);
+    if (plain != null) {
+      return Future.failedFuture(plain);
     }
     ReplicaControl control = replica.node().control();
     long identity = replica.identity();

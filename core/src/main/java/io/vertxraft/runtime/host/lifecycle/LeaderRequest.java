@@ -155,8 +155,8 @@ final class LeaderRequest {
     }
     Map<String, Holding.Held> started = found.started(identity);
     for (Holding.Held held : started.values()) {
-      if (!isSent && held.leaderId() != null && parts.endpoint().isOlder(held.leaderId())) {
-        throw LifecycleErrors.older(held.leaderId());
+      if (!isSent && held.leaderId() != null && parts.endpoint().isPlainNode(held.leaderId())) {
+        throw LifecycleErrors.plainNode(held.leaderId());
       }
     }
     leader =
@@ -240,12 +240,12 @@ final class LeaderRequest {
   }
 
   /** Returns the refusal of an operation that needs a host on every member, or null. */
-  static Rejected olderMember(HostParts parts, MembershipEntry configuration, String except) {
+  static Rejected plainMember(HostParts parts, MembershipEntry configuration, String except) {
     return configuration.members().stream()
         .map(MembershipEntry.Member::id)
-        .filter(id -> !id.equals(except) && parts.endpoint().isOlder(id))
+        .filter(id -> !id.equals(except) && parts.endpoint().isPlainNode(id))
         .findFirst()
-        .map(LifecycleErrors::older)
+        .map(LifecycleErrors::plainNode)
         .orElse(null);
   }
 }

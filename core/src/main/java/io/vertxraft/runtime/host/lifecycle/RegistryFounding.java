@@ -63,11 +63,11 @@ public final class RegistryFounding {
   /**
    * The answers of the nodes.
    *
-   * @param older the plain nodes, which run no host
+   * @param plain the plain nodes, which run no host
    * @param silent the other nodes without an answer, including those that only an answer has named
    */
   private record Survey(
-      Map<String, SurveyAnswer> answers, List<String> older, List<String> silent) {
+      Map<String, SurveyAnswer> answers, List<String> plain, List<String> silent) {
     boolean any(Predicate<SurveyAnswer> fact) {
       return answers.values().stream().anyMatch(fact);
     }
@@ -84,7 +84,7 @@ public final class RegistryFounding {
     }
 
     boolean showsEarlierRelease() {
-      return !older.isEmpty() || any(SurveyAnswer::isEarlier);
+      return !plain.isEmpty() || any(SurveyAnswer::isEarlier);
     }
 
     List<Roster> rosters() {
@@ -108,10 +108,10 @@ public final class RegistryFounding {
     }
 
     void requireAll() {
-      if (!older.isEmpty()) {
+      if (!plain.isEmpty()) {
         throw LifecycleErrors.rejected(
             Rejected.Reason.VERSION_UNSUPPORTED,
-            format("%s runs no host: restart it with a RaftHost first", older.get(0)));
+            format("%s runs no host: restart it with a RaftHost first", plain.get(0)));
       }
       if (!silent.isEmpty()) {
         throw LifecycleErrors.rejected(
@@ -319,7 +319,7 @@ public final class RegistryFounding {
       if (parts.roster().cluster() != 0) {
         return Future.succeededFuture(hasProposed);
       }
-      if (!found.older().isEmpty() && !found.any(SurveyAnswer::isEarlier)) {
+      if (!found.plain().isEmpty() && !found.any(SurveyAnswer::isEarlier)) {
         found.requireAll();
       }
       if (parts.cluster().isRestored() || found.showsData()) {
@@ -495,8 +495,8 @@ public final class RegistryFounding {
     List<Future<?>> asked = new ArrayList<>();
     for (Member node : parts.nodes().all()) {
       String id = node.getNodeId();
-      if (parts.endpoint().isOlder(id)) {
-        found.older().add(id);
+      if (parts.endpoint().isPlainNode(id)) {
+        found.plain().add(id);
       } else if (parts.liveness().isUp(id)) {
         asked.add(
             calls

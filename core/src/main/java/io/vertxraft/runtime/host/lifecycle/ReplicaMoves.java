@@ -151,7 +151,7 @@ public final class ReplicaMoves {
     String from = request.from();
     List<String> to = request.targets();
     MembershipEntry now = standing.newest();
-    Rejected older = LeaderRequest.olderMember(parts, now, from);
+    Rejected plain = LeaderRequest.plainMember(parts, now, from);
     if (!now.isKnown() || standing.committedIndex() < standing.newestIndex()) {
       return Future.succeededFuture(MoveProgress.PENDING);
     }
@@ -164,7 +164,7 @@ public final class ReplicaMoves {
           new MoveProgress(now.isChanging() ? Stage.MOVING : Stage.DONE, now.ended().version()));
     }
     long version = now.change().version();
-    Rejected refusal = older == null ? refusal(groupId, now, request) : older;
+    Rejected refusal = plain == null ? refusal(groupId, now, request) : plain;
     if (refusal != null) {
       return Future.failedFuture(refusal);
     }
@@ -227,8 +227,8 @@ public final class ReplicaMoves {
     String groupId = replica.groupId();
     Holding target = found.byNode().get(to);
     if (target == null) {
-      return parts.endpoint().isOlder(to)
-          ? Future.failedFuture(LifecycleErrors.older(to))
+      return parts.endpoint().isPlainNode(to)
+          ? Future.failedFuture(LifecycleErrors.plainNode(to))
           : Future.succeededFuture(new MoveProgress(Stage.TARGET_SILENT, null));
     }
     Holding.Held held = found.live().get(to);

@@ -69,7 +69,7 @@ public final class LifecycleErrors {
             String.join(", ", nodeIds)));
   }
 
-  public static Rejected older(String nodeId) {
+  public static Rejected plainNode(String nodeId) {
     return rejected(
         Rejected.Reason.VERSION_UNSUPPORTED,
         format("%s does not run a RaftHost: upgrade it first", nodeId));

@@ -165,9 +165,9 @@ public final class LifecycleCalls {
       return LifecycleErrors.closed(parts.nodeId());
     }
     return nodes.stream()
-        .filter(parts.endpoint()::isOlder)
+        .filter(parts.endpoint()::isPlainNode)
         .findFirst()
-        .map(LifecycleErrors::older)
+        .map(LifecycleErrors::plainNode)
         .orElseGet(() -> LifecycleErrors.unavailable(nodes));
   }
 
