@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainOptions;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
@@ -204,6 +205,23 @@ class EarlierKeyValueTest {
       assertThat(Long.parseLong(index.replace("\"", "")))
           .isGreaterThan(values.getJsonObject(key).getLong("index"));
     }
+  }
+
+  @Test
+  void a_registry_of_an_earlier_format_is_rebuilt_without_a_lost_voter() throws Exception {
+    KeyValueShards shards = open(new KeyValueShards(), EarlierRelease.COMMIT_3E66B3A4);
+    RaftHost host = shards.host("n1");
+    DrainOptions lost = new DrainOptions().setNodeId("n3").setDryRun(true);
+    shards.stop(List.of("n3"));
+    eventually(
+        () ->
+            assertThatThrownBy(() -> result(host.decommission(lost)))
+                .hasMessageContaining("rebuild-registry --lost"));
+
+    eventually(() -> result(host.rebuildRegistry(List.of("n3"))));
+
+    eventually(() -> assertThat(result(host.decommission(lost)).dryRun()).isTrue());
+    assertThat(shards.intent("n1").isReconciled()).isTrue();
   }
 
   @ParameterizedTest

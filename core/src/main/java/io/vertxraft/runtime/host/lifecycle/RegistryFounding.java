@@ -466,8 +466,12 @@ public final class RegistryFounding {
                   if (!found.any(SurveyAnswer::leads)) {
                     return build(found, lost);
                   }
-                  return lost.stream().allMatch(parts.roster()::excludes)
-                      ? Future.succeededFuture()
+                  if (lost.stream().allMatch(parts.roster()::excludes)) {
+                    return Future.succeededFuture();
+                  }
+                  // Only the present format decommissions, and a lost voter prevents the switch.
+                  return !parts.roster().intent().isReconciled()
+                      ? build(found, lost)
                       : Future.failedFuture(
                           LifecycleErrors.rejected(
                               Rejected.Reason.MEMBERSHIP_REFUSED,

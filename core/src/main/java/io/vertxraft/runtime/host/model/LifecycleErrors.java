@@ -142,7 +142,7 @@ public final class LifecycleErrors {
   public static Rejected notFinalized() {
     return rejected(
         Rejected.Reason.VERSION_UNSUPPORTED,
-        "the cluster's registry is missing or has an earlier format: upgrade all nodes, and run 'raftctl finalize-upgrade'");
+        "the cluster's registry is missing or has an earlier format: upgrade all nodes, and run 'raftctl finalize-upgrade'. If a node is lost for good, run 'raftctl nodes rebuild-registry --lost NODE' instead");
   }
 
   /** Returns the refusal of a restore under an id that is in use. */
