@@ -61,15 +61,11 @@ final class ClientRouter implements RequestSender {
     String target = memberId == null ? leaderId : memberId;
     channel
         .send(target, request.ofGroup(group), request.timeoutMs())
-        .onComplete(answer -> answered(target, request, answer, promise));
+        .onComplete(answer -> answered(target, answer, promise));
     return promise.future();
   }
 
-  private void answered(
-      String target,
-      ClientRequest request,
-      AsyncResult<ClientReply> answer,
-      Promise<Buffer> promise) {
+  private void answered(String target, AsyncResult<ClientReply> answer, Promise<Buffer> promise) {
     if (answer.failed()) {
       // The target may be down.
       leaderId = null;

@@ -27,7 +27,6 @@ import java.util.List;
  * can see that they do not matter.
  */
 public final class AppendPolicy {
-  private final MemberContext parts;
   private final RaftOptions options;
   private final RaftCore core;
   private final AppliedState applied;
@@ -50,7 +49,6 @@ public final class AppendPolicy {
   /** Creates the policy of one member. */
   public AppendPolicy(MemberContext parts, AppliedState applied, LogTime time) {
     this.time = time;
-    this.parts = parts;
     this.options = parts.options();
     this.core = parts.core();
     this.applied = applied;
