@@ -35,9 +35,8 @@ class GlossaryTest {
           term("found(ing|ers?)", "bootstrap, initial members"),
           term("short of room", "low on disk space"));
 
-  /** The first quotes source code; the other holds a text that earlier releases parse. */
-  private static final String EXEMPT =
-      ".*/testkit/bugs/\\w+Bugs\\.java|.*/format/PlannedElections\\.java";
+  /** It holds a text that earlier releases have stored. */
+  private static final String EXEMPT = ".*/format/PlannedElections\\.java";
 
   private static final String DOCUMENTS =
       ".*\\.md|.*/src/main/.*\\.(js|html)|docs/.*\\.(json|ya?ml)";
