@@ -47,7 +47,7 @@ public interface HostEndpoint {
    * Returns whether a node is connected and known not to run a host, because it runs only plain
    * members. Thread-safe.
    */
-  boolean isPlainNode(String node);
+  boolean isOlder(String node);
 
   /**
    * Returns whether a node may be running even if it does not answer. It is not if the last attempt

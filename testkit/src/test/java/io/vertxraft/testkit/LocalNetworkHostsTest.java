@@ -107,11 +107,11 @@ class LocalNetworkHostsTest {
   void aNodeWithGroupsButNoHostIsOlder() {
     group(second, "g", "n2");
     Transport.Endpoint plain = group(network.transport(), "g", "n3");
-    assertThat(Stream.of("n2", "n3", "n4").filter(n1::isPlainNode)).containsExactly("n3");
+    assertThat(Stream.of("n2", "n3", "n4").filter(n1::isOlder)).containsExactly("n3");
 
     plain.close();
 
-    assertThat(n1.isPlainNode("n3")).isFalse();
+    assertThat(n1.isOlder("n3")).isFalse();
   }
 
   @Test

@@ -593,7 +593,7 @@ public abstract class PeerTransport implements Transport, PortGuard {
     }
 
     @Override
-    public boolean isPlainNode(String node) {
+    public boolean isOlder(String node) {
       PeerStream stream = peers.stream(node, StreamKind.CONTROL);
       PeerProcess dialed = stream == null ? null : stream.process();
       PeerProcess process = dialed == null ? inbound.caller(node) : dialed;

@@ -130,7 +130,7 @@ public final class InMemoryNetwork {
     }
 
     @Override
-    public boolean isPlainNode(String other) {
+    public boolean isOlder(String other) {
       Node peer = new Node(node.clusterId(), other);
       return groupCounts.containsKey(peer)
           && !hosts.containsKey(peer)

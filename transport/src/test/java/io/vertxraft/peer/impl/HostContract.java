@@ -54,7 +54,7 @@ public abstract class HostContract extends ContractTest {
     assertThat(b.received.containsAll(List.of("n1: " + control, "n1: " + bulk, "n1: "))).isTrue();
     assertThat(bulk.length()).isGreaterThan(PeerTransportOptions.DEFAULT_MESSAGE_BYTES_MAX);
     assertThat(a.transport.stats().droppedTooLarge()).isOne();
-    assertThat(a.endpoint.isPlainNode("n2")).isFalse();
+    assertThat(a.endpoint.isOlder("n2")).isFalse();
     assertThatThrownBy(() -> a.endpoint.send("n2", new byte[control.length() + 1]))
         .isInstanceOf(IllegalArgumentException.class);
   }
@@ -208,15 +208,15 @@ public abstract class HostContract extends ContractTest {
   @Test
   void aNodeIsOlderUntilItRunsAHost() {
     TestHost a = host("n1", n1, n2);
-    assertThat(a.endpoint.isPlainNode("n2")).as("not connected").isFalse();
+    assertThat(a.endpoint.isOlder("n2")).as("not connected").isFalse();
     TestNode plain = TestNode.join(vertx, quick(), "c", "g", "n2", n1, n2);
-    until(() -> a.endpoint.isPlainNode("n2"));
+    until(() -> a.endpoint.isOlder("n2"));
 
     TestHost b = new TestHost(vertx, plain.transport, "n2", n1, n2);
     b.reach(a);
     a.reach(b);
 
-    assertThat(a.endpoint.isPlainNode("n2")).isFalse();
+    assertThat(a.endpoint.isOlder("n2")).isFalse();
   }
 
   @Test

@@ -124,7 +124,7 @@ final class LeaderDrain {
   }
 
   private boolean isReachable(String nodeId) {
-    return parts.liveness().isUp(nodeId) || parts.endpoint().isPlainNode(nodeId);
+    return parts.liveness().isUp(nodeId) || parts.endpoint().isOlder(nodeId);
   }
 
   /** Returns the other voters that would take a group if they were up. */

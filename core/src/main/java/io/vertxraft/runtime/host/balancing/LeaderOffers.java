@@ -86,7 +86,7 @@ public final class LeaderOffers {
     Map<String, Long> commits = new LinkedHashMap<>();
     batch.forEach(replica -> commits.put(replica.groupId(), replica.view().commitIndex()));
     Future<Acceptance> answer =
-        parts.endpoint().isPlainNode(target)
+        parts.endpoint().isOlder(target)
             ? Future.succeededFuture(
                 new Acceptance(EarlierHosts.accepted(commits.keySet()), Map.of()))
             : parts.calls().call(target, HostProtocol.OFFER, new Offer(leaders, commits));

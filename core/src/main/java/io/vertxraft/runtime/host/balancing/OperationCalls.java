@@ -57,7 +57,7 @@ final class OperationCalls {
     }
     String nodeId = options.getNodeId() == null ? parts.nodeId() : options.getNodeId();
     requireKnown(nodeId);
-    if (kind == Kind.DRAIN || parts.endpoint().isPlainNode(nodeId)) {
+    if (kind == Kind.DRAIN || parts.endpoint().isOlder(nodeId)) {
       requireUp(nodeId);
     }
     Duty duty = new Duty(kind, nodeId, options.isDryRun());
@@ -119,7 +119,7 @@ final class OperationCalls {
   }
 
   void requireUp(String nodeId) {
-    if (parts.endpoint().isPlainNode(nodeId)) {
+    if (parts.endpoint().isOlder(nodeId)) {
       throw new Rejected(
           Rejected.Reason.VERSION_UNSUPPORTED,
           nodeId + " does not run a RaftHost: upgrade it first",

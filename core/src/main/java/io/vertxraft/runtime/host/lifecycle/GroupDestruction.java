@@ -139,7 +139,7 @@ public final class GroupDestruction {
       return Future.succeededFuture();
     }
     for (String member : target.members()) {
-      if (parts.endpoint().isPlainNode(member)) {
+      if (parts.endpoint().isOlder(member)) {
         throw LifecycleErrors.plainNode(member);
       }
     }

@@ -155,7 +155,7 @@ final class LeaderRequest {
     }
     Map<String, Holding.Held> started = found.started(identity);
     for (Holding.Held held : started.values()) {
-      if (!isSent && held.leaderId() != null && parts.endpoint().isPlainNode(held.leaderId())) {
+      if (!isSent && held.leaderId() != null && parts.endpoint().isOlder(held.leaderId())) {
         throw LifecycleErrors.plainNode(held.leaderId());
       }
     }
@@ -243,7 +243,7 @@ final class LeaderRequest {
   static Rejected plainMember(HostParts parts, MembershipEntry configuration, String except) {
     return configuration.members().stream()
         .map(MembershipEntry.Member::id)
-        .filter(id -> !id.equals(except) && parts.endpoint().isPlainNode(id))
+        .filter(id -> !id.equals(except) && parts.endpoint().isOlder(id))
         .findFirst()
         .map(LifecycleErrors::plainNode)
         .orElse(null);

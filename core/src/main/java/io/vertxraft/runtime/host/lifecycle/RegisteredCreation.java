@@ -210,7 +210,7 @@ final class RegisteredCreation {
   private boolean isAwaited(String nodeId) {
     PeerHost peer = parts.liveness().peer(nodeId);
     return peer == null
-        || parts.endpoint().isPlainNode(nodeId)
+        || parts.endpoint().isOlder(nodeId)
         || (call.isEarly() && (peer.isUp() || !calls.hasWaitedForNode(peer.since())));
   }
 

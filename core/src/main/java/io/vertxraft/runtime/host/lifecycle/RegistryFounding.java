@@ -499,7 +499,7 @@ public final class RegistryFounding {
     List<Future<?>> asked = new ArrayList<>();
     for (Member node : parts.nodes().all()) {
       String id = node.getNodeId();
-      if (parts.endpoint().isPlainNode(id)) {
+      if (parts.endpoint().isOlder(id)) {
         found.plain().add(id);
       } else if (parts.liveness().isUp(id)) {
         asked.add(

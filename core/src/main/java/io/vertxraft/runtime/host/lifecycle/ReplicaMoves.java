@@ -227,7 +227,7 @@ public final class ReplicaMoves {
     String groupId = replica.groupId();
     Holding target = found.byNode().get(to);
     if (target == null) {
-      return parts.endpoint().isPlainNode(to)
+      return parts.endpoint().isOlder(to)
           ? Future.failedFuture(LifecycleErrors.plainNode(to))
           : Future.succeededFuture(new MoveProgress(Stage.TARGET_SILENT, null));
     }

@@ -141,7 +141,7 @@ public final class Refill {
       reason = "it lacks data, and does not count yet in the registry";
     }
     boolean isOver =
-        reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isPlainNode);
+        reason == null && all.unreachable().stream().allMatch(parts.endpoint()::isOlder);
     awaitsSilent &= !isOver && (reason != null || !parts.roster().exists());
     report(reason);
     silent = reason == null ? all.unreachable() : List.of();
@@ -189,7 +189,7 @@ public final class Refill {
 
   private boolean mayBePartitioned(String nodeId) {
     return parts.endpoint().mayBePartitioned(nodeId)
-        && !parts.endpoint().isPlainNode(nodeId)
+        && !parts.endpoint().isOlder(nodeId)
         && (!parts.roster().isComplete() || parts.roster().state(nodeId) == Roster.State.ACTIVE);
   }
 

@@ -383,7 +383,7 @@ public final class HostLiveness implements NodeLiveness {
       if (peer.isUp() && grace.remaining(now) > 0) {
         return false;
       }
-      return peer.becomes(endpoint.isPlainNode(peer.nodeId()) ? State.NO_HOST : State.DOWN, now);
+      return peer.becomes(endpoint.isOlder(peer.nodeId()) ? State.NO_HOST : State.DOWN, now);
     }
     boolean isAlike =
         peer.electionTimeoutMs() == timing().getElectionTimeoutMs()

@@ -104,9 +104,9 @@ public final class Inventory {
     Map<String, Future<Holding>> answers = new TreeMap<>();
     for (Member node : parts.nodes().all()) {
       String id = node.getNodeId();
-      if (parts.liveness().isUp(id) || (isNeeded.test(id) && !parts.endpoint().isPlainNode(id))) {
+      if (parts.liveness().isUp(id) || (isNeeded.test(id) && !parts.endpoint().isOlder(id))) {
         answers.put(id, ask(id, new Question(groupId, identity, Promise.promise())));
-      } else if (!parts.endpoint().isPlainNode(id)) {
+      } else if (!parts.endpoint().isOlder(id)) {
         answers.put(id, Future.succeededFuture());
       }
     }

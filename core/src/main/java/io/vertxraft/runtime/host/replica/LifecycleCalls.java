@@ -165,7 +165,7 @@ public final class LifecycleCalls {
       return LifecycleErrors.closed(parts.nodeId());
     }
     return nodes.stream()
-        .filter(parts.endpoint()::isPlainNode)
+        .filter(parts.endpoint()::isOlder)
         .findFirst()
         .map(LifecycleErrors::plainNode)
         .orElseGet(() -> LifecycleErrors.unavailable(nodes));

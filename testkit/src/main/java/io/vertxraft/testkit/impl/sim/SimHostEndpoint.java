@@ -63,7 +63,7 @@ final class SimHostEndpoint implements HostEndpoint {
   }
 
   @Override
-  public boolean isPlainNode(String node) {
+  public boolean isOlder(String node) {
     return network.isPlain(station, node);
   }
 

@@ -103,8 +103,8 @@ final class ObservedTransport implements Transport {
     }
 
     @Override
-    public boolean isPlainNode(String node) {
-      return endpoint.isPlainNode(node);
+    public boolean isOlder(String node) {
+      return endpoint.isOlder(node);
     }
 
     @Override
