@@ -45,7 +45,6 @@ final class NodeFingerprints {
           "Progress.window",
           // These are only read after a heartbeat reply, which sets them.
           "Progress.features",
-          "Progress.protocolLevel",
           // Only leases read this.
           "Progress.promiseNanos",
 
@@ -100,7 +99,6 @@ final class NodeFingerprints {
           "Progress.presumedAliveAt",
           "Progress.contacted",
           "Progress.features",
-          "Progress.protocolLevel",
           "HeartbeatRounds.startedAt",
           "HeartbeatRounds.reads");
 
