@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertxraft.RaftNode;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.testkit.impl.ChainHash;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -88,7 +89,8 @@ final class MutantCore {
   }
 
   private static Stream<Path> libraries() {
-    return Stream.of(RaftCore.class, RaftNode.class, ExplorerMain.class, Future.class)
+    return Stream.of(
+            RaftCore.class, RaftNode.class, ChainHash.class, ExplorerMain.class, Future.class)
         .map(MutantCore::pathOf);
   }
 
