@@ -38,6 +38,12 @@
       <artifactId>vertx-raft-verification</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the trial of outage reports. -->
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-console</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-rx-java3</artifactId>
