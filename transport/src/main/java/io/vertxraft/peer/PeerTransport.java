@@ -10,6 +10,7 @@ import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.impl.context.SharedResource;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.net.PortGuard;
@@ -476,7 +477,8 @@ public abstract class PeerTransport implements Transport, PortGuard {
           listening.transform(
               up ->
                   up.succeeded()
-                      ? EventLoops.closedSoon(up.result().listening.close())
+                      ? EventLoops.closedSoon(
+                          OwnPort.released(vertx, up.result().listening.close()))
                       : Future.succeededFuture()));
     }
     return Future.join(parts).mapEmpty();

@@ -191,6 +191,8 @@ public final class RaftConsoleServer {
   public synchronized Future<Void> close() {
     HttpServer listening = server;
     server = null;
-    return listening == null ? Future.succeededFuture() : listening.close();
+    return listening == null
+        ? Future.succeededFuture()
+        : OwnPort.released(vertx, listening.close());
   }
 }

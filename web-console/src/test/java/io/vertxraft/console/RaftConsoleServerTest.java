@@ -8,6 +8,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.internal.VertxInternal;
+import io.vertxraft.tools.harness.BusyLoop;
+import io.vertxraft.tools.harness.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,19 @@ class RaftConsoleServerTest {
     assertThat(status(server, "/api/v1/health")).isEqualTo(200);
     server.close().await();
     server.close().await();
+  }
+
+  @Test
+  void thePortIsFreeAsSoonAsClosingCompletes() {
+    int port = FreePorts.next();
+    RaftConsoleServer server =
+        RaftConsoleServer.create(vertx, new HttpServerOptions().setHost("127.0.0.1").setPort(port));
+    server.listen().await();
+    BusyLoop.occupy(((VertxInternal) vertx).acceptorEventLoopGroup());
+
+    server.close().await();
+
+    assertThat(FreePorts.isFree(port)).isTrue();
   }
 
   @ParameterizedTest

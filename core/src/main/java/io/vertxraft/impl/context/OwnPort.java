@@ -1,6 +1,8 @@
 package io.vertxraft.impl.context;
 
+import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
@@ -9,12 +11,13 @@ import io.vertxraft.impl.net.Hosts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps a server from sharing its port. Servers of one Vert.x that name the same host and port
- * silently take connections in turn. With a host name that no other server has, Vert.x binds a
- * socket for each, and the operating system refuses the second.
+ * Gives a server a port of its own, and reports when that port is free again. Servers of one Vert.x
+ * that name the same host and port silently take connections in turn. With a host name that no
+ * other server has, Vert.x binds a socket for each, and the operating system refuses the second.
  */
 public final class OwnPort {
   private static final AtomicLong LISTENERS = new AtomicLong();
@@ -52,6 +55,29 @@ public final class OwnPort {
     } catch (UnknownHostException e) {
       return Future.failedFuture(e);
     }
+  }
+
+  /**
+   * Extends the closing of a server until its port is free. Vert.x reports a server as closed while
+   * its socket is still bound, because the JDK releases that only when the selector next polls.
+   *
+   * @param closing the result of the server's {@code close} or {@code shutdown}
+   */
+  public static Future<Void> released(Vertx vertx, Future<Void> closing) {
+    VertxInternal internal = (VertxInternal) vertx;
+    EventLoop acceptor = internal.acceptorEventLoopGroup().next();
+    Promise<Void> polled = internal.promise();
+    // A task that the loop itself schedules runs after its next poll, or is cancelled at its end.
+    Runnable awaitPoll =
+        () ->
+            acceptor
+                .schedule(() -> {}, 0, TimeUnit.NANOSECONDS)
+                .addListener(ended -> polled.complete());
+    return closing.eventually(
+        () -> {
+          acceptor.execute(awaitPoll);
+          return polled.future();
+        });
   }
 
   private static String suffix() {

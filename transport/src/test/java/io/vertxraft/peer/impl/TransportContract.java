@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
@@ -21,6 +22,7 @@ import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.BusyLoop;
 import io.vertxraft.tools.harness.FreePorts;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -268,6 +270,16 @@ public abstract class TransportContract extends ContractTest {
     TestNode again = join("n1");
     b.awaitStreams(again, "n1");
     get(transport().close());
+  }
+
+  @Test
+  void thePortIsFreeAsSoonAsClosingCompletes() {
+    TestNode a = join("n1");
+    BusyLoop.occupy(((VertxInternal) vertx).acceptorEventLoopGroup());
+
+    get(a.transport.close());
+
+    assertThat(FreePorts.isFree(n1.port())).isTrue();
   }
 
   @Test

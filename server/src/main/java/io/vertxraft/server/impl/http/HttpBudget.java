@@ -17,6 +17,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.peer.impl.Acceptor;
 import io.vertxraft.peer.impl.Budget;
@@ -198,8 +199,7 @@ public final class HttpBudget {
     overload.stop();
     Runnable abort = () -> limit.all().forEach(client -> client.abort("it is stopping"));
     long grace = vertx.setTimer(graceMs, id -> abort.run());
-    return server
-        .shutdown(graceMs, TimeUnit.MILLISECONDS)
+    return OwnPort.released(vertx, server.shutdown(graceMs, TimeUnit.MILLISECONDS))
         .andThen(closed -> vertx.cancelTimer(grace));
   }
 

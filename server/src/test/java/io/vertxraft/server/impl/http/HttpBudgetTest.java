@@ -19,11 +19,14 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.peer.impl.Budget;
 import io.vertxraft.peer.impl.Caller;
 import io.vertxraft.tools.harness.Await;
+import io.vertxraft.tools.harness.BusyLoop;
+import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -403,5 +406,17 @@ class HttpBudgetTest {
     assertThat(registry.getMeters())
         .extracting(meter -> meter.getId().getTag("method"))
         .containsExactlyInAnyOrder("GET", "OTHER");
+  }
+
+  @Test
+  void the_port_is_free_as_soon_as_the_shutdown_completes() {
+    SocketAddress address = SocketAddress.inetSocketAddress(FreePorts.next(), "127.0.0.1");
+    HttpServer server = vertx.createHttpServer().requestHandler(requests::add);
+    ask(() -> budget.attach(server, address)).await();
+    BusyLoop.occupy(((VertxInternal) vertx).acceptorEventLoopGroup());
+
+    ask(() -> budget.shutdown(1)).await();
+
+    assertThat(FreePorts.isFree(address.port())).isTrue();
   }
 }

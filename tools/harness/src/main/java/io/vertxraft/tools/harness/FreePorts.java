@@ -89,7 +89,8 @@ public final class FreePorts {
     }
   }
 
-  private static boolean isFree(int port) {
+  /** Returns whether a server can listen on this loopback port now. */
+  public static boolean isFree(int port) {
     try (ServerSocket socket = listen(port)) {
       return socket.isBound();
     } catch (IOException inUse) {
