@@ -25,6 +25,7 @@ import io.vertxraft.app.scenarios.Shop.Added;
 import io.vertxraft.app.scenarios.Shop.Total;
 import io.vertxraft.app.scenarios.Warnings;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.testkit.FreePorts;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -152,7 +153,7 @@ class DeploymentTest {
     HttpServer earlier = listen(port);
     assertThatThrownBy(() -> deploy(config))
         .hasMessageContaining("cannot listen on 127.0.0.1:" + port);
-    earlier.close().await();
+    OwnPort.released(vertx, earlier.close()).await();
 
     deploy(config);
 

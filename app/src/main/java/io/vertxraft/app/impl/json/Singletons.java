@@ -33,7 +33,6 @@ final class Singletons extends SimpleModule {
               DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
             Object only = instanceOf(bean.getBeanClass());
             if (only == null) {
-
               return builder;
             }
             builder.setValueInstantiator(new Only(only));
