@@ -1,4 +1,4 @@
-// Describes a row state's containers and indexes. Other state machines and earlier releases report none.
+// Describes a row state's containers and indexes. Other state machines, and the bundles of earlier releases, report none.
 
 import { h, table } from './dom.js';
 import { bytes, count, isAnswering } from './format.js';
@@ -36,9 +36,9 @@ function withIndexes(containers) {
     .flatMap((owner) => [owner, ...containers.filter((each) => each.indexOf === owner.name)]);
 }
 
-/** Such as "unique by email". An earlier release reports neither. */
+/** Such as "unique by email". */
 function indexSummary({ by, unique }) {
-  return by ? `${unique ? 'unique ' : ''}by ${by.join(', ')}` : 'index';
+  return `${unique ? 'unique ' : ''}by ${by.join(', ')}`;
 }
 
 /** The items of the list beside the rows. */
@@ -61,7 +61,7 @@ export function containerOptions(containers) {
 export function containerHeading(container) {
   const { name, indexOf, by, unique, timers, key } = container;
   const code = (text) => h('code', {}, text);
-  const kind = indexOf ? ['Index of ', code(indexOf), by && [' by ', code(by.join(', '))], '. ']
+  const kind = indexOf ? ['Index of ', code(indexOf), ' by ', code(by.join(', ')), '. ']
     : timers ? 'Writes that the application has scheduled. ' : !key && 'A single value. ';
   const size = `${count(container.rows)} ${container.rows === 1 ? 'row' : 'rows'}, ${bytes(container.bytes)}`;
   return [

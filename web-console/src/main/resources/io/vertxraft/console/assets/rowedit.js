@@ -196,9 +196,9 @@ export function scheduledWrite(row) {
   }
 }
 
-/** A row's value with every component. An earlier release sends only the stored form. */
+/** A row's value with every component. */
 function whole(row) {
-  return row?.complete ?? row?.value ?? null;
+  return row?.complete ?? null;
 }
 
 /** Shows the difference of two values, scrolled to its first marked line. */
@@ -293,7 +293,7 @@ export class RowEditor {
     byId('row-confirm').disabled = true;
     const answer = await (change.value === null ? post('rows/remove', body) : post('rows/put', { ...body, value: change.value }))
       .catch((problem) => problem);
-    const current = answer.body?.code === 'ROW_CHANGED' ? await currentRow(answer.body, body) : undefined;
+    const current = answer.body?.code === 'ROW_CHANGED' ? currentRow(answer.body) : undefined;
     this.changed();
     if (change !== this.change) {
       return;
@@ -310,9 +310,7 @@ export class RowEditor {
 
   finish(stored) {
     this.showParts('leave');
-    // Both sides must have the same form, or unset components would seem to be removed.
-    const [before, after] = [this.row, stored].map((row) => (stored.value && !stored.complete ? row?.value ?? null : whole(row)));
-    showDifference(byId('row-difference'), 'Your change', before, after);
+    showDifference(byId('row-difference'), 'Your change', whole(this.row), whole(stored));
     const removed = this.container.timers ? 'The timer is cancelled.' : 'The row is removed.';
     this.say('ok', `Done. ${stored.value ? 'The row is stored as shown.' : removed}`);
   }
@@ -347,8 +345,6 @@ export class RowEditor {
 }
 
 /** The row that has caused a conflict; null if there is none, and undefined if it cannot be read. */
-async function currentRow(refusal, { container, key }) {
-  // An earlier release does not send it with the refusal.
-  const current = refusal.current ?? await post('rows/read', { container, key }).then(({ rows }) => rows[0] ?? null, () => undefined);
+function currentRow({ current }) {
   return current && !current.value ? null : current;
 }

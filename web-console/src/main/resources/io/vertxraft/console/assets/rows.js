@@ -65,7 +65,7 @@ class CallForm {
     }
   }
 
-  /** Shows the template of the chosen call. An earlier release sends none, and null stands for a codec. */
+  /** Shows the template of the chosen call. It is null for a call with a codec. */
   start() {
     const call = this.chosen;
     const canRun = Boolean(call) && call.template !== null;

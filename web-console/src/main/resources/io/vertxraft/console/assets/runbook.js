@@ -7,7 +7,7 @@ import { href, route } from './route.js';
 const TOPICS = {
   'node-down': {
     title: 'A node is down or unreachable',
-    manual: 'Operations, “Replace a machine or a disk”',
+    manual: 'Recovery, “Replace a machine or a disk”',
     steps: [
       'Do not stop other members until this one is back.',
       'Read the cause in the banner. “Connection refused” means that the process is not running. A timeout points to the '
@@ -21,7 +21,7 @@ const TOPICS = {
   },
   'quorum-lost': {
     title: 'The quorum is lost',
-    manual: 'Operations, “Recovery from quorum loss”',
+    manual: 'Recovery, “Recovery from quorum loss”',
     steps: [
       'Start the voters that are down, with their own data directories. Writes resume as soon as a majority is up, and no '
         + 'acknowledged write is lost.',

@@ -75,12 +75,10 @@ public final class StateRowsCommand extends ConsoleCommand {
     return ExitCodes.OK;
   }
 
-  /**
-   * Returns a text such as {@code users by email (unique)}. An earlier release has only the map.
-   */
+  /** Returns a text such as {@code users by email (unique)}; null if the container is no index. */
   private static String describeIndex(JsonObject index) {
-    if (index.getJsonArray("by") == null) {
-      return index.getString("indexOf");
+    if (index.getString("indexOf") == null) {
+      return null;
     }
     return format(
         "%s by %s%s",
