@@ -28,13 +28,17 @@ class SeatsBrowserTest {
   private static final int CONTESTED = 24;
   private static final double PATIENCE_MS = Await.TIMEOUT_MS;
 
-  /** Clicks each of the first seats until it is sold, to whomever. */
+  /**
+   * Clicks each of the first seats until it is sold, to whomever. That includes a held seat,
+   * because a plan that arrives after a reconnect may predate the page's own hold.
+   */
   private static final String BUY_ALL =
       """
       count => [...document.querySelectorAll('#seats button')].slice(0, count).forEach((button, i) => {
         const click = () => {
-          if (['free', 'your hold'].includes(button.dataset.state)) button.click();
-          if (!['sold', 'your seat'].includes(button.dataset.state)) setTimeout(click, 400);
+          if (['sold', 'your seat'].includes(button.dataset.state)) return;
+          button.click();
+          setTimeout(click, 400);
         };
         setTimeout(click, 150 * i + 100 * Math.random());
       })

@@ -4,6 +4,7 @@ const ATTEMPTS_MAX = 20;
 const token = sessionStorage.token ??= crypto.randomUUID();
 const mine = new Set(JSON.parse(sessionStorage.mine ?? '[]'));
 const buttons = new Map();
+const pending = new Set();
 let seats = {};
 let servers = [location.origin];
 let server = location.origin;
@@ -39,9 +40,13 @@ async function put(path) {
   return { ok: false, message: 'No node answers. Click again to find out whether it worked.' };
 }
 
+/** Sends one request per seat at a time, so that a late refusal cannot undo a newer hold. */
 async function choose(seat) {
+  if (pending.has(seat)) return;
   const buys = mine.has(seat);
+  pending.add(seat);
   const reply = await put(`/api/seats/${seat}/${buys ? 'purchase' : 'hold'}`);
+  pending.delete(seat);
   if (reply.ok) {
     mine.add(seat);
     show('message', buys ? `${seat} is yours: ticket ${reply.ticket}.` : `You hold ${seat}. Click it again to buy it.`);
