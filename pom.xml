@@ -1246,7 +1246,6 @@
                 <model.lives>100</model.lives>
                 <engine.seeds>50</engine.seeds>
                 <browser.allThemes>true</browser.allThemes>
-                <app.entries>1000000</app.entries>
                 <balance.groups>1000</balance.groups>
                 <spec.seeds>60</spec.seeds>
                 <hosts.seeds>6</hosts.seeds>

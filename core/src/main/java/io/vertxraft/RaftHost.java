@@ -128,8 +128,9 @@ public interface RaftHost {
 
   /**
    * Builds the cluster's registry from the groups on its nodes, after the registry has permanently
-   * lost its quorum. All nodes but the lost ones must be up. The ids of groups that only lost nodes
-   * hold become free. Decommission those nodes afterwards.
+   * lost its quorum, or if a lost node prevents the finalization of an upgrade. All nodes but the
+   * lost ones must be up. The ids of groups that only lost nodes hold become free. Afterwards,
+   * decommission those nodes, and repeat your calls of {@link #setReplicaCount}.
    *
    * @param lostNodes the nodes that the caller confirms to be permanently down, and not merely
    *     unreachable

@@ -222,6 +222,11 @@ class EarlierKeyValueTest {
 
     eventually(() -> assertThat(result(host.decommission(lost)).dryRun()).isTrue());
     assertThat(shards.intent("n1").isReconciled()).isTrue();
+    GroupOptions here = new GroupOptions().setReplicas(List.of("n1"));
+    assertThatThrownBy(() -> result(host.createGroup(KeyValueShards.TUNED, here)))
+        .isInstanceOfSatisfying(
+            Rejected.class,
+            refusal -> assertThat(refusal.reason()).isEqualTo(Rejected.Reason.GROUP_EXISTS));
   }
 
   @ParameterizedTest

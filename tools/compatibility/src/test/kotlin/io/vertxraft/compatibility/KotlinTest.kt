@@ -2,6 +2,7 @@ package io.vertxraft.compatibility
 
 import com.fasterxml.jackson.annotation.JsonInclude
 import com.fasterxml.jackson.module.kotlin.jacksonObjectMapper
+import io.vertx.core.buffer.Buffer
 import io.vertxraft.app.Query
 import io.vertxraft.app.RaftModel
 import io.vertxraft.app.StateValue
@@ -41,6 +42,27 @@ class KotlinTest {
 
     assertThat(door.apply(Status.Open)).isSameAs(Status.Open)
     assertThat(door.read(Status.Closed)).isSameAs(Status.Closed)
+  }
+
+  data class Seat(val row: String, val number: Int)
+
+  data class Book(val guests: Map<Seat, String>, val status: Status.Open, val note: String? = null) :
+    Write<Int>
+
+  /** Logs and timers hold these bytes. Others need a new format version. */
+  @ParameterizedTest
+  @ValueSource(booleans = [false, true])
+  fun aWriteHasTheJsonOfThePreviousRelease(withModule: Boolean) {
+    val book =
+      Model.of(model(withModule).write("book", Book::class.java) { _, _, _ -> 0 })
+        .tagged(Kind.WRITE, "book")
+    val write = Book(mapOf(Seat("B", 2) to "Bob", Seat("A", 1) to "Ada"), Status.Open)
+    val json =
+      """{"guests":{"{\"row\":\"B\",\"number\":2}":"Bob","{\"row\":\"A\",\"number\":1}":"Ada"},""" +
+        """"status":{"label":"open"},"note":null}"""
+
+    assertThat(book.encode(write).toString()).isEqualTo(json)
+    assertThat(book.decode(Buffer.buffer(json))).isEqualTo(write)
   }
 
   @ConsistentCopyVisibility
