@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
+import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
@@ -138,6 +139,19 @@ class WithoutRegistryTest {
         () -> operations("n1", Kind.DECOMMISSION).stream().allMatch(DrainReport::finished),
         30_000,
         "the paused operation has ended");
+  }
+
+  @Test
+  void aNodeWhoseDecommissionHasFinishedLeavesTheListWhenItStops() {
+    start(hosts);
+    restartWith("n4", JsonObject.of("drain", true, "decommission", JsonArray.of("n4")));
+    assertThat(operations("n4", Kind.DECOMMISSION)).singleElement().matches(DrainReport::finished);
+
+    hosts.host("n4").crash();
+    hosts.run(5_000);
+
+    assertThat(status(hosts, "n1").nodes()).extracting(NodeInfo::nodeId).doesNotContain("n4");
+    hosts.await(hosts.api("n1").finalizeUpgrade());
   }
 
   @Test

@@ -77,7 +77,18 @@ public final class NodeDuties {
   }
 
   List<DrainReport> reports() {
-    return Stream.concat(drainReport().stream(), paused.reports().stream()).toList();
+    boolean hasLeft = hasLeft(parts.nodeId(), isLeaving && parts.replicas().size() == 0);
+    return Stream.concat(drainReport().stream(), paused.reports(hasLeft).stream()).toList();
+  }
+
+  /**
+   * Returns whether a node's decommission has finished.
+   *
+   * @param isEmptied whether it is decommissioning and has no replica, which decides without a
+   *     registry
+   */
+  private boolean hasLeft(String nodeId, boolean isEmptied) {
+    return parts.roster().exists() ? parts.roster().state(nodeId) == Roster.State.LEFT : isEmptied;
   }
 
   private Optional<DrainReport> drainReport() {
@@ -150,7 +161,8 @@ public final class NodeDuties {
       store();
     }
     for (PeerHost peer : List.copyOf(parts.liveness().peers())) {
-      if (!isClosed && !peer.isUp() && parts.roster().state(peer.nodeId()) == Roster.State.LEFT) {
+      boolean isEmptied = peer.isDecommissioning() && peer.replicas() == 0;
+      if (!isClosed && !peer.isUp() && hasLeft(peer.nodeId(), isEmptied)) {
         Future<Void> unused = parts.nodes().forget(peer.nodeId());
       }
     }

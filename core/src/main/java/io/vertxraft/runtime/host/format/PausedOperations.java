@@ -42,9 +42,19 @@ public final class PausedOperations {
     return rebalances;
   }
 
-  public List<DrainReport> reports() {
+  /**
+   * Reports the operations. A node keeps its own decommission stored after that has finished.
+   *
+   * @param hasLeft whether the decommission of this node has finished
+   */
+  public List<DrainReport> reports(boolean hasLeft) {
     List<DrainReport> reports = new ArrayList<>();
-    decommissions.forEach(id -> reports.add(report(Kind.DECOMMISSION, id)));
+    for (String id : decommissions) {
+      reports.add(
+          hasLeft && id.equals(nodeId)
+              ? new DrainReport(Kind.DECOMMISSION, id, false, true, 0, 0, List.of())
+              : report(Kind.DECOMMISSION, id));
+    }
     if (rebalances) {
       reports.add(report(Kind.REBALANCE, nodeId));
     }
