@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * A request for {@link RaftNode#changeMembership} to add, remove, promote or demote any number of
  * members. Joint consensus moves the group directly from the old voters to the new ones, without
- * intermediate voter sets.
+ * intermediate voter sets. A request can instead {@linkplain #move move} one member.
  *
  * <p>Requests are idempotent: sending the same object again returns the outcome of the first
  * attempt, unless another change has begun since. It is then a new request, which {@link
@@ -46,6 +46,7 @@ public class MembershipChange {
   private List<Member> voters = new ArrayList<>();
   private List<Member> learners = new ArrayList<>();
   private List<String> removed = new ArrayList<>();
+  private List<Member> moved = new ArrayList<>();
   private boolean complete;
   private long expectedVersion = -1;
   private long silenceLimitMs = DEFAULT_SILENCE_LIMIT_MS;
@@ -69,6 +70,10 @@ public class MembershipChange {
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     MembershipChangeConverter.toJson(this, json);
+    if (moved.isEmpty()) {
+      // A leader of 0.0.9 would report the key as a misspelling of "removed".
+      json.remove("moved");
+    }
     return json;
   }
 
@@ -96,6 +101,23 @@ public class MembershipChange {
   /** Replaces a member, which may be permanently lost, with a new voter. */
   public MembershipChange replace(String nodeId, Member by) {
     return remove(nodeId).add(by);
+  }
+
+  /**
+   * Gives a member another address, and keeps its role, priority and data. The change is done once
+   * the address is committed, whether or not the member runs there yet. Correct {@code members} in
+   * the options of all nodes afterwards.
+   *
+   * <p>A move is refused together with any other change, for the leader, for an address of another
+   * member, and for a member that still answers if the quorum depends on it. The nodes of a hosted
+   * group are moved with {@code RaftHost.moveNode}.
+   *
+   * @param address {@code host:port}, with an IPv6 address in brackets
+   * @throws IllegalArgumentException if the id or the address is invalid
+   */
+  public MembershipChange move(String nodeId, String address) {
+    moved.add(Member.parse(GroupIdentity.requireId("nodeId", nodeId) + "=" + address));
+    return this;
   }
 
   /**
@@ -136,6 +158,17 @@ public class MembershipChange {
   /** Sets {@link #getRemoved()}. */
   public MembershipChange setRemoved(List<String> removed) {
     this.removed = new ArrayList<>(removed);
+    return this;
+  }
+
+  /** Returns the members to {@linkplain #move move}; only their ids and addresses are used. */
+  public List<Member> getMoved() {
+    return moved;
+  }
+
+  /** Sets {@link #getMoved()}. */
+  public MembershipChange setMoved(List<Member> moved) {
+    this.moved = new ArrayList<>(moved);
     return this;
   }
 

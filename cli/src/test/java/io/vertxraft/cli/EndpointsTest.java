@@ -144,6 +144,10 @@ class EndpointsTest extends LiveStory {
 
     assertThat(onBoth("members", "add", "n5=h:1")).isEqualTo(ExitCodes.UNREACHABLE);
     assertThat(err()).contains("has not taken effect");
+
+    assertThat(onBoth("members", "move", "n4", "h:1")).as(err()).isZero();
+    assertThat(out()).contains("The move is complete. Correct the address");
+    assertThat(onBoth("members", "move", "n4", "h:2")).isEqualTo(ExitCodes.UNREACHABLE);
     assertThat(posts(second)).isZero();
   }
 

@@ -299,6 +299,29 @@ class RealConsoleTest {
     assertThat(out.toString()).contains("Removed " + victim + "; it can be shut down.");
   }
 
+  @Test
+  void a_stopped_member_is_moved() throws Exception {
+    String leader = leader();
+    String moved = follower();
+    String[] move = {"members", "move", moved, "127.0.0.1:7"};
+    awaitOutput(
+        "New address: " + moved + "=127.0.0.1:7. Fault tolerance: 1 -> 0",
+        leader,
+        "members",
+        "move",
+        moved,
+        "127.0.0.1:7",
+        "--dry-run");
+    nodes.get(moved).close().await();
+
+    assertThat(raftctl(leader, move)).as("%s", err).isZero();
+    assertThat(out.toString()).contains("Moved " + moved + ". Correct its address in the option");
+    assertThat(raftctl(leader, move)).isZero();
+    assertThat(out.toString()).contains("nothing changed");
+    assertThat(raftctl(leader, "members", "move", moved, "nowhere")).isEqualTo(ExitCodes.REFUSED);
+    assertThat(err.toString()).contains("does not have the form id=host:port");
+  }
+
   private int offline(String... arguments) {
     out.getBuffer().setLength(0);
     return RaftCtl.commandLineFor(streams, arguments[0])

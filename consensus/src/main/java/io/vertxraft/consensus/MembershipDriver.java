@@ -279,7 +279,12 @@ final class MembershipDriver implements MemberView {
   private Answer plan(MembershipEntry current, MembershipRequest request, boolean dryRun) {
     long index = state.log().lastIndex() + 1;
     try {
-      MembershipEntry wished = new MembershipPlan(current, request, this).wished(index);
+      MembershipPlan plan = new MembershipPlan(current, request, this);
+      boolean isMove = !request.moved().isEmpty();
+      MembershipEntry wished = isMove ? plan.moved(index, state.nodeId()) : plan.wished(index);
+      if (!dryRun) {
+        request.moved().forEach(move -> moves.stated(move.id()));
+      }
       if (wished == null) {
         return new Answer(Verdict.DONE, current.change().version(), "", null);
       }
@@ -287,7 +292,7 @@ final class MembershipDriver implements MemberView {
         return new Answer(Verdict.BEGUN, current.change().version(), "", wished);
       }
       state.reached(Mark.MEMBERSHIP_CHANGE_BEGUN);
-      return new Answer(Verdict.BEGUN, index, "", steps.begun(wished));
+      return new Answer(Verdict.BEGUN, index, "", isMove ? wished : steps.begun(wished));
     } catch (MembershipPlan.Refused e) {
       return refused(current.change().version(), e.getMessage());
     }

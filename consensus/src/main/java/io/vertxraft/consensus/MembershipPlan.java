@@ -81,6 +81,73 @@ final class MembershipPlan {
   }
 
   /**
+   * Returns the only entry of a move, which both begins and ends the change.
+   *
+   * @param version index of that entry
+   * @return null if the member has the address already
+   */
+  MembershipEntry moved(long version, String leaderId) throws Refused {
+    MembershipRequest.Move move = request.moved().get(0);
+    if (request.complete()
+        || request.moved().size() + request.members().size() + request.removed().size() > 1) {
+      throw new Refused(
+          format("the move of %s is combined with another change: request it alone", move.id()));
+    }
+    Member member = now.member(move.id());
+    if (member == null) {
+      throw new Refused(
+          format(
+              "cannot move %s: not among the members %s; correct the id, or add it",
+              move.id(), ids(now.members(), ", ")));
+    }
+    if (move.isFulfilledBy(now)) {
+      return null;
+    }
+    if (member.id().equals(leaderId)) {
+      throw new Refused(
+          format(
+              "cannot move %s while it is the leader: transfer the leadership, or stop it first",
+              leaderId));
+    }
+    Member moved = member.at(move.host(), move.port());
+    checkAddressIsFree(moved);
+    checkQuorumWithout(member);
+    return now.changing(new MembershipEntry.Change(version, request.id(), 0), now.members())
+        .with(moved)
+        .ended(MembershipEntry.Outcome.DONE, "");
+  }
+
+  private void checkAddressIsFree(Member moved) throws Refused {
+    for (Member other : now.members()) {
+      if (!other.id().equals(moved.id()) && other.address().equalsIgnoreCase(moved.address())) {
+        throw new Refused(
+            format(
+                "%s is the address of %s: choose another for %s, or move %s first",
+                moved.address(), other.id(), moved.id(), other.id()));
+      }
+    }
+  }
+
+  /** The process at the old address stops counting, and the new address may be wrong. */
+  private void checkQuorumWithout(Member moving) throws Refused {
+    List<Member> voters = now.members().stream().filter(Member::votes).toList();
+    List<Member> others = voters.stream().filter(voter -> !voter.equals(moving)).toList();
+    List<Member> hindered = hindered(others);
+    int majority = Quorum.majority(voters.size());
+    if (view.answers(moving.id()) && others.size() - hindered.size() < majority) {
+      throw new Refused(
+          format(
+              "%s still answers at %s, and the other voters are no quorum of %d without it: %s first",
+              moving.id(),
+              moving.address(),
+              majority,
+              hindered.isEmpty()
+                  ? "add a voter"
+                  : format("repair them (%s)", hindrances(hindered))));
+    }
+  }
+
+  /**
    * Drops the mark of a learner's replaced disk. The entry has no field for a member's earlier
    * wish, so withdrawal takes every marked member for a former voter.
    */
@@ -128,16 +195,19 @@ final class MembershipPlan {
   }
 
   /**
-   * Refuses a different address for an existing member, which must announce a new address itself.
-   * The requested priority is ignored, because priorities are changed in the options.
+   * Refuses a different address for an existing member, because only a move changes it. The
+   * requested priority is ignored, because priorities are changed in the options.
    */
   private static Member known(Member known, MembershipRequest.Member wanted) throws Refused {
     boolean same = known.host().equals(wanted.host()) && known.port() == wanted.port();
     if (!same) {
       throw new Refused(
           format(
-              "%s is already a member, at %s: to change its address, restart it with the new one",
-              known.id(), known.address()));
+              "%s is already a member, at %s: to change its address, run `raftctl members move %s %s`",
+              known.id(),
+              known.address(),
+              known.id(),
+              Member.address(wanted.host(), wanted.port())));
     }
     if (known.witness() != wanted.witness()) {
       throw new Refused(

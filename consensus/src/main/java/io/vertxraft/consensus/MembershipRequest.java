@@ -14,6 +14,7 @@ import java.util.Set;
  * @param complete whether {@code members} is the full list; otherwise unlisted members stay
  * @param members the members to add, promote, demote or keep
  * @param removed ids of the members to remove
+ * @param moved the members that get another address; at most one, and only without other changes
  */
 public record MembershipRequest(
     long id,
@@ -21,11 +22,24 @@ public record MembershipRequest(
     long silenceLimitMs,
     boolean complete,
     List<Member> members,
-    Set<String> removed) {
+    Set<String> removed,
+    List<Move> moved) {
   /** Copies the lists. */
   public MembershipRequest {
     members = List.copyOf(members);
     removed = Set.copyOf(removed);
+    moved = List.copyOf(moved);
+  }
+
+  /** Creates a request that changes no address. */
+  public MembershipRequest(
+      long id,
+      long expectedVersion,
+      long silenceLimitMs,
+      boolean complete,
+      List<Member> members,
+      Set<String> removed) {
+    this(id, expectedVersion, silenceLimitMs, complete, members, removed, List.of());
   }
 
   /** Returns whether an entry has the members that this request asks for. */
@@ -36,10 +50,11 @@ public record MembershipRequest(
         return false;
       }
     }
-    return entry.members().stream()
-        .map(MembershipEntry.Member::id)
-        .filter(id -> complete || removed.contains(id))
-        .allMatch(id -> members.stream().anyMatch(wanted -> wanted.id().equals(id)));
+    return moved.stream().allMatch(move -> move.isFulfilledBy(entry))
+        && entry.members().stream()
+            .map(MembershipEntry.Member::id)
+            .filter(id -> complete || removed.contains(id))
+            .allMatch(id -> members.stream().anyMatch(wanted -> wanted.id().equals(id)));
   }
 
   /** Returns whether a member is requested as a voter; its last mention decides. */
@@ -62,6 +77,14 @@ public record MembershipRequest(
     /** Requests a data member. */
     public Member(String id, String host, int port, int priority, boolean votes) {
       this(id, host, port, priority, votes, false);
+    }
+  }
+
+  /** The new address of a member. */
+  public record Move(String id, String host, int port) {
+    boolean isFulfilledBy(MembershipEntry entry) {
+      MembershipEntry.Member member = entry.member(id);
+      return member != null && member.equals(member.at(host, port));
     }
   }
 

@@ -477,4 +477,52 @@ class MembershipDriverTest {
   private static List<String> ids(String text) {
     return text.isEmpty() ? List.of() : List.of(text.split(" "));
   }
+
+  private static MembershipRequest move(long id, String member, String host) {
+    List<MembershipRequest.Move> moved = List.of(new MembershipRequest.Move(member, host, 7));
+    return new MembershipRequest(id, -1, 0, false, List.of(), Set.of(), moved);
+  }
+
+  @Test
+  void aMoveIsOneEntryThatChangesOnlyTheAddress() {
+    lead();
+    MembershipEntry before = inForce();
+    long index = lastIndex() + 1;
+
+    assertThat(ask(move(REQUEST, "n3", "new")).verdict()).isEqualTo(Verdict.BEGUN);
+    assertThat(ask(move(REQUEST, "n3", "new")).verdict()).isEqualTo(Verdict.NOT_YET);
+    run(3, "n2");
+
+    assertThat(inForce().members())
+        .isEqualTo(before.with(before.member("n3").at("new", 7)).members());
+    assertThat(inForce().isChanging()).isFalse();
+    assertThat(ask(move(REQUEST, "n3", "new")).verdict()).isEqualTo(Verdict.DONE);
+    assertThat(ask(move(REQUEST + 1, "n3", "new")).verdict()).isEqualTo(Verdict.DONE);
+    assertThat(ask(move(REQUEST, "n3", "other")).why()).contains("was used for another change");
+    assertThat(lastIndex()).isEqualTo(index);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aReportedAddressDoesNotReplaceAStatedOne(boolean isReportedBefore) {
+    lead();
+    Runnable report =
+        () -> {
+          n1.core.leadership().found("n3", "old", 3);
+          n1.core.leadership().foundDirectory("n3", inForce().member("n3").incarnation(), "old", 3);
+        };
+    if (isReportedBefore) {
+      report.run();
+    }
+    ask(move(REQUEST, "n3", "new"));
+    if (!isReportedBefore) {
+      report.run();
+    }
+    n1.core.leadership().found("n2", "elsewhere", 2);
+    run(3, "n2");
+
+    assertThat(inForce().members())
+        .extracting(Member::host)
+        .containsExactly("host", "elsewhere", "new");
+  }
 }

@@ -381,7 +381,8 @@ class MembershipStepsTest {
             false,
             List.of(new MembershipRequest.Member("n2", "elsewhere", 7_100, 1, true)),
             Set.of());
-    assertThat(refusal(now, moved)).contains("n2 is already a member", "h-n2:7100", "restart it");
+    assertThat(refusal(now, moved))
+        .contains("n2 is already a member", "h-n2:7100", "raftctl members move n2 elsewhere:7100");
 
     view.silence.put("n2", 5 * TIMEOUT);
     view.silence.put("n3", 5 * TIMEOUT);

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 
 /** Serves membership requests on the leader. Confined to the node's context. */
 final class MembershipAnswers {
+  private static final Set<MembershipRequest.Verdict> ACCEPTED =
+      Set.of(MembershipRequest.Verdict.BEGUN, MembershipRequest.Verdict.DONE);
+
   private final MemberContext parts;
   private final RaftOptions options;
   private final RaftCore core;
@@ -65,6 +68,15 @@ final class MembershipAnswers {
               "%s is a host of many groups, and hosts support no witnesses: add a data member",
               core.nodeId()));
     }
+    if (parts.shared().isHosted() && !change.getMoved().isEmpty()) {
+      Member moved = change.getMoved().get(0);
+      return refusal(
+          format(
+              "group '%s' runs on hosts, whose groups share their addresses: run `raftctl nodes move %s %s`",
+              options.getGroupId(),
+              moved.getNodeId(),
+              MembershipEntry.Member.address(moved.getHost(), moved.getPort())));
+    }
     if (!change.isDryRun()) {
       change.getVoters().forEach(this::named);
       change.getLearners().forEach(this::named);
@@ -80,6 +92,9 @@ final class MembershipAnswers {
       return null;
     }
     MembershipRequest.Answer given = answer.get();
+    if (!change.isDryRun() && ACCEPTED.contains(given.verdict())) {
+      change.getMoved().forEach(parts.addresses()::named);
+    }
     MembershipReport report =
         MembershipReports.of(
             before, given.next(), given.version(), answering().and(this::hasDiskSpace));
@@ -122,7 +137,10 @@ final class MembershipAnswers {
         change.getSilenceLimitMs(),
         change.isComplete(),
         members,
-        Set.copyOf(change.getRemoved()));
+        Set.copyOf(change.getRemoved()),
+        change.getMoved().stream()
+            .map(to -> new MembershipRequest.Move(to.getNodeId(), to.getHost(), to.getPort()))
+            .toList());
   }
 
   /** A change repeats the recorded address of a present member, which does not confirm it. */
@@ -204,7 +222,9 @@ final class MembershipAnswers {
   Buffer answer(JsonObject question) {
     JsonObject answer =
         switch (question.getString(MembershipRequests.ASK)) {
-          case MembershipRequests.CHANGE, MembershipRequests.CHANGE_WITH_WITNESS ->
+          case MembershipRequests.CHANGE,
+              MembershipRequests.CHANGE_WITH_WITNESS,
+              MembershipRequests.MOVE ->
               begin(new MembershipChange(question.getJsonObject(MembershipRequests.CHANGE)));
           case MembershipRequests.CANCEL -> cancel();
           default -> core.isLeader() ? describe().toJson() : null;

@@ -33,13 +33,21 @@ final class MembershipReports {
     if (next != null) {
       Set<String> after = ids(next, member -> member.wish() == Seat.VOTER);
       Set<String> fresh = ids(next, member -> member.arrival() == Arrival.NEW);
-      Predicate<String> then = id -> fresh.contains(id) || answers.test(id);
+      Set<String> moved = ids(now, member -> hasMoved(member, next));
+      Predicate<String> then =
+          id -> fresh.contains(id) || (answers.test(id) && !moved.contains(id));
       if (!after.equals(before)) {
         phases.add(phase("between", Configuration.joint(after, before, Set.of()), then));
       }
       phases.add(phase("after", Configuration.of(after), then));
     }
     return new MembershipReport().setChanged(next != null).setVersion(version).setPhases(phases);
+  }
+
+  /** A member that answers at its old address is absent until it runs at the new one. */
+  private static boolean hasMoved(Member member, MembershipEntry next) {
+    Member after = next.member(member.id());
+    return after != null && !after.address().equals(member.address());
   }
 
   private static Set<String> ids(MembershipEntry entry, Predicate<Member> test) {

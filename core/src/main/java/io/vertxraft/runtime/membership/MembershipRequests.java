@@ -44,6 +44,9 @@ public final class MembershipRequests {
   /** The name under which 0.0.9 requests a change that has a witness. */
   static final String CHANGE_WITH_WITNESS = "changeWithWitness";
 
+  /** A leader of 0.0.9 would ignore the move in a change. It answers this with no verdict. */
+  static final String MOVE = "move";
+
   static final String CANCEL = "cancel";
   static final String DESCRIBE = "describe";
 
@@ -183,7 +186,9 @@ public final class MembershipRequests {
       return;
     }
     call.asking = true;
-    JsonObject question = new JsonObject().put(ASK, CHANGE).put(CHANGE, call.change.toJson());
+    String kind = call.change.getMoved().isEmpty() ? CHANGE : MOVE;
+    JsonObject question = new JsonObject().put(ASK, kind).put(CHANGE, call.change.toJson());
+    String leader = core.leaderId();
     long versionBefore = outcomes.newest().version();
     ask(question)
         .onComplete(
@@ -192,12 +197,29 @@ public final class MembershipRequests {
               if (done.failed()) {
                 call.unanswered(versionBefore);
                 later(call, done.cause().getMessage());
-              } else if (done.result() != null) {
+              } else if (done.result() == null) {
+                later(call, "no leader is known");
+              } else if (done.result().containsKey("verdict")) {
                 answered(call, done.result());
               } else {
-                later(call, "no leader is known");
+                cannotMove(call, leader);
               }
             });
+  }
+
+  /** An earlier attempt may have reached another leader, which supports moves. */
+  private void cannotMove(Waiting call, String leader) {
+    String why =
+        format(
+            "the leader %s runs a release that cannot move members: upgrade it, or transfer the"
+                + " leadership",
+            leader);
+    look(call);
+    end(
+        call,
+        call.mayHaveBegun || call.report != null
+            ? unknown(why)
+            : rejected(Rejected.Reason.MEMBERSHIP_REFUSED, why));
   }
 
   private void answered(Waiting call, JsonObject answer) {

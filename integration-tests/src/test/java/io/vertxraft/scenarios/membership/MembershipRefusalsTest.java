@@ -1,6 +1,7 @@
 package io.vertxraft.scenarios.membership;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -12,6 +13,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.testkit.impl.run.Internals;
 import io.vertxraft.testkit.impl.run.SimCluster;
 import io.vertxraft.testkit.impl.run.SimNode;
@@ -116,11 +118,11 @@ class MembershipRefusalsTest {
   }
 
   @Test
-  void anAddressIsChangedByARestart() {
+  void anAddressIsChangedOnlyByAMove() {
     refused(
         ask(new MembershipChange().add(new Member("n2", "elsewhere", 7100))),
         Reason.MEMBERSHIP_REFUSED,
-        "n2 is already a member, at sim:2: to change its address, restart it with the new one");
+        "n2 is already a member, at sim:2: to change its address, run `raftctl members move n2 elsewhere:7100`");
   }
 
   @Test
@@ -193,5 +195,80 @@ class MembershipRefusalsTest {
         put(leaves),
         Reason.NOT_LEADER,
         format("%s was removed (version %d): close it, or add it again", leaves.nodeId(), version));
+  }
+
+  private SimNode follower() {
+    return leader == n3 ? n2 : n3;
+  }
+
+  @Test
+  void aMoveNeedsAFollowerAndAFreeAddressAndNoOtherChange() {
+    String id = follower().nodeId();
+    refused(
+        ask(new MembershipChange().move("n9", "new:1")),
+        Reason.MEMBERSHIP_REFUSED,
+        "cannot move n9: not among the members n1, n2, n3; correct the id, or add it");
+    refused(
+        ask(new MembershipChange().move(id, "sim:1")),
+        Reason.MEMBERSHIP_REFUSED,
+        "sim:1 is the address of n1: choose another for " + id);
+    refused(
+        ask(new MembershipChange().move(leader.nodeId(), "new:1")),
+        Reason.MEMBERSHIP_REFUSED,
+        "while it is the leader: transfer the leadership, or stop it first");
+    for (MembershipChange other :
+        List.of(
+            new MembershipChange().add(member(4)),
+            new MembershipChange().remove("n1"),
+            new MembershipChange().setComplete(true),
+            new MembershipChange().move("n1", "new:2"))) {
+      refused(
+          ask(other.move(id, "new:1")),
+          Reason.MEMBERSHIP_REFUSED,
+          "is combined with another change: request it alone");
+    }
+  }
+
+  @Test
+  void aVoterThatTheQuorumDependsOnIsNotMovedButASilentOneIs() {
+    SimNode dead = follower();
+    SimNode needed = leader == n1 ? n2 : n1;
+    dead.machine().crash();
+    cluster.run(3 * T);
+    refused(
+        ask(new MembershipChange().move(needed.nodeId(), "new:1")),
+        Reason.MEMBERSHIP_REFUSED,
+        format("no quorum of 2 without it: repair them (%s does not answer) first", dead.nodeId()));
+
+    done(needed.runtime().changeMembership(new MembershipChange().move(dead.nodeId(), "[::1]:7")));
+    assertThat(Internals.memberships(needed).inForce().member(dead.nodeId()).address())
+        .isEqualTo("[::1]:7");
+  }
+
+  @Test
+  void onlyAMoveHasTheKeyThatAnEarlierLeaderDoesNotKnow() {
+    assertThat(new MembershipChange().remove("n1").toJson().fieldNames()).doesNotContain("moved");
+  }
+
+  /** A leader of 0.0.9 treats the request like any other whose name it does not know. */
+  @Test
+  void aLeaderThatKnowsNoMovesRefusesOne() {
+    cluster
+        .network()
+        .onSend(
+            (from, to, message) -> {
+              if (message instanceof ForwardRequest request) {
+                byte[] renamed =
+                    new String(request.command(), UTF_8)
+                        .replace("\"move\"", "\"what\"")
+                        .getBytes(UTF_8);
+                System.arraycopy(renamed, 0, request.command(), 0, renamed.length);
+              }
+            });
+
+    refused(
+        follower().runtime().changeMembership(new MembershipChange().move("n3", "new:1")),
+        Reason.MEMBERSHIP_REFUSED,
+        "runs a release that cannot move members: upgrade it");
   }
 }

@@ -33,6 +33,14 @@ export const FORMS = {
     parameters: [member('Member to replace'), { ...NEW_ID, title: 'New node id' }, { ...NEW_ADDRESS, title: 'New address' }],
     request: (values) => ({ remove: values.member, add: `${values.id}=${values.address}` }),
   },
+  'member:move': {
+    action: 'members',
+    title: 'Move member',
+    description: 'Gives a member another address. It keeps its role and its data. Correct the option members of all nodes afterwards.',
+    parameters: [member('Member to move'), {
+      ...NEW_ADDRESS, title: 'New address', pattern: '[^\\s,;=]+:\\d{1,5}', description: 'Its Raft address as host:port, not its HTTP address.' }],
+    request: (values) => ({ move: `${values.member}=${values.address}` }),
+  },
   'member:remove': {
     action: 'members',
     title: 'Remove member',

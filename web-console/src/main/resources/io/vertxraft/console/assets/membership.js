@@ -39,7 +39,8 @@ export function membership(frame, actions) {
     h('div', { class: 'card-head' },
       h('h2', {}, 'Membership ', h('small', { class: 'muted' }, frame.quorum?.text)),
       h('div', { class: 'toolbar' },
-        actions.button('member:add', 'Add'), actions.button('member:replace', 'Replace'), actions.button('member:remove', 'Remove'))),
+        actions.button('member:add', 'Add'), actions.button('member:replace', 'Replace'),
+        actions.button('member:move', 'Move'), actions.button('member:remove', 'Remove'))),
     table('Members', COLUMNS, nodes.map((node) => row(node, frame.change))),
     configurations.length > 1 && jointConsensus(configurations),
   ];

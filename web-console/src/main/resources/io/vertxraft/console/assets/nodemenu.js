@@ -28,6 +28,7 @@ export function nodeMenu(page, node) {
     isUp && snapshot,
     node.role === 'LEARNER' && actions.item('member:promote', { member, address: node.witness ? `${address}/witness` : address }),
     actions.item('member:replace', { member }, 'Replace'),
+    node.role !== 'LEADER' && actions.item('member:move', { member }, 'Move'),
     actions.item('member:remove', { member }, 'Remove'),
     ...ownItems(page, member),
     !isHere && url && { label: 'Open console', url },

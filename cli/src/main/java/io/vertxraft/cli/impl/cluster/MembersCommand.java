@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "members",
     description = {
-      "Lists, adds, removes and replaces members of a running group.",
+      "Lists, adds, removes, replaces and moves members of a running group.",
       "Each command waits until the change is complete, and works through any member's"
           + " console."
     },
@@ -39,6 +39,7 @@ import picocli.CommandLine.Spec;
       MembersCommand.Add.class,
       MembersCommand.Remove.class,
       MembersCommand.Replace.class,
+      MembersCommand.Move.class,
       MembersCommand.SetMembers.class,
       MembersCommand.Cancel.class
     },
@@ -52,7 +53,7 @@ public final class MembersCommand implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "a subcommand is missing: use list, add, remove, replace, set or cancel");
+        "a subcommand is missing: use list, add, remove, replace, move, set or cancel");
   }
 
   private static String listed(List<String> members, boolean asWitnesses) {
@@ -207,6 +208,29 @@ public final class MembersCommand implements Runnable {
     @Override
     JsonObject change() {
       return new JsonObject().put("remove", old).put("add", listed(List.of(by), witness));
+    }
+  }
+
+  /** Changes a member's address. */
+  @Command(
+      name = "move",
+      description = {
+        "Gives a member another address. It keeps its role and its data.",
+        "Correct the option members of all nodes afterwards."
+      },
+      mixinStandardHelpOptions = true)
+  static final class Move extends MembershipChangeCommand {
+    @Parameters(index = "0", paramLabel = "ID", description = "The member to move.")
+    private String member;
+
+    @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Its new Raft address.")
+    private String address;
+
+    Move() {}
+
+    @Override
+    JsonObject change() {
+      return new JsonObject().put("move", member + "=" + address);
     }
   }
 

@@ -92,7 +92,7 @@ abstract class MembershipChangeCommand extends ActionCommand {
     while (!console.isOutOfTime()
         && ConsoleClient.secondsSince(heardNanos) < LEADERLESS_SECONDS_MAX) {
       JsonObject members = leadersView(console);
-      if (members != null && !members.getBoolean("changing", false)) {
+      if (members != null && !isInProgress(new Membership(members))) {
         return outcome(new Membership(members), lost);
       }
       if (members != null) {
@@ -104,6 +104,17 @@ abstract class MembershipChangeCommand extends ActionCommand {
       ConsoleClient.pause(POLL_MS);
     }
     throw lost;
+  }
+
+  /** A move has a single entry, which only the next members show until it is committed. */
+  private boolean isInProgress(Membership now) {
+    return now.isChanging()
+        || (hasMoved(now.getNextVoters(), now.getNextLearners())
+            && !hasMoved(now.getVoters(), now.getLearners()));
+  }
+
+  private boolean hasMoved(List<Member> voters, List<Member> learners) {
+    return hasAll(Stream.concat(voters.stream(), learners.stream()).toList(), list("move"));
   }
 
   /** Returns the membership, or null if no endpoint has it from a leader. */
@@ -126,6 +137,7 @@ abstract class MembershipChangeCommand extends ActionCommand {
     boolean done =
         hasAll(now.getVoters(), list("add"))
             && hasAll(now.getLearners(), list("learners"))
+            && hasMoved(now.getVoters(), now.getLearners())
             && list("remove").stream().noneMatch(all::contains)
             && (!change().getBoolean("complete", false)
                 || all.size() == list("add").size() + list("learners").size());
@@ -141,7 +153,11 @@ abstract class MembershipChangeCommand extends ActionCommand {
     return new JsonObject()
         .put("action", action())
         .put("outcome", "DONE")
-        .put("text", "The change is complete. The members are " + String.join(", ", all) + ".");
+        .put(
+            "text",
+            list("move").isEmpty()
+                ? "The change is complete. The members are " + String.join(", ", all) + "."
+                : "The move is complete. Correct the address in the option members of all nodes.");
   }
 
   private List<String> list(String parameter) {

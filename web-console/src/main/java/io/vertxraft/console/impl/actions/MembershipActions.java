@@ -29,7 +29,7 @@ final class MembershipActions {
     return List.of(new Change(), new Cancel());
   }
 
-  /** Adds, removes and replaces members. */
+  /** Adds, removes, replaces and moves members. */
   private static final class Change implements ConsoleAction {
     @Override
     public String name() {
@@ -48,7 +48,7 @@ final class MembershipActions {
 
     @Override
     public String description() {
-      return "Adds, removes and replaces members of the running group. New members vote once"
+      return "Adds, removes, replaces and moves members of the running group. New members vote once"
           + " they have caught up.";
     }
 
@@ -66,6 +66,10 @@ final class MembershipActions {
               "voters to add, as comma-separated id=host:port; a witness is id=host:port/witness"),
           text("learners", "Add learners", "learners to add, as comma-separated id=host:port"),
           text("remove", "Remove", "comma-separated ids of the members to remove"),
+          text(
+              "move",
+              "Move",
+              "a member and its new address, as id=host:port; with no other change"),
           new ActionParameter(
               "complete",
               "Remove all others",
@@ -101,7 +105,7 @@ final class MembershipActions {
       list(call, "add").forEach(text -> change.add(Member.parse(text)));
       list(call, "learners").forEach(text -> change.addLearner(Member.parse(text)));
       list(call, "remove").forEach(change::remove);
-      return change;
+      return change.setMoved(list(call, "move").stream().map(Member::parse).toList());
     }
 
     private static List<String> list(ActionCall call, String name) {
@@ -113,25 +117,28 @@ final class MembershipActions {
       ActionEffect nothing = ActionEffect.of(call.view(), "nothing changes", Set.of(), null);
       return Future.succeededFuture()
           .compose(v -> call.node().changeMembership(change(call).setDryRun(true)))
-          .map(report -> effect(nothing, report))
+          .map(report -> effect(nothing, change(call), report))
           .otherwise(cause -> nothing.refused(cause.getMessage()));
     }
 
-    private static ActionEffect effect(ActionEffect nothing, MembershipReport report) {
+    private static ActionEffect effect(
+        ActionEffect nothing, MembershipChange change, MembershipReport report) {
       if (!report.isChanged()) {
         return nothing;
       }
       List<MembershipPhase> phases = report.getPhases();
       MembershipPhase now = phases.get(0);
       MembershipPhase after = phases.get(phases.size() - 1);
+      String what =
+          change.getMoved().isEmpty()
+              ? format(
+                  "Voters: %d → %d (%s)",
+                  now.getVoters().size(),
+                  after.getVoters().size(),
+                  String.join(", ", after.getVoters()))
+              : "New address: " + change.getMoved().get(0);
       return new ActionEffect(
-          format(
-              "Voters: %d → %d (%s). Fault tolerance: %s → %s.",
-              now.getVoters().size(),
-              after.getVoters().size(),
-              String.join(", ", after.getVoters()),
-              tolerance(now),
-              tolerance(after)),
+          format("%s. Fault tolerance: %s → %s.", what, tolerance(now), tolerance(after)),
           now.getVoters().size(),
           after.getVoters().size(),
           Tally.majorityOf(now.getVoters().size()),
@@ -188,6 +195,10 @@ final class MembershipActions {
               ? "Removed %s; it can be shut down."
               : "Removed %s; they can be shut down.",
           removed.stream());
+      add(
+          sentences,
+          "Moved %s. Correct its address in the option members of all nodes.",
+          ids(change.getMoved()).stream());
       return sentences.isEmpty() ? "The change is complete." : String.join(" ", sentences);
     }
 
