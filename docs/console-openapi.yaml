@@ -312,6 +312,8 @@ paths:
       description: |
         404 if actions are disabled or the name is unknown, and 429 while the same action is running.
 
+        The action `members` of a group takes `move` (`n2=host:port`) only without its other changes.
+
         The actions of a host are:
 
         | Action | Parameters |
@@ -325,6 +327,7 @@ paths:
         | `destroy-group` | `group`, and `confirm` with the same value; optionally `force`, and with it `node` |
         | `rebuild-registry` | optionally `lost` (`n4,n5`) |
         | `drain`, `undrain`, `decommission` | `node` |
+        | `move-node` | `node`, `address` (`host:port`) |
         | `read-only` | `enabled`; applies to all groups |
         | `rebalance` | optionally `replicaCount`, to which it raises every group's number of voters |
         | `delete-discarded` | optionally `force`; only for an application that discards a component |
@@ -603,6 +606,16 @@ components:
       type: [object, 'null']
       additionalProperties: true
       properties:
+        contacts:
+          type: array
+          items:
+            type: object
+            additionalProperties: true
+            properties:
+              nodeId: {type: string}
+              ignoredCaller:
+                type: string
+                description: Describes a process that calls under this id, but does not answer at its address. Otherwise absent.
         containers:
           description: Only for a row state, and not from earlier releases.
           type: array
@@ -1418,7 +1431,9 @@ components:
               leaders: {type: integer, format: int64, description: 0 for a node that is down.}
               budget: {type: [object, 'null'], additionalProperties: {type: integer, format: int64}}
               zone: {type: [string, 'null']}
-              trouble: {type: [string, 'null']}
+              trouble:
+                type: [string, 'null']
+                description: Why the node is unreachable or, if it is up, which other process under its id is ignored.
               process: {type: [object, 'null'], additionalProperties: true, description: See io.vertxraft.ProcessStatus.}
               groups:
                 type: object

@@ -110,7 +110,7 @@ public class MembershipChange {
    *
    * <p>A move is refused together with any other change, for the leader, for an address of another
    * member, and for a member that still answers if the quorum depends on it. The nodes of a hosted
-   * group are moved with {@code RaftHost.moveNode}.
+   * group are moved with {@link RaftHost#moveNode}.
    *
    * @param address {@code host:port}, with an IPv6 address in brackets
    * @throws IllegalArgumentException if the id or the address is invalid

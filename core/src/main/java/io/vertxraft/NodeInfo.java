@@ -16,7 +16,8 @@ import io.vertx.core.json.JsonObject;
  * @param draining whether it is drained or being drained
  * @param decommissioning whether it is being decommissioned
  * @param zone its {@linkplain RaftHostOptions#getZone() zone}, or null
- * @param trouble why the connection to it fails, or null if it is up or no cause is known
+ * @param trouble why the connection to it fails or, if it is up, a description of another process
+ *     that calls under its id and is ignored; null if neither is known
  */
 public record NodeInfo(
     String nodeId,

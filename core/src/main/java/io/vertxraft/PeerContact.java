@@ -11,6 +11,7 @@ public class PeerContact {
   private String nodeId;
   private long heardAgeMs = -1;
   private String trouble;
+  private String ignoredCaller;
   private boolean stopped;
 
   /** Creates an empty instance. */
@@ -61,6 +62,20 @@ public class PeerContact {
   /** Sets {@link #getTrouble()}. */
   public PeerContact setTrouble(String trouble) {
     this.trouble = trouble;
+    return this;
+  }
+
+  /**
+   * Describes a process that calls under the peer's id, but is ignored because it does not answer
+   * at the peer's address; null if there is none.
+   */
+  public String getIgnoredCaller() {
+    return ignoredCaller;
+  }
+
+  /** Sets {@link #getIgnoredCaller()}. */
+  public PeerContact setIgnoredCaller(String ignoredCaller) {
+    this.ignoredCaller = ignoredCaller;
     return this;
   }
 

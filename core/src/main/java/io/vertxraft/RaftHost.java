@@ -282,6 +282,20 @@ public interface RaftHost {
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> decommission(DrainOptions options);
 
+  /**
+   * Gives another node, which must be down, a new address for all its replicas. The hosts then
+   * accept it only there. The call needs no quorum, and completes when all hosts that are up have
+   * stored the address; the others get it when they return. It is safe to repeat. Correct {@code
+   * nodes} in the options of all hosts afterwards.
+   *
+   * @param address {@code host:port}, with an IPv6 address in brackets
+   * @return fails with {@code MEMBERSHIP_REFUSED} for an unknown node, this node, the address of
+   *     another node, or a node that is up at another address
+   */
+  default Future<Void> moveNode(String nodeId, String address) {
+    return Future.failedFuture(new UnsupportedOperationException("this host cannot move nodes"));
+  }
+
   /** {@linkplain #rebalance(DrainOptions) Rebalances} and waits until that has finished. */
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   default Future<DrainReport> rebalance() {

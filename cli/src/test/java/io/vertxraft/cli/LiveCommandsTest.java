@@ -95,6 +95,21 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
+  void status_reports_an_ignored_process_though_all_is_healthy() {
+    JsonObject state = ScriptedConsole.state("HEALTHY", "Healthy: fine");
+    JsonObject contact = JsonObject.of("nodeId", "n2", "ignoredCaller", "a copy calls as n2");
+    state
+        .getJsonArray("members")
+        .getJsonObject(0)
+        .getJsonObject("status")
+        .put("contacts", JsonArray.of(contact, JsonObject.of("nodeId", "n3")));
+    console.on("api/v1/state", state);
+
+    assertThat(raftctl("status")).isZero();
+    assertThat(out()).containsOnlyOnce("NOTE").contains("n1 reports: a copy calls as n2");
+  }
+
+  @Test
   void hostile_ids_cannot_steer_the_terminal() {
     JsonObject state = ScriptedConsole.state("HEALTHY", "Healthy \u001b[31mred\u0007\u009b2J");
     state.getJsonArray("members").getJsonObject(0).put("nodeId", "n1\u001b]0;title\u0007");

@@ -75,6 +75,16 @@ public interface HostEndpoint {
    */
   String trouble(String node);
 
+  /**
+   * Describes a process that calls under a node's id, but does not answer at its address.
+   * Thread-safe.
+   *
+   * @return a sentence, or null if there is no such process
+   */
+  default String ignoredCaller(String node) {
+    return null;
+  }
+
   /** Returns what {@link Transport.Endpoint#duplicateTrouble} does. Thread-safe. */
   default String duplicateTrouble() {
     return null;

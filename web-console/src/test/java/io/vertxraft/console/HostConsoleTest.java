@@ -237,13 +237,27 @@ class HostConsoleTest {
   }
 
   @Test
-  void aRefusedCopyOfANodeDegradesTheCluster() {
+  void aProcessThatItsPeersIgnoreIsToldHowToStateAMove() {
     serveWithActions();
     host.alarms.put(
-        "n2", List.of(new RaftAlarm().setCode(RaftAlarm.DUPLICATE_NODE).setText("two")));
+        "n1", List.of(new RaftAlarm().setCode(RaftAlarm.DUPLICATE_NODE).setText("two")));
 
-    assertThat(banner().getString("cause")).contains("two processes use one node id");
-    assertThat(banner().getString("nextStep")).startsWith("Stop the copy");
+    assertThat(banner().getString("cause")).contains("n1 is ignored by peers");
+    assertThat(banner().getString("nextStep")).contains("raftctl nodes move n1 HOST:PORT");
+  }
+
+  @Test
+  void onlyANodeThatIsDownIsMoved() {
+    serveWithActions();
+    host.down.add("n2");
+
+    assertThat(send(action("move-node?dryRun=true"), "{'node':'n3','address':'new:1'}").body())
+        .contains("n3 is up at n3:7101: stop it first");
+    assertThat(send(action("move-node"), "{'node':'n2','address':'new'}").body())
+        .contains("does not have the form");
+    assertThat(send(action("move-node"), "{'node':'n2','address':'new:1'}").body())
+        .contains("n2 was moved to new:1");
+    assertThat(host.changes).containsExactly("moveNode[n2, new:1]");
   }
 
   @Test

@@ -61,6 +61,7 @@ class OpenApiTest {
   private static final List<String> NOT_PROVOKED =
       List.of(
           "Member.witness",
+          "RaftStatus.contacts[].ignoredCaller",
           "Error.user",
           "Error.role",
           "Error.requiredRole",

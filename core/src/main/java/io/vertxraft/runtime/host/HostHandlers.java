@@ -54,7 +54,8 @@ final class HostHandlers {
     calls.handle(HostProtocol.SWITCH_MODE, node.readOnly()::batch);
     calls.handle(HostProtocol.FINALIZE, node.upgrade()::batch);
 
-    calls.handle(HostProtocol.NODES, parts.liveness()::listed);
+    calls.handleFrom(HostProtocol.NODES, parts.liveness()::listed);
+    calls.handle(HostProtocol.ADDRESSES, id -> Future.succeededFuture(parts.nodes().history(id)));
     calls.handleFrom(HostProtocol.COMPARE_LEADERS, parts.liveness().digests()::compare);
     calls.handle(HostProtocol.CHANGES, node.feed()::page);
     calls.handle(HostProtocol.STATUS, none -> operations.status());

@@ -555,6 +555,11 @@ public final class HostRuntime
   }
 
   @Override
+  public Future<Void> moveNode(String nodeId, String address) {
+    return whileRunning(host -> host.operations().moveNode(nodeId, address));
+  }
+
+  @Override
   public Future<DrainReport> rebalance(DrainOptions drain) {
     DrainOptions copy = new DrainOptions(drain);
     return whileRunning(host -> host.operations().rebalance(copy));

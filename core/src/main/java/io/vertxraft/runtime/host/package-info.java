@@ -17,7 +17,7 @@
  *
  * <p><b>All known nodes ping each other</b>, whether or not they share a group, because placement
  * and the node list need empty nodes too. Pings carry the sender's address, so a cluster grows
- * without restarts.
+ * without restarts. They never change the address of a known node; a {@code NodeMove} does.
  *
  * <p><b>Only commands and reads keep a group awake for the whole idle period</b>, and leaders do
  * not wait for a node that is opening or closing its replicas. One restart would otherwise keep all

@@ -155,21 +155,6 @@ class ChangedNodesTest {
   }
 
   @Test
-  void theStatusShowsAMovedNodeAtItsNewAddress() {
-    restartOnPorts(1, 2, 3, 4);
-    Member moved = new Member("n3", "moved", 9);
-    hosts.host("n3").kill();
-    hosts
-        .host("n3")
-        .options()
-        .setNodes(List.of(hosts.host("n1").options().getNodes().get(0), moved));
-    hosts.await(hosts.host("n3").start());
-    hosts.run(3_000);
-
-    assertThat(hosts.await(hosts.api("n1").status()).nodes().get(2).address()).isEqualTo("moved:9");
-  }
-
-  @Test
   void restoredReplicasStartAfterTheirNodesHaveSwappedAddresses() {
     // The invariants cannot follow a replica whose record is replaced.
     hosts.withoutOracles();

@@ -42,6 +42,14 @@ class CopiedHostsTest {
     hosts.run(8_000);
   }
 
+  /** The options of n1 list no other node, so it needs a move for each. */
+  private void startCopies(int... numbers) {
+    for (int number : numbers) {
+      hosts.await(hosts.api("n1").moveNode("n" + number, "copy:" + number));
+    }
+    startAt("copy", numbers);
+  }
+
   private void killAll() {
     hosts.hosts().stream().filter(SimHost::isUp).forEach(SimHost::kill);
   }
@@ -88,7 +96,8 @@ class CopiedHostsTest {
     hosts.host("n3").wipe();
     for (int starts = 0; starts < 2; starts++) {
       killAll();
-      startAt("copy", 1, 2, 3);
+      startAt("copy", 1);
+      startCopies(2, 3);
       for (String id : List.of("n1", "n2", "n3")) {
         assertThat(parts(id).nodes().mayDial(ORIGINAL)).as(id).isFalse();
         assertThat(listForClients(id, "g")).contains("copy").doesNotContain("original");
@@ -99,9 +108,9 @@ class CopiedHostsTest {
       assertThat(parts("n2").nodes().mayDial(new PeerAddress("unlisted", "original", 9))).isFalse();
     }
 
-    // Only the list of n1 can introduce these two.
+    // Only n1 can introduce these two.
     hosts.traffic().drop(sent -> sent.from().equals("n2") && sent.to().equals("n4"));
-    startAt("copy", 4);
+    startCopies(4);
 
     assertThat(parts("n4").nodes().confirmed())
         .hasSize(4)
@@ -112,7 +121,8 @@ class CopiedHostsTest {
   @Test
   void aMovedHostDialsTheAddressThatAMembershipChangeNames() {
     killAll();
-    startAt("copy", 1, 2, 3, 4);
+    startAt("copy", 1);
+    startCopies(2, 3, 4);
     SimHost leader = hosts.leader("g").host();
     PeerAddress plain = new PeerAddress("plain", "copy", 9);
     assertThat(parts(leader.nodeId()).nodes().mayDial(plain)).isFalse();

@@ -87,12 +87,19 @@ class HostCallsGoldenTest {
 
     makeEveryCall();
     reconcile();
+    moveANode();
 
     assertThat(shapes.kinds()).containsAll(parts("n1").calls().kinds());
     Files.writeString(OBSERVED, shapes.toString());
     Set<String> observed = qualified(OBSERVED);
     observed.add(VERSION);
     assertThat(observed).containsAll(recorded());
+  }
+
+  private void moveANode() {
+    hosts.host("n4").kill();
+    hosts.run(3_000);
+    hosts.await(hosts.api("n1").moveNode("n4", "moved:4"));
   }
 
   private static Set<String> recorded() throws IOException {

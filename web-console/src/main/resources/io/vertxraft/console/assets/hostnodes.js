@@ -69,5 +69,5 @@ export function nodesCard(page) {
 export function nodeItems(page, nodeId) {
   const node = page.newest.nodes.find((known) => known.nodeId === nodeId);
   const item = (name) => page.actions.item(name, { node: nodeId });
-  return [item(node.draining || node.decommissioning ? 'undrain' : 'drain'), item('decommission')];
+  return [item(node.draining || node.decommissioning ? 'undrain' : 'drain'), item('decommission'), !node.up && item('move-node')];
 }

@@ -20,6 +20,7 @@ const TOPICS = {
     steps: [
       ['Before you stop another node, check that its groups keep their quorum:', 'raftctl safe-to-stop ID'],
       'If the disk is intact, start the node with the same id and data directory. Its replicas catch up by themselves.',
+      ['If the node has a new address, state it:', 'raftctl nodes move ID HOST:PORT'],
       ['If the node is lost, add one with a new id, and move the replicas away:', 'raftctl nodes decommission ID'],
     ],
   },

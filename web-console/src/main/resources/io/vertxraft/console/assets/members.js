@@ -101,6 +101,13 @@ function links(frame, member) {
   ];
 }
 
+/** What the other members report about a second process that calls under this member's id. */
+function ignoredCallers(frame, nodeId) {
+  return frame.members.filter(isAnswering).flatMap((other) => (other.status.contacts ?? [])
+    .filter((contact) => contact.nodeId === nodeId && contact.ignoredCaller)
+    .map((contact) => h('p', { class: 'muted' }, `${other.nodeId} reports: ${contact.ignoredCaller}`)));
+}
+
 function leadersWord(frame, member) {
   const follower = frame.followers.find((known) => known.nodeId === member.nodeId);
   return follower && h('p', { class: 'muted' },
@@ -135,6 +142,7 @@ export function memberReport(frame, nodeId, url) {
       url && nodeId !== frame.seenFrom && h('a', { class: 'button', href: url }, 'Open console')),
     member.error && h('p', { class: 'problem' }, `Not reachable from ${frame.seenFrom}: ${member.error}`),
     status && troubles(status).map((text) => h('p', { class: 'problem' }, text)),
+    ignoredCallers(frame, nodeId),
     leadersWord(frame, member),
     notes(frame, nodeId),
     status && h('h3', {}, 'Raft'),

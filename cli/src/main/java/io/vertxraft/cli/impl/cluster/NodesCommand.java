@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
       NodesCommand.Drain.class,
       NodesCommand.Undrain.class,
       NodesCommand.Decommission.class,
+      NodesCommand.Move.class,
       NodesCommand.Rebalance.class,
       NodesCommand.CancelRebalance.class,
       NodesCommand.RebuildRegistry.class
@@ -121,6 +122,34 @@ public final class NodesCommand extends ConsoleCommand {
       out.print(PlainText.text(preview.getString("text")) + ". Continue? [y/N] ");
       out.flush();
       return streams().readYes();
+    }
+  }
+
+  /** Changes a node's address. */
+  @Command(
+      name = "move",
+      description = {
+        "Gives a node that is down another address. It keeps its replicas.",
+        "Correct its address in the options of all nodes afterwards."
+      },
+      mixinStandardHelpOptions = true)
+  static final class Move extends HostActionCommand {
+    @Parameters(index = "0", paramLabel = "NODE", description = "The node's id.")
+    private String node;
+
+    @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Its new Raft address.")
+    private String address;
+
+    Move() {}
+
+    @Override
+    String action() {
+      return "move-node";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return JsonObject.of("node", node, "address", address);
     }
   }
 

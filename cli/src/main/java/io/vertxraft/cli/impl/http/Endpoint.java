@@ -31,7 +31,7 @@ final class Endpoint {
 
   private static final Pattern HOST_ROUTES =
       Pattern.compile(
-          "nodes|restore|actions/(set-replica-count|(create|destroy)-group|(stop|start|move)-replica|(un)?drain|decommission|(cancel-)?rebalance)");
+          "nodes|restore|actions/(set-replica-count|(create|destroy)-group|(stop|start|move)-replica|(un)?drain|decommission|move-node|(cancel-)?rebalance)");
 
   private final Map<String, String> headers;
   private final ClientTls tls;

@@ -72,7 +72,7 @@ public final class StatusText implements StatusReport {
     for (JsonObject finding : findings()) {
       findings.add(sentence(finding) + origin(finding));
     }
-    findings.addAll(expiries());
+    findings.addAll(notes());
     if (!findings.isEmpty()) {
       lines.add("");
       lines.addAll(findings);
@@ -134,23 +134,30 @@ public final class StatusText implements StatusReport {
     return new JsonObject();
   }
 
-  /** Returns certificate expiry notes, which are informational but need action within weeks. */
-  private List<String> expiries() {
-    List<String> expiries = new ArrayList<>();
+  /** Returns what does not affect the health: expiring certificates, and ignored processes. */
+  private List<String> notes() {
+    List<String> notes = new ArrayList<>();
     for (JsonObject member : objects(state.getJsonArray("members"))) {
       JsonObject report = member.getJsonObject("status", new JsonObject());
       for (JsonObject alarm : report == null ? NONE : objects(report.getJsonArray("alarms"))) {
         if (RaftAlarm.CERTIFICATE_EXPIRES.equals(alarm.getString("code"))) {
-          expiries.add(
-              format(
-                  "%-8s  %s reports: %s",
-                  "NOTE",
-                  PlainText.text(member.getString("nodeId")),
-                  PlainText.text(alarm.getString("text"))));
+          notes.add(note(member, alarm.getString("text")));
+        }
+      }
+      boolean isFresh = report != null && member.getBoolean("fresh", true);
+      for (JsonObject contact : isFresh ? objects(report.getJsonArray("contacts")) : NONE) {
+        if (contact.getString("ignoredCaller") != null) {
+          notes.add(note(member, contact.getString("ignoredCaller")));
         }
       }
     }
-    return expiries;
+    return notes;
+  }
+
+  private static String note(JsonObject member, String text) {
+    return format(
+        "%-8s  %s reports: %s",
+        "NOTE", PlainText.text(member.getString("nodeId")), PlainText.text(text));
   }
 
   private String whose() {

@@ -16,8 +16,8 @@ import io.vertxraft.NodeState;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.impl.quorum.NodeMoveCheck;
 import io.vertxraft.impl.quorum.Observation;
-import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.ProcessReports;
@@ -28,7 +28,9 @@ import io.vertxraft.runtime.host.listing.NodeAlarms;
 import io.vertxraft.runtime.host.listing.Refill;
 import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
+import io.vertxraft.runtime.host.liveness.NodeMoves;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.model.NodeMove;
 import io.vertxraft.runtime.host.reconciliation.Mover;
 import io.vertxraft.runtime.host.reconciliation.Reconciler;
 import io.vertxraft.runtime.host.registry.Registry;
@@ -254,9 +256,7 @@ public final class HostOperations {
     String id = node.getNodeId();
     HostLiveness liveness = parts.liveness();
     PeerHost peer = liveness.peer(id);
-    // A node that has moved is still in the options with its former address.
-    Member located = peer == null || !peer.wasHeard() ? node : peer.announced();
-    String address = MembershipEntry.Member.address(located.getHost(), located.getPort());
+    String address = NodeMove.address(node);
     boolean isLeaving = parts.roster().excludes(id) || duties.hasPausedDecommission(id);
     if (peer == null) {
       return new NodeInfo(
@@ -281,7 +281,7 @@ public final class HostOperations {
         peer.isDraining() || (!peer.isUp() && parts.roster().intent().drained().contains(id)),
         peer.isDecommissioning() || isLeaving,
         parts.nodes().zone(id),
-        peer.isUp() ? null : parts.endpoint().trouble(id));
+        peer.isUp() ? parts.endpoint().ignoredCaller(id) : parts.endpoint().trouble(id));
   }
 
   public Future<DrainReport> drain(DrainOptions options) {
@@ -294,6 +294,12 @@ public final class HostOperations {
 
   public Future<DrainReport> decommission(DrainOptions options) {
     return operations.begin(Kind.DECOMMISSION, options);
+  }
+
+  public Future<Void> moveNode(String nodeId, String address) {
+    return status()
+        .map(status -> NodeMoveCheck.target(status, nodeId, address))
+        .compose(new NodeMoves(parts.calls(), parts.nodes(), parts.liveness())::move);
   }
 
   public Future<DrainReport> rebalance(DrainOptions options) {

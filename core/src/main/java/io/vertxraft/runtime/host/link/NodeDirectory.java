@@ -5,8 +5,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.context.ConfirmedAddresses;
+import io.vertxraft.runtime.host.model.NodeMove;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.PeerAddress;
 import java.lang.System.Logger;
@@ -20,15 +22,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The nodes that a host knows, with their addresses: those in its options, and those that it has
- * learned of and stored. An address in the options takes precedence. Confined to the host's
- * context.
+ * learned of and stored. An address in the options takes precedence over a learned one, and a
+ * {@link NodeMove} replaces either. Confined to the host's context.
  *
  * <p>A copy of a directory holds the addresses of the original cluster. A host therefore uses an
  * address only if it is in the options or in a membership change that it was asked for, or if a
- * running node has confirmed it since the host's own address last changed.
+ * running node has confirmed it since the host's own address last changed. For the same reason, it
+ * drops its stored moves when its own address changes.
  */
 public final class NodeDirectory {
   /** Bounds the pings and the host record. */
@@ -41,6 +45,9 @@ public final class NodeDirectory {
   private final HostRecord stored;
   private final Map<String, Member> configured = new TreeMap<>();
   private final Map<String, Member> learned = new TreeMap<>();
+
+  /** The newest move of each known node. */
+  private final Map<String, NodeMove> moves = new TreeMap<>();
 
   /** The nodes of the options that have left the cluster. */
   private final Set<String> forgotten = new TreeSet<>();
@@ -62,6 +69,7 @@ public final class NodeDirectory {
   private volatile Map<String, Optional<Member>> usable;
 
   private Runnable listener = () -> {};
+  private Future<Void> durable = Future.succeededFuture();
 
   public NodeDirectory(RaftHostOptions options, HostRecord stored, GroupCatalog catalog) {
     this.self = options.getNodeId();
@@ -88,6 +96,8 @@ public final class NodeDirectory {
             ? catalog.replicas().stream().anyMatch(replica -> replica.record().length > 0)
             : !before.equals(ownAddress) || section.getBoolean("moved"));
     if (ownAddress.equals(before)) {
+      JsonLists.objects(section.getJsonArray("moves"), NodeMove::fromJson)
+          .forEach(move -> moves.put(move.nodeId(), move));
       merge();
     } else {
       // If this write is lost, the next start comes to the same result.
@@ -166,18 +176,78 @@ public final class NodeDirectory {
     }
   }
 
-  /** Adds a running node, or updates the address of one that is not in the options. */
+  /**
+   * Records a node that has sent a ping. It adds an unknown node, updates the priority of a learned
+   * one and confirms its stored address, but never changes an address.
+   */
   public void learn(Member node) {
     String id = node.getNodeId();
     if (configured.containsKey(id)) {
       if (forgotten.remove(id)) {
         storeOrLog();
       }
-    } else if ((unconfirmed.remove(id) || !node.equals(learned.get(id)))
-        && (learned.containsKey(id) || known.size() < NODES_MAX)) {
-      learned.put(id, node);
+    } else if (learned.containsKey(id)) {
+      Member next = learned.get(id).withPriority(node.getPriority());
+      update(next, next.equals(node));
+    } else if (known.size() < NODES_MAX) {
+      update(node, true);
+    }
+  }
+
+  /**
+   * Records a node that a running peer reaches. That gives the address of a learned node which is
+   * withheld or down, unless a move has retired it.
+   *
+   * @param isUp whether the node answers this host
+   */
+  public void listed(Member node, boolean isUp) {
+    String id = node.getNodeId();
+    if (get(id) == null) {
+      learn(node);
+    } else if (!configured.containsKey(id)
+        && (!isUp || usable.get(id).isEmpty())
+        && !(moves.containsKey(id) && moves.get(id).retires(node))) {
+      update(node.withPriority(get(id).getPriority()), true);
+    }
+  }
+
+  private void update(Member node, boolean isConfirmed) {
+    boolean hasChanged = !node.equals(learned.put(node.getNodeId(), node));
+    if ((isConfirmed && unconfirmed.remove(node.getNodeId())) || hasChanged) {
       storeOrLog();
     }
+  }
+
+  /** Returns the stored moves, ordered by node id. */
+  public List<NodeMove> moves() {
+    return List.copyOf(moves.values());
+  }
+
+  /**
+   * Returns what a new move of a node must supersede: the stored move, and the address from the
+   * options or a peer as a move of version 0.
+   */
+  public List<NodeMove> history(String nodeId) {
+    Stream<NodeMove> unmoved =
+        Stream.ofNullable(configured.getOrDefault(nodeId, learned.get(nodeId)))
+            .map(node -> new NodeMove(node, List.of(), 0));
+    return Stream.concat(Stream.ofNullable(moves.get(nodeId)), unmoved).toList();
+  }
+
+  /**
+   * Keeps the moves that supersede the stored ones, and completes when they are durable. It ignores
+   * those of unknown nodes, so that a move leaves the cluster with its node.
+   */
+  public Future<Void> adopt(List<NodeMove> offered) {
+    boolean hasChanged = false;
+    for (NodeMove move : offered) {
+      NodeMove own = moves.get(move.nodeId());
+      if (get(move.nodeId()) != null && (own == null || move.supersedes(own))) {
+        moves.put(move.nodeId(), move);
+        hasChanged = true;
+      }
+    }
+    return hasChanged || durable.failed() ? store() : durable;
   }
 
   /** Removes another node from the list, until it makes contact again. */
@@ -185,6 +255,7 @@ public final class NodeDirectory {
     learned.remove(nodeId);
     unconfirmed.remove(nodeId);
     zones.remove(nodeId);
+    moves.remove(nodeId);
     if (configured.containsKey(nodeId) && !nodeId.equals(self)) {
       forgotten.add(nodeId);
     }
@@ -202,15 +273,18 @@ public final class NodeDirectory {
     listener.run();
     JsonArray nodes = new JsonArray();
     learned.values().forEach(node -> nodes.add(node.toJson()));
-    return stored.put(
-        SECTION,
-        new JsonObject()
-            .put("address", ownAddress)
-            .put("moved", plainMembers.isRestricted())
-            .put("learned", nodes)
-            .put("unconfirmed", new JsonArray(List.copyOf(unconfirmed)))
-            .put("zones", new JsonObject(new TreeMap<String, Object>(zones)))
-            .put("forgotten", new JsonArray(List.copyOf(forgotten))));
+    durable =
+        stored.put(
+            SECTION,
+            new JsonObject()
+                .put("address", ownAddress)
+                .put("moved", plainMembers.isRestricted())
+                .put("learned", nodes)
+                .put("unconfirmed", new JsonArray(List.copyOf(unconfirmed)))
+                .put("zones", new JsonObject(new TreeMap<String, Object>(zones)))
+                .put("moves", JsonLists.array(moves.values(), NodeMove::toJson))
+                .put("forgotten", new JsonArray(List.copyOf(forgotten))));
+    return durable;
   }
 
   private void merge() {
@@ -218,13 +292,16 @@ public final class NodeDirectory {
     merged.putAll(configured);
     merged.keySet().removeAll(forgotten);
     Map<String, Optional<Member>> next = new TreeMap<>();
-    merged.forEach(
-        (id, node) ->
-            next.put(
-                id,
-                unconfirmed.contains(id) && !configured.containsKey(id)
-                    ? Optional.empty()
-                    : Optional.of(node)));
+    for (Member node : List.copyOf(merged.values())) {
+      String id = node.getNodeId();
+      NodeMove move = moves.get(id);
+      boolean isMoved = move != null && !id.equals(self) && move.appliesTo(node);
+      if (isMoved) {
+        merged.put(id, move.target().withPriority(node.getPriority()));
+      }
+      boolean isUsable = isMoved || configured.containsKey(id) || !unconfirmed.contains(id);
+      next.put(id, isUsable ? Optional.of(merged.get(id)) : Optional.empty());
+    }
     usable = next;
     known = Collections.unmodifiableNavigableMap(merged);
   }

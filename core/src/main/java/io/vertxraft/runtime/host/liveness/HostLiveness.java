@@ -412,21 +412,20 @@ public final class HostLiveness implements NodeLiveness {
               .filter(node -> isUp(node.getNodeId()))
               .map(Member::toString)
               .toList();
-      calls.tell(to.nodeId(), HostProtocol.NODES, new LiveNodes(live));
+      calls.tell(to.nodeId(), HostProtocol.NODES, new LiveNodes(live, nodes.moves()));
     }
   }
 
-  /** Learns the nodes that a peer has listed. */
-  public Future<Void> listed(LiveNodes list) {
+  /** Learns the nodes and moves that a peer has listed; completes when the moves are durable. */
+  public Future<Void> listed(String from, LiveNodes list) {
     for (String listed : list.nodes()) {
-      Member known = nodes.get(listed.substring(0, listed.indexOf('=')));
-      if (known == null) {
-        nodes.learn(Member.parse(listed));
-      } else if (!isUp(known.getNodeId())) {
-        nodes.learn(Member.parse(listed).withPriority(known.getPriority()));
+      Member node = Member.parse(listed);
+      // A peer's own entry is an announcement, like its ping.
+      if (!node.getNodeId().equals(from)) {
+        nodes.listed(node, isUp(node.getNodeId()));
       }
     }
-    return Future.succeededFuture();
+    return nodes.adopt(list.moves());
   }
 
   private void nodesChanged() {

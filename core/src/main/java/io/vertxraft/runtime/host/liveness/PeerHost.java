@@ -1,6 +1,5 @@
 package io.vertxraft.runtime.host.liveness;
 
-import io.vertxraft.Member;
 import io.vertxraft.consensus.NodeLiveness;
 
 /**
@@ -61,11 +60,6 @@ public final class PeerHost {
   /** Returns the random number of the peer's process, or 0 before its first ping. */
   public long epoch() {
     return last == null ? 0 : last.epoch();
-  }
-
-  /** Returns the node with the address of its last ping, if it {@linkplain #wasHeard was heard}. */
-  public Member announced() {
-    return last.sender();
   }
 
   public int leaders() {

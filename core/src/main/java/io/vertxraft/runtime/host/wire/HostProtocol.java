@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.HostStatus;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.runtime.host.model.NodeMove;
 import io.vertxraft.runtime.host.wire.BackupMessages.BackupChunk;
 import io.vertxraft.runtime.host.wire.BackupMessages.BackupOffset;
 import io.vertxraft.runtime.host.wire.BackupMessages.Fill;
@@ -41,6 +42,7 @@ import io.vertxraft.runtime.host.wire.ReplicaMessages.Move;
 import io.vertxraft.runtime.host.wire.ReplicaMessages.MoveProgress;
 import io.vertxraft.runtime.host.wire.ReplicaMessages.Questions;
 import io.vertxraft.runtime.host.wire.ReplicaMessages.Termination;
+import java.util.List;
 import java.util.Optional;
 
 /** All calls between hosts. {@code HostHandlers} shows which class serves each. */
@@ -189,6 +191,13 @@ public final class HostProtocol {
 
   public static final HostCall<LiveNodes, Void> NODES =
       new HostCall<>("nodes", new Codec<>(LiveNodes::toJson, LiveNodes::fromJson), Codec.DONE);
+
+  /** Asks for the addresses of a node that its next move must replace. */
+  public static final HostCall<String, List<NodeMove>> ADDRESSES =
+      new HostCall<>(
+          "node.addresses",
+          new Codec<>(id -> JsonObject.of("node", id), json -> json.getString("node")),
+          new Codec<>(ListingMessages::encodeMoves, ListingMessages::decodeMoves));
 
   public static final HostCall<Followed, NotLed> COMPARE_LEADERS =
       new HostCall<>(

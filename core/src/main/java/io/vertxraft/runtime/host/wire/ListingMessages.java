@@ -7,6 +7,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.runtime.host.model.NodeMove;
 import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.spi.Room;
 import java.util.List;
@@ -19,16 +20,31 @@ import java.util.stream.Collectors;
 public final class ListingMessages {
   private ListingMessages() {}
 
-  /** The nodes that are up, each in the form of {@link io.vertxraft.Member#parse}. */
-  public record LiveNodes(List<String> nodes) {
+  /**
+   * A host's node list.
+   *
+   * @param nodes those that are up, each in the form of {@link io.vertxraft.Member#parse}
+   * @param moves the stated addresses, which a host of 0.0.9 ignores
+   */
+  public record LiveNodes(List<String> nodes, List<NodeMove> moves) {
 
     static LiveNodes fromJson(JsonObject json) {
-      return new LiveNodes(JsonLists.strings(json.getJsonArray("nodes")));
+      return new LiveNodes(JsonLists.strings(json.getJsonArray("nodes")), decodeMoves(json));
     }
 
     JsonObject toJson() {
-      return JsonObject.of("nodes", new JsonArray(nodes));
+      return encodeMoves(moves).put("nodes", new JsonArray(nodes));
     }
+  }
+
+  static JsonObject encodeMoves(List<NodeMove> moves) {
+    return moves.isEmpty()
+        ? new JsonObject()
+        : JsonObject.of("moves", JsonLists.array(moves, NodeMove::toJson));
+  }
+
+  static List<NodeMove> decodeMoves(JsonObject json) {
+    return JsonLists.objects(json.getJsonArray("moves"), NodeMove::fromJson);
   }
 
   /**

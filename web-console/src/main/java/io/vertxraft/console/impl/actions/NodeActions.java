@@ -12,6 +12,7 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
 import io.vertxraft.console.impl.actions.ReportingAction.Report;
+import io.vertxraft.impl.quorum.NodeMoveCheck;
 import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
@@ -19,9 +20,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The actions that drain, decommission and rebalance nodes, or switch all groups. Each operation on
- * nodes ends, and is audited, as soon as the host has stored the operation; the {@code nodes}
- * endpoint reports its progress.
+ * The actions that drain, decommission, move and rebalance nodes, or switch all groups. Each
+ * operation on nodes ends, and is audited, as soon as the host has stored the operation; the {@code
+ * nodes} endpoint reports its progress.
  */
 final class NodeActions {
   private final RaftHost host;
@@ -62,6 +63,7 @@ final class NodeActions {
             "Moves all replicas off a node, so that it can be shut down permanently.",
             node("the node to empty"),
             host::decommission),
+        moveNode(),
         operation(
             "rebalance",
             "Rebalance replicas",
@@ -95,6 +97,38 @@ final class NodeActions {
         rebuildRegistry(),
         readOnly(),
         bootstrap());
+  }
+
+  private HostAction moveNode() {
+    return new HostAction(
+        "move-node",
+        "Move node",
+        "Gives a node that is down another address. It keeps its replicas.",
+        "node",
+        List.of(
+            ActionParameter.member("node", "Node", "the node to move"),
+            new ActionParameter(
+                "address",
+                "New address",
+                ActionParameter.Type.TEXT,
+                true,
+                List.of(),
+                null,
+                "its Raft address as host:port, not its HTTP address")),
+        p ->
+            host.status()
+                .map(now -> NodeMoveCheck.target(now, p.getString("node"), p.getString("address")))
+                .map(
+                    to ->
+                        allow(
+                            format(
+                                "%s counts only at %s", to.getNodeId(), p.getString("address")))),
+        p ->
+            done(
+                host.moveNode(p.getString("node"), p.getString("address")),
+                format(
+                    "%s was moved to %s; correct its address in the options of all nodes",
+                    p.getString("node"), p.getString("address"))));
   }
 
   private HostAction bootstrap() {

@@ -52,7 +52,7 @@ final class ClusterBanner {
     this.unlisted =
         nodes(node -> node.up() && picture.groups().unreachable().contains(node.nodeId()));
     this.gaps = picture.registry().gaps().stream().filter(gap -> !GapText.isNote(gap)).toList();
-    this.lacksRegistry = hasAlarm(RaftAlarm.REGISTRY_UNAVAILABLE);
+    this.lacksRegistry = raisedBy(RaftAlarm.REGISTRY_UNAVAILABLE).isPresent();
     State judged =
         totals.state() == State.HEALTHY && !problems().isEmpty() ? State.DEGRADED : totals.state();
     this.state = bootstrapAdvice().isPresent() ? State.WAITING : judged;
@@ -71,10 +71,12 @@ final class ClusterBanner {
         .findFirst();
   }
 
-  private boolean hasAlarm(String code) {
+  /** Returns a node that has raised the alarm. */
+  private Optional<String> raisedBy(String code) {
     return picture.statuses().stream()
-        .flatMap(status -> status.alarms().stream())
-        .anyMatch(alarm -> code.equals(alarm.getCode()));
+        .filter(status -> status.alarms().stream().anyMatch(alarm -> code.equals(alarm.getCode())))
+        .map(HostStatus::nodeId)
+        .findFirst();
   }
 
   private List<NodeInfo> nodes(Predicate<NodeInfo> test) {
@@ -83,9 +85,8 @@ final class ClusterBanner {
 
   private List<String> problems() {
     List<String> problems = new ArrayList<>();
-    if (hasAlarm(RaftAlarm.DUPLICATE_NODE)) {
-      problems.add("two processes use one node id");
-    }
+    raisedBy(RaftAlarm.DUPLICATE_NODE)
+        .ifPresent(id -> problems.add(id + " is ignored by peers that know it at another address"));
     List<String> others = new ArrayList<>(ids(node -> !node.up()));
     picture
         .layout()
@@ -249,8 +250,11 @@ final class ClusterBanner {
   private String nextStep() {
     MemberVerdict culprit = totals.culprit();
     int missing = totals.missingShards();
-    if (hasAlarm(RaftAlarm.DUPLICATE_NODE)) {
-      return "Stop the copy that the alarm names, before you restart any node.";
+    Optional<String> ignored = raisedBy(RaftAlarm.DUPLICATE_NODE);
+    if (ignored.isPresent()) {
+      return format(
+          "Stop this process if it is a copy. If it has moved, run 'raftctl nodes move %s HOST:PORT' on another node.",
+          ignored.get());
     } else if (bootstrapAdvice().isPresent()) {
       return BannerText.sentence(bootstrapAdvice().get());
     } else if (missing > 0 && missing == totals.count(Writes.UNAVAILABLE)) {

@@ -123,6 +123,11 @@ final class ObservedTransport implements Transport {
     }
 
     @Override
+    public String ignoredCaller(String node) {
+      return endpoint.ignoredCaller(node);
+    }
+
+    @Override
     public Future<Void> close() {
       return endpoint.close();
     }
