@@ -213,13 +213,23 @@ class RealHostTest {
     succeeds("n1", "nodes drain n2", "the drain of n2 has finished");
     succeeds("n1", "nodes", "n2 +up,drained +127.0.0.1:7001 +2 +0 ");
     succeeds("n1", "nodes undrain n2", "n2 was undrained");
-    succeeds("n1", "nodes move n2 127.0.0.1:7001", "n2 was moved to 127.0.0.1:7001");
-    assertThat(raftctl("n1", "nodes move n2 127.0.0.1:7")).isEqualTo(ExitCodes.REFUSED);
     succeeds("n1", "nodes decommission n3 --dry-run", "(?s)needs 2 replica moves.*a +n3 +n1");
     succeeds("n1", "nodes decommission n3", "the decommission of n3 has finished");
     until(() -> replicas().get("n3") == 0);
     succeeds("n1", "nodes undrain n3", "n3 was undrained");
     until(() -> raftctl("n1", "nodes rebalance") == ExitCodes.OK && replicas().get("n3") == 1);
+  }
+
+  @Test
+  void a_node_is_moved_once_it_is_down() {
+    succeeds("n1", "groups create a --replicas n1,n2,n3", "was created");
+    String move = "nodes move n2 127.0.0.1:7";
+    until(() -> raftctl("n1", move + " --dry-run") == ExitCodes.REFUSED);
+
+    hosts.get("n2").close().await();
+
+    until(() -> raftctl("n1", move) == ExitCodes.OK);
+    assertThat(hosts.get("n3").status().await().nodes().get(1).address()).isEqualTo("127.0.0.1:7");
   }
 
   @Test

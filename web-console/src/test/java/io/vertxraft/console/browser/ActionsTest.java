@@ -105,6 +105,11 @@ class ActionsTest {
       assertThat(visitor.at("#action-risk")).isHidden();
       visitor.at("#action-close").click();
 
+      visitor.choosesFromMenu("#membership [data-key=" + other + "]", "Move…");
+      visitor.at("#parameter-address").fill("127.0.0.1:7005");
+      assertThat(visitor.at("#action-outcome")).containsText(other + "=127.0.0.1:7005");
+      visitor.at("#action-close").click();
+
       visitor.choosesFromMenu("#membership [data-key=" + other + "]", "Remove…");
       assertThat(visitor.at("#action-risk")).containsText("fault tolerance drops from 1 to 0");
       assertThat(visitor.at("#action-confirm")).isDisabled();
