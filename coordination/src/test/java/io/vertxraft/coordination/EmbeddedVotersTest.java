@@ -127,7 +127,8 @@ class EmbeddedVotersTest {
             vertx, copied.setVoterId("n3").setDirectory(directory.resolve("copy").toString()));
     copy.counter("c").incrementAndGet();
 
-    assertThat(failure(copy.whenReady())).hasMessageContaining("two processes run as 'n3'");
+    assertThat(failure(copy.whenReady()))
+        .hasMessageContaining("raftctl members move n3 127.0.0.1:");
     assertThat(result(original.counter("c").get())).isZero();
   }
 

@@ -149,6 +149,11 @@ public final class CoordinationClient {
     }
   }
 
+  /** Lets calls time out although the client may not {@linkplain #start connect} yet. */
+  public void startTimeouts() {
+    keeper.startTimer();
+  }
+
   /** Starts to connect, and keeps trying until the client is closed. */
   public void start() {
     if (refusal == null) {

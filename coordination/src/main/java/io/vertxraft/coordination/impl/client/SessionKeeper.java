@@ -105,8 +105,15 @@ final class SessionKeeper implements HistoryCheck.Results {
 
   void start() {
     connection = newConnection();
-    tick();
+    startTimer();
     connect();
+  }
+
+  /** Starts the periodic checks, which need no connection. Idempotent. */
+  void startTimer() {
+    if (ticker == null) {
+      tick();
+    }
   }
 
   private Connection newConnection() {
@@ -296,10 +303,10 @@ final class SessionKeeper implements HistoryCheck.Results {
   }
 
   private void tick() {
-    if (connection.isRolledBack()) {
+    if (connection != null && connection.isRolledBack()) {
       // The group has forgotten the grants of other nodes, which stay valid up to their deadlines.
       reconnect(HISTORY_LOST, settings.sessionTimeoutMs());
-    } else if (connection.isReplaced(settings.sessionTimeoutMs())) {
+    } else if (connection != null && connection.isReplaced(settings.sessionTimeoutMs())) {
       reconnect(Connection.OTHER_GROUP, 0);
     }
     long remainingMs = checkDeadline();

@@ -170,8 +170,7 @@ public final class CoordinationHost {
             VoterAdmission admission = new VoterAdmission(vertx, options);
             adopt(startVoter())
                 .onSuccess(voterStarted::tryComplete)
-                .compose(
-                    node -> voter == null ? Future.succeededFuture() : adopt(admission.await(node)))
+                .compose(node -> voter == null ? Future.succeededFuture() : admit(node, admission))
                 .onComplete(this::connect);
           }
           return client.whenReady();
@@ -186,6 +185,11 @@ public final class CoordinationHost {
     }
     voter = SharedVoter.acquire(this, options);
     return voter.started();
+  }
+
+  private Future<Void> admit(RaftNode node, VoterAdmission admission) {
+    client.startTimeouts();
+    return adopt(admission.await(node));
   }
 
   private void connect(AsyncResult<Void> admitted) {

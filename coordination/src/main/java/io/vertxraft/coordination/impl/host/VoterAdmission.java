@@ -11,9 +11,9 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.coordination.CoordinationOptions;
 
 /**
- * Holds back a node's session until the other voters have accepted its own. If they refuse it as a
- * second process with its id, the node is a copy whose options name the original group. That group
- * would serve it like any other client. Confined to the client's context.
+ * Holds back a node's session until another voter has accepted its own. If they ignore it because
+ * it is not at its address, the node may be a copy whose options name the original group. That
+ * group would serve it like any other client. Confined to the client's context.
  */
 final class VoterAdmission {
   private static final long PAUSE_MS = 20;
@@ -22,7 +22,6 @@ final class VoterAdmission {
   private final CoordinationOptions options;
   private final long createdAtNanos = System.nanoTime();
   private final Promise<Void> admitted = Promise.promise();
-  private long startedAfterMs;
 
   /** Starts the join timeout. */
   VoterAdmission(Vertx vertx, CoordinationOptions options) {
@@ -31,12 +30,10 @@ final class VoterAdmission {
   }
 
   /**
-   * Completes when a started voter has heard a peer, or has been refused by none for the connect
-   * timeout. Fails if it is still refused after three quarters of the join timeout, so that the
-   * join reports the refusal instead of a timeout.
+   * Completes when a started voter has heard a peer. Fails if a peer ignores it after three
+   * quarters of the join timeout, so that the join reports the cause instead of a timeout.
    */
   Future<Void> await(RaftNode voter) {
-    startedAfterMs = ageMs();
     check(voter);
     return admitted.future();
   }
@@ -55,10 +52,9 @@ final class VoterAdmission {
             .findFirst()
             .orElse(null);
     boolean isOverdue = ageMs() >= options.getJoinTimeoutMs() / 4 * 3;
-    boolean isUnanswered = ageMs() - startedAfterMs >= options.getTransport().getConnectTimeoutMs();
-    if (isAccepted || (refusal == null && (isUnanswered || isOverdue))) {
+    if (isAccepted) {
       admitted.complete();
-    } else if (isOverdue) {
+    } else if (isOverdue && refusal != null) {
       admitted.fail(new IllegalStateException(refusal.getText()));
     } else {
       vertx.setTimer(PAUSE_MS, timer -> check(voter));
