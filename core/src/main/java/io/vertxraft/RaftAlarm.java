@@ -37,9 +37,9 @@ public class RaftAlarm {
   public static final String OTHER_GROUP = "OTHER_GROUP";
 
   /**
-   * Two processes run with one node id and the same group's data, as after copying a directory. The
-   * second is refused while the first answers. Both the refused process and its peers raise this
-   * alarm, with both addresses.
+   * A peer ignores this process, because it has a member's id but does not answer at that member's
+   * address. It is a copy, belongs to another deployment, or has moved without notice. The text has
+   * the command that would admit it.
    */
   public static final String DUPLICATE_NODE = "DUPLICATE_NODE";
 

@@ -5,14 +5,12 @@ import io.vertxraft.protocol.MembershipEntry.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The addresses at which a leader has found members, where they differ from those in the log. They
- * are logged for the other members, unless a request has stated the member's address.
+ * are logged for the other members.
  */
 final class MemberMoves {
   /** Minimum interval between the entries caused by one member, which may move constantly. */
@@ -30,31 +28,20 @@ final class MemberMoves {
   /** When each member's address was last recorded by an entry that changes only addresses. */
   private final Map<String, Long> writtenAt = new TreeMap<>();
 
-  /** The members whose address a request to this leader has stated. */
-  private final Set<String> stated = new TreeSet<>();
-
-  /**
-   * Discards the earlier and later reports about a member. The transport may report the old address
-   * until it has closed that connection.
-   */
+  /** Discards the reports about a member whose address a request has stated since. */
   void stated(String id) {
-    stated.add(id);
     found.remove(id);
     candidates.remove(id);
   }
 
   /** Records a member's current address. */
   void found(String id, String host, int port) {
-    if (!stated.contains(id)) {
-      found.put(id, new Address(host, port));
-    }
+    found.put(id, new Address(host, port));
   }
 
   /** Records an address that applies only once an entry binds the member to the directory. */
   void foundDirectory(String id, long incarnation, String host, int port) {
-    if (!stated.contains(id)) {
-      candidates.put(id, new Directory(incarnation, new Address(host, port)));
-    }
+    candidates.put(id, new Directory(incarnation, new Address(host, port)));
   }
 
   /** Returns the entry with the recorded addresses, and clears them. */

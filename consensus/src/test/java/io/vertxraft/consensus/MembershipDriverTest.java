@@ -502,22 +502,12 @@ class MembershipDriverTest {
     assertThat(lastIndex()).isEqualTo(index);
   }
 
-  @ParameterizedTest
-  @CsvSource({"true", "false"})
-  void aReportedAddressDoesNotReplaceAStatedOne(boolean isReportedBefore) {
+  @Test
+  void anAddressThatWasReportedBeforeDoesNotReplaceAStatedOne() {
     lead();
-    Runnable report =
-        () -> {
-          n1.core.leadership().found("n3", "old", 3);
-          n1.core.leadership().foundDirectory("n3", inForce().member("n3").incarnation(), "old", 3);
-        };
-    if (isReportedBefore) {
-      report.run();
-    }
+    n1.core.leadership().found("n3", "old", 3);
+    n1.core.leadership().foundDirectory("n3", inForce().member("n3").incarnation(), "old", 3);
     ask(move(REQUEST, "n3", "new"));
-    if (!isReportedBefore) {
-      report.run();
-    }
     n1.core.leadership().found("n2", "elsewhere", 2);
     run(3, "n2");
 

@@ -370,7 +370,9 @@ final class GroupMember {
     turns.start(peers, room);
     receiver.start(peers, calls.admin(), hosted);
     replicas.start(peers.calls());
-    parts.addresses().start(endpoint, peers.calls());
+    parts
+        .addresses()
+        .start(endpoint, peers.calls(), Relocation.listed(parts, opened, this::storageFailed));
     // A host decides for its replicas, and a transport without connections dials nothing.
     if (!parts.shared().isHosted() && endpoint.redialNanos() > 0) {
       isRelocated = Relocation.check(parts, opened, this::storageFailed);

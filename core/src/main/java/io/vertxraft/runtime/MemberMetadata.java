@@ -2,6 +2,7 @@ package io.vertxraft.runtime;
 
 import io.vertx.core.Future;
 import io.vertxraft.consensus.DurableFacts;
+import io.vertxraft.runtime.context.ListedAddresses;
 import io.vertxraft.spi.GroupStorage;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ final class MemberMetadata {
   static final String EXISTING_GROUP = "existingGroup";
   private static final String CLAIMED_BY = "claimedBy";
   private static final String LISTED_PEERS = "listedPeers";
+  private static final String LISTED_ADDRESS = "listed.";
   private static final String PROMISE_NANOS = "promiseNanos";
   private static final String REPLACED_INDEX = "replacedIndex";
 
@@ -77,6 +79,18 @@ final class MemberMetadata {
   /** Replaces that record, if it differs. */
   Future<Void> listedPeers(long value) {
     return value == listedPeers() ? Future.succeededFuture() : put(LISTED_PEERS, value);
+  }
+
+  /** Returns what {@link ListedAddresses} has recorded about a peer's address, or 0. */
+  long listedAddress(String nodeId) {
+    return get(LISTED_ADDRESS + nodeId);
+  }
+
+  /** Replaces that record, if it differs. */
+  Future<Void> listedAddress(String nodeId, long value) {
+    return value == listedAddress(nodeId)
+        ? Future.succeededFuture()
+        : put(LISTED_ADDRESS + nodeId, value);
   }
 
   /** Returns whether this is the storage of a witness. */

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftStatus;
@@ -114,7 +115,9 @@ final class MessageReceiver {
 
   /** Handles a message from a peer. Messages that arrive before the start are dropped. */
   void receive(String from, Origin origin, Message message) {
-    if (peers != null && handshake.admits(from, origin, message)) {
+    if (peers != null
+        && handshake.admits(from, origin, message)
+        && parts.addresses().admits(from, message)) {
       health.heard(from, origin);
       if (message instanceof VoteReply vote) {
         health.voteReceived(from, vote);
@@ -208,8 +211,12 @@ final class MessageReceiver {
   private JsonObject members() {
     RaftCore core = parts.core();
     JsonObject answer = ChangeOutcomes.addTo(new JsonObject(), core);
-    return PeerList.addTo(answer, CurrentMembers.of(parts.options(), core), hosted::located)
-        .put("membersIndex", core.log().memberships().committedIndex(core.commitIndex()));
+    long index = core.log().memberships().committedIndex(core.commitIndex());
+    return PeerList.addTo(answer, CurrentMembers.of(parts.options(), core), index, this::inUse);
+  }
+
+  private Member inUse(Member recorded) {
+    return hosted.located(parts.addresses().found(recorded));
   }
 
   /**

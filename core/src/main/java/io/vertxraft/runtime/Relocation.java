@@ -8,6 +8,7 @@ import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.options.OwnHost;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.context.ListedAddresses;
 import io.vertxraft.runtime.context.MemberContext;
 import java.lang.System.Logger;
 import java.util.List;
@@ -77,6 +78,16 @@ final class Relocation {
     return start.logged.members().size() == 1
         ? start.hasMoved()
         : isRestricted && start.peers.stream().noneMatch(peer -> lists(start.logged, peer));
+  }
+
+  /** Returns the addresses in the options, with what the directory has recorded about them. */
+  static ListedAddresses listed(
+      MemberContext parts, MemberRecovery.Opened opened, Consumer<Throwable> storageFailed) {
+    MemberMetadata metadata = opened.metadata();
+    return new ListedAddresses(
+        parts.options().getMembers(),
+        metadata::listedAddress,
+        (id, hash) -> metadata.listedAddress(id, hash).onFailure(storageFailed::accept));
   }
 
   private boolean isSuspect() {

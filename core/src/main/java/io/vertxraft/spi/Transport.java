@@ -13,7 +13,8 @@ import java.util.concurrent.Executor;
  *
  * <p>A transport may lose, delay, duplicate and reorder messages; the protocol tolerates this. It
  * must never deliver a message to the wrong cluster, group or node, or from a sender that fails the
- * transport's own authentication.
+ * transport's own authentication. It should exchange a member's messages only with the process that
+ * answers at one of that member's addresses.
  *
  * <p>It must carry every component of a message. Without {@link
  * io.vertxraft.protocol.HeartbeatReply#promiseNanos()}, for example, leases are safe only if all
@@ -105,9 +106,9 @@ public interface Transport {
     default void gone(String member) {}
 
     /**
-     * Returns whether the transport may connect to a listed address. If not, it uses only the
-     * addresses that a resolver returns or that the member itself announces. Called on any thread,
-     * before each attempt. A wrapping transport must forward this call.
+     * Returns whether the transport may connect to a listed address. If not, it uses the address
+     * only once a caller with that id advertises the same. Called on any thread, before each
+     * attempt. A wrapping transport must forward this call.
      */
     default boolean mayDial(PeerAddress listed) {
       return true;
@@ -155,9 +156,8 @@ public interface Transport {
     }
 
     /**
-     * Returns the address that a member advertises, if the member was reached there or only at the
-     * source of its own connection. It may be recorded for members that have not heard from that
-     * member. Thread-safe.
+     * Returns the address that a member advertises, if the member was reached there. The leader
+     * records it in the log. Thread-safe.
      *
      * @return null if unknown, which does not invalidate other addresses
      */
@@ -195,8 +195,8 @@ public interface Transport {
     }
 
     /**
-     * Returns whether two processes claim this member's id, as happens when a node is started with
-     * the wrong id. Thread-safe.
+     * Returns whether the messages of two processes arrive under this member's id, in a transport
+     * that does not verify addresses. That prevents membership changes. Thread-safe.
      *
      * @return false if there is only one, or if unknown
      */
@@ -205,10 +205,20 @@ public interface Transport {
     }
 
     /**
-     * Describes a process that is refused because another one with its node id still answers, with
-     * both addresses and the remedy. The refused process may be this one. Thread-safe.
+     * Describes a process that calls under a member's id, and is ignored because it does not answer
+     * at that member's address, with the remedy. Thread-safe.
      *
      * @return null if there is none
+     */
+    default String ignoredCaller(String member) {
+      return null;
+    }
+
+    /**
+     * Describes that a peer ignores this process, because it does not answer at this member's
+     * address, with the remedy. Thread-safe.
+     *
+     * @return null if no peer is known to do so
      */
     default String duplicateTrouble() {
       return null;

@@ -16,6 +16,7 @@ import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.InboundStream;
 import io.vertxraft.peer.impl.InboundStreams;
 import io.vertxraft.peer.impl.ProtocolException;
 import io.vertxraft.peer.impl.StreamKind;
@@ -153,7 +154,7 @@ final class PeerServer implements WireProtocol.Listening {
       return;
     }
     GrpcServerResponse<Buffer, Buffer> response = request.response();
-    InboundStreams.Inbound inbound =
+    InboundStream inbound =
         streams.accept(request.headers(), kind, request.connection().remoteAddress());
     GrpcOutlet outlet = new GrpcOutlet(response, Handshake.messageBytesMax(request.headers()));
     HttpConnection connection = request.connection();
@@ -176,12 +177,11 @@ final class PeerServer implements WireProtocol.Listening {
           }
         });
     request.connection().closeHandler(v -> inbound.forget());
-    streams.putResponse(response.headers());
+    inbound.putResponse(response.headers());
     // Send the headers now, because the dialer waits for them before it sends anything.
     response.writeHead();
     inbound.open(
         outlet,
-        request.connection().remoteAddress(),
         why -> {
           ended.run();
           end(request, outlet, GrpcStatus.ABORTED, why);
@@ -191,7 +191,7 @@ final class PeerServer implements WireProtocol.Listening {
   /** Forwards frames to the reader until one is compressed or too large. */
   private static void read(
       GrpcServerRequest<Buffer, Buffer> request,
-      InboundStreams.Inbound inbound,
+      InboundStream inbound,
       GrpcOutlet outlet,
       Runnable ended) {
     Consumer<StreamError> reject =
@@ -224,8 +224,7 @@ final class PeerServer implements WireProtocol.Listening {
    * Drops a failed stream and closes its connection, which carries nothing else. The peer
    * reconnects only when it sees that the stream has ended.
    */
-  private static void fail(
-      GrpcServerRequest<Buffer, Buffer> request, InboundStreams.Inbound inbound) {
+  private static void fail(GrpcServerRequest<Buffer, Buffer> request, InboundStream inbound) {
     inbound.forget();
     request.connection().close();
   }

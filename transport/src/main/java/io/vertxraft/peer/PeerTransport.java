@@ -530,7 +530,18 @@ public abstract class PeerTransport implements Transport, PortGuard {
   /** What both kinds of endpoint report about the whole transport. */
   abstract class Reports {
     public String duplicateTrouble() {
-      return peers.guard().trouble();
+      return peers.refusal();
+    }
+
+    public String ignoredCaller(String peerId) {
+      return inbound.ignoredCaller(peerId);
+    }
+
+    /** Returns why a peer is unreachable, and names a process that may be that peer. */
+    final String troubleWith(String peerId) {
+      String trouble = peers.trouble(peerId);
+      String ignored = trouble == null ? null : ignoredCaller(peerId);
+      return ignored == null ? trouble : trouble + "; " + ignored;
     }
 
     public String certificateTrouble() {
@@ -611,6 +622,7 @@ public abstract class PeerTransport implements Transport, PortGuard {
     @Override
     public void nodes(List<PeerAddress> nodes) {
       groups.nodes(host, nodes);
+      nodes.forEach(node -> peers.review(node.nodeId()));
       home()
           .runOnContext(
               v -> {
@@ -632,7 +644,7 @@ public abstract class PeerTransport implements Transport, PortGuard {
     public String trouble(String node) {
       return host.hasLeft()
           ? format("the transport of '%s' is closed", host.identity().nodeId())
-          : peers.trouble(node);
+          : troubleWith(node);
     }
 
     @Override
@@ -682,6 +694,7 @@ public abstract class PeerTransport implements Transport, PortGuard {
     @Override
     public boolean members(List<PeerAddress> members) {
       groups.members(group, members);
+      peers.review(group);
       home()
           .runOnContext(
               v -> {
@@ -712,12 +725,7 @@ public abstract class PeerTransport implements Transport, PortGuard {
     public String trouble(String member) {
       return group.hasLeft()
           ? format("the transport of '%s' is closed", group.identity().nodeId())
-          : peers.trouble(member);
-    }
-
-    @Override
-    public boolean runsTwice(String member) {
-      return inbound.runsTwice(member);
+          : troubleWith(member);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.net.NetSocket;
 import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.peer.impl.Handshake;
+import io.vertxraft.peer.impl.InboundStream;
 import io.vertxraft.peer.impl.InboundStreams;
 import io.vertxraft.peer.impl.StreamKind;
 import io.vertxraft.peer.impl.TransportParts;
@@ -18,7 +19,7 @@ final class InboundConnection implements InboundDecoder.Sink {
   private final TransportParts parts;
   private final InboundStreams streams;
   private final InboundDecoder inflow;
-  private InboundStreams.Inbound inbound;
+  private InboundStream inbound;
   private FrameParser parser;
 
   InboundConnection(NetSocket socket, TransportParts parts, InboundStreams streams) {
@@ -69,12 +70,10 @@ final class InboundConnection implements InboundDecoder.Sink {
     inbound = streams.accept(hello, kind, socket.remoteAddress());
     parser = new FrameParser(inbound.reader());
     MultiMap answer = MultiMap.caseInsensitiveMultiMap();
-    streams.putResponse(answer);
+    inbound.putResponse(answer);
     RawSockets.write(socket, Greeting.encode(answer));
     inbound.open(
-        new SocketOutlet(socket, Handshake.messageBytesMax(hello), () -> {}),
-        socket.remoteAddress(),
-        why -> abort());
+        new SocketOutlet(socket, Handshake.messageBytesMax(hello), () -> {}), why -> abort());
   }
 
   private static StreamKind kind(String name) {

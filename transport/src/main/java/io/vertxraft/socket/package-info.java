@@ -27,7 +27,8 @@
  * random number of their process, and {@code raft-identities}, the identities of their groups as
  * {@code group:hex,group:hex}. {@code raft-host} is 1 if the sender runs a host, and 0 otherwise; a
  * greeting without it is refused. A host adds {@code raft-cluster-identity} in hexadecimal once it
- * has one. Unknown keys are ignored.
+ * has one. The opener adds its {@code raft-address}, and a listener that ignores it answers with
+ * {@code raft-expected-at}. Unknown keys are ignored.
  *
  * <pre>
  * type  content

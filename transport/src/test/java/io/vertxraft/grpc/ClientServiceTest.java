@@ -31,7 +31,6 @@ import io.vertxraft.peer.impl.StreamKind;
 import io.vertxraft.peer.impl.TestNode;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.spi.ClientReply;
-import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.net.Socket;
@@ -339,13 +338,11 @@ class ClientServiceTest {
 
   @Test
   void peersAreServedWhileAClientIsBlocked() {
-    PeerAddress n2 = address("n2");
     ServingMember n1 =
         new ServingMember(
             vertx,
             serving().setClientLimits(new ClientLimits().setCallsInFlightMax(1)),
-            address("n1"),
-            n2);
+            address("n1"));
     RawClient busy = new RawClient(n1);
     for (int i = 1; i <= 20; i++) {
       busy.writing(call(i, "x".repeat(1_000_000)));

@@ -113,13 +113,16 @@ class LostDiskAndAddressTest {
 
     stop("n3");
     Member after = start(atNewPort("n3"));
+    String address = after.getHost() + ":" + after.getPort();
+    get(running.get("n1").node.changeMembership(new MembershipChange().move("n3", address)));
 
     Await.until(() -> status("n3").getCommitIndex() > led.getCommitIndex());
     assertThat(status(leader).getTerm()).isEqualTo(led.getTerm());
     List<MembershipEntry.Member> history = historyOfN3(leader);
     long lost = history.get(0).incarnation();
     assertThat(history)
-        .anyMatch(n3 -> n3.incarnation() != lost)
-        .allMatch(n3 -> n3.port() == (n3.incarnation() == lost ? before : after).getPort());
+        .filteredOn(n3 -> n3.incarnation() != lost)
+        .isNotEmpty()
+        .allMatch(n3 -> n3.port() == after.getPort());
   }
 }

@@ -190,15 +190,12 @@ class PeerIdentityTest {
         RawCaller.metadata("c", "s33", "n1"),
         GrpcStatus.RESOURCE_EXHAUSTED,
         "32 nodes that are not members of any group");
-    RawCaller member =
-        RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, RawCaller.metadata("c", "n2", "n1"));
-    member.write(MessageCodec.encode("g", new Heartbeat(99, 1, 1, 1, 0)));
-    assertThat(a.next().from()).isEqualTo("n2");
+    join("c", "n2").awaitStreams(a, "n1");
   }
 
   @Test
   void messagesForAGroupThatHasNotJoinedAreDropped() {
-    TestNode a = join("c", "n1");
+    TestNode a = join("c", "n1").withoutPeers();
     RawCaller n2Caller =
         RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, RawCaller.metadata("c", "n2", "n1"));
 
@@ -211,7 +208,7 @@ class PeerIdentityTest {
 
   @Test
   void answersAndBulkDataAreNotTakenOnTheWrongStream() {
-    TestNode a = join("c", "n1");
+    TestNode a = join("c", "n1").withoutPeers();
     RawCaller control =
         RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, RawCaller.metadata("c", "n2", "n1"));
     control.write(MessageCodec.encode("g", new HeartbeatReply(1, 1, 0, 0)));
@@ -223,7 +220,7 @@ class PeerIdentityTest {
 
   @Test
   void theSnapshotStreamTakesRequestsForSnapshotsOnly() {
-    TestNode a = join("c", "n1");
+    TestNode a = join("c", "n1").withoutPeers();
     RawCaller caller =
         RawCaller.open(vertx, n1.port(), StreamKind.SNAPSHOT, RawCaller.metadata("c", "n2", "n1"));
     SnapshotRequest request = new SnapshotRequest(1, 1, "data", 0, 100, false);
@@ -241,17 +238,12 @@ class PeerIdentityTest {
 
   @Test
   void theNewerStreamOfAPeerReplacesTheOlder() {
-    TestNode a = join("c", "n1");
+    TestNode a = join("c", "n1").withoutPeers();
     Map<String, String> metadata = RawCaller.metadata("c", "n2", "n1");
     RawCaller older = RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, metadata);
     CountDownLatch ended = new CountDownLatch(1);
     older.response.endHandler(v -> ended.countDown());
-    LogCapture log = new LogCapture(GrpcTransport.class);
-    RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, metadata);
-    assertThat(log.with("n2")).as("a restart whose end got lost").isEmpty();
     RawCaller newer = RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, metadata);
-    log.await("'n2' repeatedly opens a new CONTROL stream", "two processes use this node id");
-    log.close();
     assertThat(await(ended, TimeUnit.SECONDS.toMillis(TestNode.WAIT_SECONDS))).isTrue();
 
     a.endpoint.send("n2", new HeartbeatReply(1, 1, 0, 0));

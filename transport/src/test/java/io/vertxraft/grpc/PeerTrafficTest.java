@@ -47,7 +47,7 @@ class PeerTrafficTest extends PeerTrafficContract {
 
   @Test
   void corruptMessagesAreDroppedAndLoggedOnceAndTheStreamContinues() {
-    TestNode a = join("n1", o -> {});
+    TestNode a = join("n1", o -> {}).withoutPeers();
     RawCaller bulk =
         RawCaller.open(vertx, n1.port(), StreamKind.BULK, RawCaller.metadata("c", "n2", "n1"));
     AppendEntries damaged = append(1, 100);

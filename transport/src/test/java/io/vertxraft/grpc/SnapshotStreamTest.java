@@ -30,7 +30,7 @@ class SnapshotStreamTest extends SnapshotStreamContract {
 
   @Test
   void aPeerThatRequestsButDoesNotReadFillsOnlyItsOwnQueue() throws Exception {
-    TestNode a = join("n1", o -> {});
+    TestNode a = join("n1", o -> {}).withoutPeers();
     var metadata = RawCaller.metadata("c", "n2", "n1");
     RawCaller asker = RawCaller.open(vertx, n1.port(), StreamKind.SNAPSHOT, metadata);
     RawCaller control = RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, metadata);

@@ -35,7 +35,6 @@ class StrangerNoiseTest {
   private static final int CALLS = 20;
 
   private final PeerAddress n1 = address("n1");
-  private final PeerAddress n2 = address("n2");
   private final Logger root = Logger.getLogger("");
   private final List<LogRecord> told = new ArrayList<>();
   private final Handler handler =
@@ -61,7 +60,7 @@ class StrangerNoiseTest {
   @BeforeEach
   void start() {
     vertx = Vertx.vertx();
-    node = TestNode.join(vertx, GrpcTransport.create(vertx), "c", "g", "n1", n1, n2);
+    node = TestNode.join(vertx, GrpcTransport.create(vertx), "c", "g", "n1", n1);
     client =
         vertx.createHttpClient(
             new HttpClientOptions()

@@ -165,7 +165,7 @@ class SocketIdentityTest {
 
   @Test
   void messagesForAGroupThatHasNotJoinedAreDropped() {
-    TestNode a = join("c", "n1");
+    TestNode a = join("c", "n1").withoutPeers();
     RawSocket peer = peer(StreamKind.CONTROL);
     peer.write("nowhere", new Heartbeat(2, 2, 1, 2, 0));
     peer.write("g", new Heartbeat(3, 3, 1, 3, 0));
@@ -175,7 +175,7 @@ class SocketIdentityTest {
 
   @Test
   void eachStreamTakesItsOwnKindOfMessagesOnly() {
-    TestNode a = join("c", "n1");
+    TestNode a = join("c", "n1").withoutPeers();
     RawSocket control = peer(StreamKind.CONTROL);
     control.write(
         "g",
@@ -200,19 +200,14 @@ class SocketIdentityTest {
 
   @Test
   void theNewerStreamOfAPeerReplacesTheOlder() {
-    TestNode a = join("c", "n1");
+    TestNode a = join("c", "n1").withoutPeers();
     RawSocket older = peer(StreamKind.CONTROL);
-    try (LogCapture log = new LogCapture(SocketTransport.class)) {
-      peer(StreamKind.CONTROL);
-      older.awaitClosed();
-      assertThat(log.with("n2")).as("a restart whose end got lost").isEmpty();
-      RawSocket newer = peer(StreamKind.CONTROL);
-      log.await("'n2' repeatedly opens a new CONTROL stream", "two processes use this node id");
-      HeartbeatReply reply = new HeartbeatReply(1, 1, 0, 0);
-      a.endpoint.send("n2", reply);
-      byte[] frame = RawSocket.frame("g", reply);
-      assertThat(newer.awaitBeyondGreeting(frame.length - 1).getBytes()).isEqualTo(frame);
-    }
+    RawSocket newer = peer(StreamKind.CONTROL);
+    older.awaitClosed();
+    HeartbeatReply reply = new HeartbeatReply(1, 1, 0, 0);
+    a.endpoint.send("n2", reply);
+    byte[] frame = RawSocket.frame("g", reply);
+    assertThat(newer.awaitBeyondGreeting(frame.length - 1).getBytes()).isEqualTo(frame);
   }
 
   private RawSocket peer(StreamKind kind) {

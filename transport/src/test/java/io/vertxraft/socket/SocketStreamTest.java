@@ -53,7 +53,7 @@ class SocketStreamTest {
 
   @Test
   void corruptFramesAreDroppedAndLoggedOnceAndTheStreamContinues() {
-    TestNode a = join("n1", new SocketTransportOptions());
+    TestNode a = join("n1", new SocketTransportOptions()).withoutPeers();
     RawSocket bulk = peer(StreamKind.BULK);
     AppendEntries append = new RandomMessages(1, "g").append(3, 100);
     byte[] damaged = RawSocket.frame("g", append);
@@ -79,7 +79,7 @@ class SocketStreamTest {
 
   @Test
   void aFrameLengthThatCannotBeCostsTheConnection() {
-    TestNode a = join("n1", new SocketTransportOptions());
+    TestNode a = join("n1", new SocketTransportOptions()).withoutPeers();
     RawSocket control = peer(StreamKind.CONTROL);
     try (LogCapture log = new LogCapture(SocketTransport.class)) {
       control.writeBytes(0xff, 0xff, 0xff, 0xff, 1);
@@ -188,7 +188,7 @@ class SocketStreamTest {
 
   @Test
   void aPeerThatRequestsButDoesNotReadFillsOnlyItsOwnQueue() throws Exception {
-    TestNode a = join("n1", new SocketTransportOptions());
+    TestNode a = join("n1", new SocketTransportOptions()).withoutPeers();
     RawSocket asker = peer(StreamKind.SNAPSHOT);
     RawSocket control = peer(StreamKind.CONTROL);
     asker.socket.pause();

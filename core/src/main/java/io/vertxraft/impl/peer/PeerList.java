@@ -19,18 +19,20 @@ import java.util.function.UnaryOperator;
 public final class PeerList {
   private static final String MEMBERS = "members";
   private static final String USABLE = "usableMembers";
+  private static final String INDEX = "membersIndex";
 
   private PeerList() {}
 
   /**
    * Adds the list to an answer.
    *
+   * @param index the log index of the sender's committed membership; 0 if it has none
    * @param locator gives a member the address that the sender uses, or returns null
    */
   public static JsonObject addTo(
-      JsonObject answer, List<Member> members, UnaryOperator<Member> locator) {
+      JsonObject answer, List<Member> members, long index, UnaryOperator<Member> locator) {
     List<Member> usable = members.stream().map(locator).filter(Objects::nonNull).toList();
-    answer.put(MEMBERS, JsonLists.array(members, Member::toJson));
+    answer.put(MEMBERS, JsonLists.array(members, Member::toJson)).put(INDEX, index);
     return usable.equals(members)
         ? answer
         : answer.put(USABLE, JsonLists.array(usable, Member::toJson));
@@ -52,6 +54,11 @@ public final class PeerList {
    */
   public static List<PeerAddress> addresses(byte[] answer) {
     return read(answer, USABLE, PeerList::address);
+  }
+
+  /** Returns the log index of the membership in an answer that {@link #addresses} has read. */
+  public static long index(byte[] answer) {
+    return new JsonObject(Buffer.buffer(answer)).getLong(INDEX, 0L);
   }
 
   private static PeerAddress address(JsonObject json) {

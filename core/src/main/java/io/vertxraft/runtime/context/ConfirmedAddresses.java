@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.context;
 
 import io.vertxraft.Member;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.PeerAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +21,18 @@ public final class ConfirmedAddresses {
   /** Returns the address of a member. */
   public static PeerAddress of(Member member) {
     return new PeerAddress(member.getNodeId(), member.getHost(), member.getPort());
+  }
+
+  /** Returns the address of a member in the log. */
+  static PeerAddress of(MembershipEntry.Member member) {
+    return new PeerAddress(member.id(), member.host(), member.port());
+  }
+
+  /** Returns a member at another address. */
+  static Member at(Member member, PeerAddress address) {
+    Member moved =
+        new Member(address.nodeId(), address.host(), address.port(), member.getPriority());
+    return member.isWitness() ? moved.asWitness() : moved;
   }
 
   public void restrict(boolean restricts) {
@@ -51,11 +64,6 @@ public final class ConfirmedAddresses {
       return stored;
     }
     List<PeerAddress> known = of(stored.getNodeId());
-    if (known.isEmpty()) {
-      return null;
-    }
-    PeerAddress latest = known.get(known.size() - 1);
-    Member moved = new Member(latest.nodeId(), latest.host(), latest.port(), stored.getPriority());
-    return stored.isWitness() ? moved.asWitness() : moved;
+    return known.isEmpty() ? null : at(stored, known.get(known.size() - 1));
   }
 }

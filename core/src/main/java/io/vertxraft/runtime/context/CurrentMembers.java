@@ -5,12 +5,8 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Determines the current members: those recorded in the log or, until it records any, those in the
@@ -84,26 +80,6 @@ public final class CurrentMembers {
       }
     }
     return null;
-  }
-
-  /**
-   * Returns the members' addresses, the more likely one first. The log has the addresses that
-   * members have advertised, but the options may be newer if all members have moved.
-   */
-  public static List<PeerAddress> addresses(RaftOptions options, RaftCore core) {
-    Set<PeerAddress> addresses = new LinkedHashSet<>();
-    List<MembershipEntry.Member> logged = core.log().memberships().inForce().members();
-    for (MembershipEntry.Member member : logged) {
-      addresses.add(new PeerAddress(member.id(), member.host(), member.port()));
-    }
-    for (Member member : options.getMembers()) {
-      boolean isMember =
-          logged.isEmpty() || logged.stream().anyMatch(m -> m.id().equals(member.getNodeId()));
-      if (isMember) {
-        addresses.add(new PeerAddress(member.getNodeId(), member.getHost(), member.getPort()));
-      }
-    }
-    return new ArrayList<>(addresses);
   }
 
   /** Whether this node knows that it has been removed. A leader serves until it has a successor. */

@@ -9,20 +9,25 @@ import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.peer.PeerList;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.Message;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives the transport the addresses of a member's peers. While the log may come from another
- * deployment, it withholds the recorded addresses and asks the reachable peers for theirs.
+ * Gives the transport the addresses of a member's peers: those in the log, and those {@linkplain
+ * ListedAddresses in the options} that still count. A member without a leader may have an outdated
+ * log, so it also asks its peers for the members in theirs.
  *
- * <p>For example, a copy of n1 lists n2 and n3 at new addresses, and its log also has n4. It dials
- * only n2 and n3. It dials n4 once that has called, or once a peer lists an address for it. The
- * restriction ends when the group's current membership has only such addresses.
+ * <p>While the log may come from another deployment, its addresses are withheld. For example, a
+ * copy of n1 lists n2 and n3 at new addresses, and its log also has n4. It dials n4 only once a
+ * peer lists an address for it. The restriction ends when the group's current membership has only
+ * such addresses.
  *
  * <p>Confined to the node's context, except for {@link #mayDial}.
  */
@@ -31,31 +36,50 @@ public final class MemberAddresses {
   private final RaftScheduler scheduler;
   private final RaftCore core;
   private final ConfirmedAddresses confirmed = new ConfirmedAddresses();
+  private final ReportedMembers reported = new ReportedMembers();
+  private final UnknownNodes unknown;
+
+  private ListedAddresses listed;
   private Transport.Endpoint endpoint;
   private PeerCalls peerCalls;
+
+  /** Null unless the member polls, which a replica of a host does not. */
   private RaftScheduler.Timer timer;
+
   private boolean isSuspect;
+
+  /** Whether a peer has reached this leader at an address that the log does not have yet. */
+  private boolean isFoundByPeer;
 
   /** Null unless the member waits until its options and its log agree. */
   private Runnable whenSettled;
 
-  /** The addresses of the log or of a snapshot, and those of the options. */
-  private List<PeerAddress> stored = List.of();
+  /** Whether the options have been compared with the membership in force. */
+  private boolean isCompared;
+
+  /** The members of a snapshot that is being installed. */
+  private List<MembershipEntry.Member> offered = List.of();
+
+  /** The addresses that the transport has. */
+  private List<PeerAddress> given = List.of();
 
   public MemberAddresses(RaftOptions options, RaftScheduler scheduler, RaftCore core) {
     this.options = options;
     this.scheduler = scheduler;
     this.core = core;
+    this.unknown = new UnknownNodes(core);
   }
 
-  /** Sets the transport; call before {@link #use}. */
-  public void start(Transport.Endpoint newEndpoint, PeerCalls newPeerCalls) {
+  /** Sets the transport and the addresses in the options; call before {@link #follow}. */
+  public void start(
+      Transport.Endpoint newEndpoint, PeerCalls newPeerCalls, ListedAddresses newListed) {
     endpoint = newEndpoint;
     peerCalls = newPeerCalls;
+    listed = newListed;
   }
 
   /**
-   * Starts to compare the log with the options; call before {@link #use}.
+   * Starts to compare the log with the options and with the peers; call before {@link #follow}.
    *
    * @param mayBeCopy whether the recorded addresses need a confirmation
    * @param settled runs once the member follows a leader, and may use all recorded addresses
@@ -65,34 +89,64 @@ public final class MemberAddresses {
     whenSettled = settled;
     options.getMembers().forEach(this::named);
     named(CurrentMembers.self(options));
+    // An empty member has no membership to follow, and has joined with these.
+    given = inOptions();
+    schedulePoll();
   }
 
   public void stop() {
     whenSettled = null;
     if (timer != null) {
       timer.cancel();
+      timer = null;
     }
   }
 
   /**
-   * Replaces the transport's peers.
+   * Replaces the transport's peers by the members in the log, and those of an offered snapshot.
    *
    * @return whether the transport supports that
    */
-  public boolean use(List<PeerAddress> addresses) {
-    stored = addresses;
+  public boolean follow(List<MembershipEntry.Member> ofSnapshot) {
+    offered = ofSnapshot;
+    isFoundByPeer = false;
+    isCompared = false;
     confirmed.restrict(isSuspect);
-    boolean isSupported = endpoint.members(usable());
+    given = usable();
+    boolean isSupported = endpoint.members(given);
     if (isSuspect) {
-      poll();
+      askPeers();
     }
     return isSupported;
+  }
+
+  private void refresh() {
+    if (!usable().equals(given)) {
+      given = usable();
+      endpoint.members(given);
+    }
+  }
+
+  private List<PeerAddress> stated() {
+    MembershipLog log = core.log().memberships();
+    Map<String, PeerAddress> recorded = new LinkedHashMap<>();
+    log.inForce().members().forEach(m -> recorded.put(m.id(), ConfirmedAddresses.of(m)));
+    offered.forEach(member -> recorded.put(member.id(), ConfirmedAddresses.of(member)));
+    reported.addTo(recorded, log.index());
+    if (!log.inForce().isKnown()) {
+      inOptions().forEach(address -> recorded.putIfAbsent(address.nodeId(), address));
+    }
+    return recorded.values().stream().flatMap(each -> listed.besides(each).stream()).toList();
+  }
+
+  private List<PeerAddress> inOptions() {
+    return options.getMembers().stream().map(ConfirmedAddresses::of).toList();
   }
 
   /** A member without a usable address keeps its recorded one, which {@link #mayDial} refuses. */
   private List<PeerAddress> usable() {
     Set<PeerAddress> usable = new LinkedHashSet<>();
-    for (PeerAddress address : stored) {
+    for (PeerAddress address : stated()) {
       List<PeerAddress> others = isSuspect ? confirmed.of(address.nodeId()) : List.of();
       if (confirmed.mayDial(address) || others.isEmpty()) {
         usable.add(address);
@@ -112,6 +166,47 @@ public final class MemberAddresses {
     return confirmed.located(recorded);
   }
 
+  /** Returns a member at the address at which it is connected, if the transport knows that. */
+  public Member found(Member recorded) {
+    PeerAddress found = timer == null ? null : endpoint.foundAt(recorded.getNodeId());
+    return found == null ? recorded : ConfirmedAddresses.at(recorded, found);
+  }
+
+  /**
+   * Returns whether a leader may record where it finds members. The old address of a member counts
+   * until its move is committed.
+   */
+  public boolean mayRecord() {
+    return timer == null || isCompared;
+  }
+
+  /**
+   * Returns whether a leader may record its own address. It needs a peer's confirmation, because
+   * the peers would lose it at an address that only it can use.
+   */
+  public boolean mayRecordOwn() {
+    return timer == null || isFoundByPeer || core.configuration().members().size() == 1;
+  }
+
+  /** Returns whether to accept a message, whose sender the transport may be unable to verify. */
+  public boolean admits(String from, Message message) {
+    return timer == null || hasAddress(from) || unknown.accept(from, message);
+  }
+
+  /** Adds to the reason why this member has no leader that it ignores a possible one. */
+  public String explainNoLeader(String reason) {
+    return unknown.explain(reason);
+  }
+
+  private boolean hasAddress(String nodeId) {
+    for (PeerAddress address : given) {
+      if (address.nodeId().equals(nodeId)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Permits an address that the options or a caller have given. */
   public void named(Member member) {
     confirm(ConfirmedAddresses.of(member));
@@ -122,37 +217,103 @@ public final class MemberAddresses {
         && isSuspect
         && confirmed.confirm(address)
         && confirmed.isRestricted()) {
-      endpoint.members(usable());
+      given = usable();
+      // Even an unchanged list may now have an address that the transport may dial.
+      endpoint.members(given);
     }
   }
 
+  private void schedulePoll() {
+    timer =
+        scheduler.schedule(MILLISECONDS.toNanos(options.getElectionTimeoutMs() / 2), this::poll);
+  }
+
   private void poll() {
-    if (timer != null) {
-      timer.cancel();
+    schedulePoll();
+    boolean isLed = core.leaderId() != null && hasAddress(core.leaderId());
+    unknown.pollEnded(isLed);
+    if (hasCurrentMembership()) {
+      settleAddresses();
+    } else if (!isLed) {
+      // The options may list members that were added since.
+      reported.put(core.nodeId(), 0, inOptions());
+      refresh();
     }
-    long timeoutMs = options.getElectionTimeoutMs();
-    timer = scheduler.schedule(MILLISECONDS.toNanos(timeoutMs / 2), this::poll);
-    for (String peer : stored.stream().map(PeerAddress::nodeId).distinct().toList()) {
+    if (isSuspect || !isLed || leadsElsewhere()) {
+      askPeers();
+    }
+  }
+
+  private boolean leadsElsewhere() {
+    MembershipEntry.Member recorded = core.log().memberships().inForce().member(core.nodeId());
+    return core.isLeader() && recorded != null && !ConfirmedAddresses.of(recorded).equals(own());
+  }
+
+  private PeerAddress own() {
+    return ConfirmedAddresses.of(CurrentMembers.self(options));
+  }
+
+  private void askPeers() {
+    for (String peer : given.stream().map(PeerAddress::nodeId).distinct().toList()) {
       if (!peer.equals(core.nodeId())) {
         PeerAddress found = endpoint.foundAt(peer);
         if (found != null) {
           confirm(found);
         }
         peerCalls
-            .members(peer, timeoutMs)
-            .onSuccess(reply -> PeerList.addresses(reply.json()).forEach(this::confirm));
+            .members(peer, options.getElectionTimeoutMs())
+            .onSuccess(reply -> answered(peer, reply.json()));
       }
     }
   }
 
-  /** Ends the restriction if that is safe; called at the end of each turn. */
+  private void answered(String peer, byte[] answer) {
+    if (timer == null) {
+      return;
+    }
+    List<PeerAddress> members = PeerList.addresses(answer);
+    members.forEach(this::confirm);
+    isFoundByPeer |= leadsElsewhere() && members.contains(own());
+    long index = PeerList.index(answer);
+    boolean listsSelf = members.stream().anyMatch(each -> each.nodeId().equals(core.nodeId()));
+    if (index > 0 && listsSelf && !hasCurrentMembership()) {
+      unknown.reportedBy(peer);
+      reported.put(peer, index, members);
+      refresh();
+    }
+  }
+
+  /** Leaves the addresses to the log, which has the group's current membership. */
+  private void settleAddresses() {
+    isCompared = true;
+    reported.clear();
+    for (MembershipEntry.Member member : core.log().memberships().inForce().members()) {
+      PeerAddress recorded = ConfirmedAddresses.of(member);
+      PeerAddress found = endpoint.foundAt(member.id());
+      // No request moves a leader, so one that is found elsewhere has yet to record that.
+      boolean isOutdated =
+          member.id().equals(core.leaderId()) && found != null && !found.equals(recorded);
+      if (!member.id().equals(core.nodeId()) && !isOutdated) {
+        listed.settle(recorded, found);
+      }
+    }
+    refresh();
+  }
+
+  /**
+   * Follows a committed change, and ends the restriction if that is safe; called after each turn.
+   */
   public void turnEnded() {
+    if (timer != null && !isCompared && hasCurrentMembership()) {
+      settleAddresses();
+    }
     if (whenSettled != null && hasCurrentMembership() && areAllUsable()) {
       Runnable settled = whenSettled;
-      stop();
+      whenSettled = null;
       isSuspect = false;
       confirmed.restrict(false);
       settled.run();
+      refresh();
     }
   }
 
@@ -171,7 +332,7 @@ public final class MemberAddresses {
   }
 
   private boolean isUsable(MembershipEntry.Member member) {
-    return mayDial(new PeerAddress(member.id(), member.host(), member.port()));
+    return mayDial(ConfirmedAddresses.of(member));
   }
 
   /**

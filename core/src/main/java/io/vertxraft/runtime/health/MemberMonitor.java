@@ -86,6 +86,7 @@ final class MemberMonitor {
   private Supplier<String> duplicates = () -> null;
   private Supplier<String> diskShortage = () -> null;
   private Predicate<String> doubles = member -> false;
+  private UnaryOperator<String> ignoredLeader = reason -> reason;
   private BootstrapRequest bootstrap;
 
   MemberMonitor(
@@ -118,7 +119,7 @@ final class MemberMonitor {
    *
    * @param endpoint reports connection and certificate problems
    * @param handshake reports peers whose messages arrive but are dropped
-   * @param addresses explains why a recorded address is not used
+   * @param addresses explains why a recorded address is not used, or a leader is ignored
    * @param request explains why an empty node waits
    */
   void start(
@@ -133,7 +134,9 @@ final class MemberMonitor {
     trust = endpoint::trustTrouble;
     plainText = endpoint::plainTextWarning;
     doubles = endpoint::runsTwice;
+    ignoredLeader = addresses::explainNoLeader;
     duplicates = endpoint::duplicateTrouble;
+    contacts.ignoredCallers(endpoint::ignoredCaller);
     contacts.troubles(
         member -> {
           String stranger = handshake.trouble(member);
@@ -294,7 +297,7 @@ final class MemberMonitor {
     lookForStrangers(now);
     if (nodes == null) {
       lookAtCertificates(now);
-      report(RaftAlarm.DUPLICATE_NODE, duplicates.get(), "no second process is refused", now);
+      report(RaftAlarm.DUPLICATE_NODE, duplicates.get(), "no peer ignores this process", now);
     }
     lookAtDirectory(now);
     report(RaftAlarm.DISK_FULL, diskShortage.get(), "disk space is sufficient again", now);
@@ -320,7 +323,8 @@ final class MemberMonitor {
           null,
           ledAt,
           core.leaderId() == null
-              ? "no leader is known, so writes are unavailable on this node: " + whyNobodyLeads(now)
+              ? "no leader is known, so writes are unavailable on this node: "
+                  + ignoredLeader.apply(whyNobodyLeads(now))
               : format(
                   "the witness %s leads, so writes are unavailable until a data member has caught up:"
                       + " start the data members. If all volumes were rolled back, start %1$s with an"

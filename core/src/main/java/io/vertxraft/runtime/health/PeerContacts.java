@@ -41,6 +41,7 @@ final class PeerContacts {
   private final String self;
   private final Map<String, Contact> contacts = new TreeMap<>();
   private UnaryOperator<String> troubles = member -> null;
+  private UnaryOperator<String> ignoredCallers = member -> null;
 
   PeerContacts(String self) {
     this.self = self;
@@ -53,6 +54,11 @@ final class PeerContacts {
    */
   void troubles(UnaryOperator<String> newTroubles) {
     troubles = newTroubles;
+  }
+
+  /** Sets the source of the descriptions of processes that use a member's id in vain. */
+  void ignoredCallers(UnaryOperator<String> source) {
+    ignoredCallers = source;
   }
 
   void heard(String from, Origin origin, long now) {
@@ -157,6 +163,7 @@ final class PeerContacts {
             new PeerContact()
                 .setNodeId(id)
                 .setTrouble(trouble(id))
+                .setIgnoredCaller(ignoredCallers.apply(id))
                 .setStopped(isStopped(id))
                 .setHeardAgeMs(heardAgeMs(id, now)));
       }

@@ -13,13 +13,13 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.protocol.VoteRequest;
-import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.format.EarlierMembers;
 import io.vertxraft.runtime.membership.AddressWatch;
 import io.vertxraft.runtime.membership.MembershipEvents;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.Transport;
+import java.util.List;
 
 /**
  * Tracks which group this member's directory belongs to, and what the log records about the
@@ -58,7 +58,7 @@ public final class MemberIdentity {
   /** Sets the transport endpoint and announces this member's origin; call before the first turn. */
   public void start(Transport.Endpoint newEndpoint) {
     endpoint = newEndpoint;
-    // A transport that can recognize a copy of a peer must already know where the peer is.
+    // A transport that verifies its callers must already know where the peers are.
     followMembers();
     if (!endpoint.announce(origin)) {
       core.handshake().doWithoutIncarnations();
@@ -116,7 +116,7 @@ public final class MemberIdentity {
     MembershipEntry inForce = core.log().memberships().inForce();
     if (inForce != followed && endpoint != null) {
       followed = inForce;
-      reachesOthers = parts.addresses().use(CurrentMembers.addresses(parts.options(), core));
+      reachesOthers = parts.addresses().follow(List.of());
     }
   }
 

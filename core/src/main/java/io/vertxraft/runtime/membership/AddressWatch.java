@@ -1,9 +1,9 @@
 package io.vertxraft.runtime.membership;
 
-import io.vertxraft.Member;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.options.OwnHost;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.context.ConfirmedAddresses;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.PeerAddress;
@@ -11,8 +11,8 @@ import io.vertxraft.spi.Transport;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notifies a leader's core of members whose actual address differs from the one in the log.
- * Confined to the node's context.
+ * Notifies a leader's core of members that answer at an address which the options or the resolver
+ * give, and the log does not. Confined to the node's context.
  */
 public final class AddressWatch {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -68,12 +68,15 @@ public final class AddressWatch {
   }
 
   /** Some members advertise a host-local address, which must not replace a routable one. */
-  private static boolean mayReplace(PeerAddress found, MembershipEntry.Member member) {
-    return !OwnHost.isLocal(found.host()) || OwnHost.isLocal(member.host());
+  private boolean mayReplace(PeerAddress found, MembershipEntry.Member member) {
+    return parts.addresses().mayRecord()
+        && (!OwnHost.isLocal(found.host()) || OwnHost.isLocal(member.host()));
   }
 
+  /** Returns the leader's own address, or null if it may not be recorded. */
   private PeerAddress self() {
-    Member self = CurrentMembers.self(parts.options());
-    return new PeerAddress(self.getNodeId(), self.getHost(), self.getPort());
+    return parts.addresses().mayRecordOwn()
+        ? ConfirmedAddresses.of(CurrentMembers.self(parts.options()))
+        : null;
   }
 }

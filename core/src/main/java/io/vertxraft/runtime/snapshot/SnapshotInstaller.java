@@ -10,18 +10,14 @@ import io.vertxraft.consensus.Effects;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.SnapshotReply;
-import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Slots;
-import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -221,10 +217,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
         members.members().stream()
             .anyMatch(member -> !parts.core().configuration().isMember(member.id()));
     if (areStrangers) {
-      Set<PeerAddress> addresses =
-          new LinkedHashSet<>(CurrentMembers.addresses(parts.options(), parts.core()));
-      members.members().forEach(m -> addresses.add(new PeerAddress(m.id(), m.host(), m.port())));
-      parts.addresses().use(List.copyOf(addresses));
+      parts.addresses().follow(members.members());
     }
   }
 

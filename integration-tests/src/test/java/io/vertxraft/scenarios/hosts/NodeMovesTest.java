@@ -162,14 +162,39 @@ class NodeMovesTest {
   }
 
   @Test
-  void aListGivesTheAddressOfANodeThatIsDownUnlessItIsRetired() {
+  void aListDoesNotChangeTheAddressOfANodeThatIsDown() {
     stop("n4");
-    hosts.await(move("n1", "n4", "b:4"));
 
     list("n2", "n1", "n4=c:4");
-    assertKnown("n4=c:4", "n1");
+
+    assertKnown("n4=a:4", "n1");
+  }
+
+  @Test
+  void aListDoesNotGiveAWithheldNodeAnAddressThatAMoveHasRetired() {
+    stop("n4");
+    hosts.await(move("n1", "n4", "b:4"));
+    parts("n1").nodes().correct(Member.parse("n4=x:4"));
+
     list("n2", "n1", "n4=a:4");
+    assertThat(parts("n1").nodes().confirmed()).noneMatch(node -> node.getNodeId().equals("n4"));
+    list("n2", "n1", "n4=c:4");
     assertKnown("n4=c:4", "n1");
+  }
+
+  @Test
+  void anEmptyHostForgetsTheAddressOfACallerWhoseIdTheRosterHasElsewhere() {
+    stop("n4", "n3");
+    hosts.host("n3").wipe();
+    Runnable heal = hosts.traffic().drop(sent -> sent.to().equals("n3"));
+    hosts.await(hosts.host("n3").start());
+    parts("n3").nodes().learn(Member.parse("n4=copy:4"));
+
+    heal.run();
+    hosts.run(LISTS_MS);
+
+    assertThat(parts("n3").nodes().get("n4").getHost()).isEqualTo("a");
+    assertKnown("n4=a:4", "n1", "n2");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
+import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
@@ -68,7 +69,7 @@ class MovingMembersTest {
   }
 
   @Test
-  void it_finds_a_member_that_restarts_elsewhere_and_writes_its_address_down() throws Exception {
+  void it_admits_a_member_that_restarts_elsewhere_once_its_move_is_stated() throws Exception {
     List<Member> first = members("127.0.0.1");
     start(first, first, null);
     apply("n1");
@@ -76,6 +77,9 @@ class MovingMembersTest {
     lives.get("n2").end();
     Member moved = new Member("n2", "127.0.0.2", FreePorts.next());
     start(List.of(moved), List.of(first.get(0), moved, first.get(2)), null);
+    MembershipChange move = new MembershipChange().move("n2", "127.0.0.2:" + moved.getPort());
+    apply("n1");
+    get(lives.get("n1").node().changeMembership(move));
 
     apply("n2");
     for (String witness : List.of("n1", "n3")) {

@@ -53,7 +53,7 @@ public interface Dialer {
     OTHER_PROTOCOL,
     /** The peer accepted the connection but did not answer the upgrade request. */
     SILENT,
-    /** The peer refused, because another process with this node's id still answers. */
+    /** A peer of 0.0.9 refused, because another process with this node's id still answers. */
     DUPLICATE;
 
     /**

@@ -38,6 +38,11 @@ public final class FrameReader {
     /** Receives the handshake response of the listener; called on the dialing side only. */
     default void answered(MultiMap handshake) {}
 
+    /** Runs the delivery of a message of this size: at once, or later and in order. */
+    default void schedule(long bytes, Runnable delivery) {
+      delivery.run();
+    }
+
     /** Inspects a well-formed message, and returns whether its group is to receive it. */
     boolean admits(JoinedGroup group, Origin origin, Message message);
 
@@ -99,12 +104,18 @@ public final class FrameReader {
 
   /** Reads a message between hosts. */
   public void readHostPayload(byte[] payload) {
-    JoinedHost host = groups.host();
     if (kind == StreamKind.SNAPSHOT) {
       foreign("a host message on the wrong stream");
     } else if (kind == StreamKind.CONTROL && payload.length > HostEndpoint.PAYLOAD_BYTES_MAX) {
       malformed(new ProtocolException(format("host message of %d bytes", payload.length)));
-    } else if (source.admitsToHost(true) && host != null) {
+    } else {
+      source.schedule(payload.length, () -> deliverToHost(payload));
+    }
+  }
+
+  private void deliverToHost(byte[] payload) {
+    JoinedHost host = groups.host();
+    if (source.admitsToHost(true) && host != null) {
       host.deliver(peerId, kind, payload);
     } else {
       counters.droppedForeign.increment();
@@ -141,12 +152,18 @@ public final class FrameReader {
       }
       Message message = decoder.decode(codec(groupId));
       Origin sender = origin.get();
-      if (belongsHere(message) && source.admits(group, sender, message)) {
-        group.deliver(
-            peerId, sender, message, MessageSizes.bytesMax(message), groups.sharesHandoffs(kind));
+      if (belongsHere(message)) {
+        long bytes = MessageSizes.bytesMax(message);
+        source.schedule(bytes, () -> deliver(group, sender, message, bytes));
       }
     } catch (ProtocolException e) {
       malformed(e);
+    }
+  }
+
+  private void deliver(JoinedGroup group, Origin sender, Message message, long bytes) {
+    if (source.admits(group, sender, message)) {
+      group.deliver(peerId, sender, message, bytes, groups.sharesHandoffs(kind));
     }
   }
 
@@ -164,8 +181,15 @@ public final class FrameReader {
       throw new ProtocolException("its group id is not valid");
     }
     Message message = decoder.decode(new EntryCodec(groupId));
-    if (belongsHere(message) && source.admitsToHost(false)) {
-      host.unknownGroup(peerId, groupId, origin.get(), message);
+    Origin sender = origin.get();
+    if (belongsHere(message)) {
+      source.schedule(
+          MessageSizes.bytesMax(message),
+          () -> {
+            if (source.admitsToHost(false)) {
+              host.unknownGroup(peerId, groupId, sender, message);
+            }
+          });
     }
   }
 

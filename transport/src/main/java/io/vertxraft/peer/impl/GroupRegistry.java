@@ -8,7 +8,6 @@ import io.vertxraft.spi.HostReceiver;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,9 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class GroupRegistry {
   private static final int REMEMBERED_IDS_MAX = 4_096;
-
-  /** Bounds the addresses that a group collects from its peers' member lists. */
-  private static final int LEARNED_ADDRESSES_MAX = 256;
 
   private final Map<String, JoinedGroup> groups = new ConcurrentHashMap<>();
   private final Set<JoinedGroup> withResolver = ConcurrentHashMap.newKeySet();
@@ -212,26 +208,6 @@ public final class GroupRegistry {
     if (isJoined(group)) {
       index(members, before, group.members());
     }
-  }
-
-  /**
-   * Adds the members in a peer's list to a group that has no identity, if that list includes this
-   * node. They last until the group sets its members.
-   *
-   * @return whether an address is new
-   */
-  synchronized boolean addMembers(JoinedGroup group, List<PeerAddress> ofPeer) {
-    String self = group.identity().nodeId();
-    if (group.origin().groupId() != 0 || ofPeer.stream().noneMatch(m -> m.nodeId().equals(self))) {
-      return false;
-    }
-    Set<PeerAddress> all = new LinkedHashSet<>(group.members());
-    boolean isNews = all.addAll(ofPeer.stream().filter(m -> !m.nodeId().equals(self)).toList());
-    if (!isNews || all.size() > LEARNED_ADDRESSES_MAX) {
-      return false;
-    }
-    members(group, List.copyOf(all));
-    return true;
   }
 
   /** Sets the origin of a group's messages. */

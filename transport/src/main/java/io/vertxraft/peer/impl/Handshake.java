@@ -3,9 +3,12 @@ package io.vertxraft.peer.impl;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.MultiMap;
+import io.vertxraft.Member;
 import io.vertxraft.peer.PeerTransportOptions;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +48,14 @@ public final class Handshake {
   /** The key whose value is 1 if the sender runs a host, and 0 otherwise. */
   public static final String HOST = "raft-host";
 
+  /**
+   * The key by which a listener says that it ignores the opener. The value has the addresses at
+   * which it expects that node, as {@code host:port,host:port}, or {@link #NO_ADDRESS}.
+   */
+  private static final String EXPECTED_AT = "raft-expected-at";
+
+  private static final String NO_ADDRESS = "-";
+
   /** The key of the identity of a host's cluster, in hexadecimal; absent while it has none. */
   private static final String CLUSTER_IDENTITY = "raft-cluster-identity";
 
@@ -76,9 +87,7 @@ public final class Handshake {
     /** The limit of open streams is reached. */
     RESOURCE_EXHAUSTED,
     /** The kind of stream is not supported. */
-    UNIMPLEMENTED,
-    /** Another process with the caller's node id still answers. */
-    ALREADY_EXISTS
+    UNIMPLEMENTED
   }
 
   /**
@@ -118,8 +127,44 @@ public final class Handshake {
     putProcess(headers, groups, peerId);
     PeerAddress own = groups.own();
     if (own != null) {
-      headers.set(ADDRESS, own.host() + ":" + own.port());
+      headers.set(ADDRESS, text(own));
     }
+  }
+
+  /** Returns an address as {@code host:port}, in the form that options and commands take. */
+  static String text(PeerAddress address) {
+    return format(
+        address.host().contains(":") ? "[%s]:%d" : "%s:%d", address.host(), address.port());
+  }
+
+  /** Returns the address in such a text, or null if the text is missing or malformed. */
+  private static PeerAddress address(String nodeId, String text) {
+    try {
+      Member parsed = text == null ? null : Member.parse(nodeId + "=" + text);
+      return parsed == null ? null : new PeerAddress(nodeId, parsed.getHost(), parsed.getPort());
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  /** Tells an opener that it is ignored, because it does not answer at these addresses. */
+  static void putExpected(MultiMap headers, List<PeerAddress> expected) {
+    String all = expected.stream().map(Handshake::text).collect(Collectors.joining(","));
+    headers.set(EXPECTED_AT, all.isEmpty() ? NO_ADDRESS : all);
+  }
+
+  /** Returns why the sender of a handshake response ignores this process, or null. */
+  static AddressMismatch mismatch(MultiMap response, GroupIdentity self, GroupRegistry groups) {
+    String all = response.get(EXPECTED_AT);
+    if (all == null) {
+      return null;
+    }
+    List<PeerAddress> expected =
+        Stream.of(all.split(",", -1))
+            .map(one -> address(self.nodeId(), one))
+            .filter(Objects::nonNull)
+            .toList();
+    return new AddressMismatch(self.nodeId(), groups.own(), expected, groups.host() != null);
   }
 
   /**
@@ -148,13 +193,14 @@ public final class Handshake {
     }
   }
 
-  /** Records what the other end states about its host and groups, ignoring malformed parts. */
-  static void readProcess(MultiMap headers, PeerProcess process) {
+  /** Records what the other end states about itself, ignoring malformed parts. */
+  static void readProcess(MultiMap headers, String nodeId, PeerProcess process) {
     if ("1".equals(headers.get(HOST))) {
       process.showedHost();
     }
-    if (hex(headers.get(CLUSTER_IDENTITY)) != 0) {
-      process.statedCluster();
+    PeerAddress advertised = address(nodeId, headers.get(ADDRESS));
+    if (advertised != null) {
+      process.advertises(advertised);
     }
     forEachIdentity(headers, process::stated);
   }

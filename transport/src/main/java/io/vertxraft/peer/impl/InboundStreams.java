@@ -6,15 +6,12 @@ import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.impl.peer.Takeover.Verdict;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PeerRpc;
-import io.vertxraft.protocol.Speakers;
 import io.vertxraft.protocol.StatusReply;
-import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.spi.GroupIdentity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -23,23 +20,17 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * The streams that peers have opened to this node, whose response sides carry the replies back. A
- * new stream replaces an older one of the same node id and kind only if both come from the same
- * process, or both are known to belong to this node's group. Others stay open side by side, so that
- * a foreign or empty node gets its answers without disturbing the real member. The stream of a
- * second process with the group's data is muted until the {@link IdGuard} has decided. Confined to
- * the listening port's context, unless stated otherwise.
+ * new stream replaces an older one of the same process and kind. Those of different processes with
+ * one node id stay open side by side, so that a copy or a foreign node does not disturb the member.
+ * Confined to the listening port's context, unless stated otherwise.
  */
 public final class InboundStreams {
   private static final Logger LOGGER = Logs.of(InboundStreams.class);
@@ -48,14 +39,6 @@ public final class InboundStreams {
 
   /** Streams of one kind under one node id, each from another process. */
   private static final int PROCESSES_MAX = 4;
-
-  /** Unanswered introduction and status requests that are remembered for each stream. */
-  private static final int REQUESTS_MAX = 256;
-
-  private static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-  /** The pause between two verdicts on a muted stream. */
-  private static final long VERDICT_PAUSE_MS = 50;
 
   private final Context context;
   private final GroupIdentity self;
@@ -68,15 +51,13 @@ public final class InboundStreams {
 
   private record StreamId(String peerId, StreamKind kind) {}
 
-  private record Request(String groupId, long requestId) {}
-
   /** The open streams of one node id and kind. Read by any thread. */
   private static final class Slot {
     /** Oldest first. */
-    final List<Inbound> open = new CopyOnWriteArrayList<>();
+    final List<InboundStream> open = new CopyOnWriteArrayList<>();
 
-    /** The stream that carries replies: the one on which the member last sent. May be null. */
-    volatile Inbound current;
+    /** The stream on which the member last sent, which may have ceased to count. May be null. */
+    volatile InboundStream current;
   }
 
   public InboundStreams(
@@ -91,6 +72,7 @@ public final class InboundStreams {
             parts.options().getSnapshotBytesPerSecondMax(),
             Bandwidth.Timers.of(context.owner()),
             parts.counters().snapshotRepliesDelayed);
+    peers.onAdmission(peerId -> context.runOnContext(v -> review(peerId)));
   }
 
   /** Sets how to find a caller's address if its connection arrives through a relay. */
@@ -132,16 +114,7 @@ public final class InboundStreams {
     if (refusal == null && !isPlain) {
       refusal = checkCertificate(hello, caller);
     }
-    return refusal == null ? checkDuplicate(hello) : refusal;
-  }
-
-  private Handshake.Refusal checkDuplicate(MultiMap hello) {
-    String from = hello.get(Handshake.FROM);
-    IdGuard guard = peers.guard();
-    return guard.judge(from, peers.finder().process(from, hello)) == Verdict.REFUSED
-        ? new Handshake.Refusal(
-            Handshake.Status.ALREADY_EXISTS, guard.refusal(from, PeerFinder.address(from, hello)))
-        : null;
+    return refusal;
   }
 
   private Handshake.Refusal checkCertificate(MultiMap hello, CertificateSource caller) {
@@ -175,12 +148,6 @@ public final class InboundStreams {
     }
   }
 
-  /** Adds the handshake response for a caller that has passed {@link #check}. */
-  public void putResponse(MultiMap headers) {
-    Handshake.putResponse(headers, self);
-    Handshake.putProcess(headers, parts.groups(), null);
-  }
-
   /**
    * Limits the number of non-members. Some must be admitted, because they may be waiting to be
    * added, or be members that this node does not know yet.
@@ -208,11 +175,7 @@ public final class InboundStreams {
     parts.counters().refusedStreams.increment();
     Supplier<String> text =
         () -> format("'%s' refuses a stream from %s: %s", self, caller, refusal.message());
-    if (refusal.status() == Handshake.Status.ALREADY_EXISTS) {
-      // The member or the host reports this as an alarm.
-      peers.guard().refused(hello.get(Handshake.FROM), refusal.message(), caller.host());
-      LOGGER.log(Level.DEBUG, text);
-    } else if (refusal.status() == Handshake.Status.UNAVAILABLE) {
+    if (refusal.status() == Handshake.Status.UNAVAILABLE) {
       LOGGER.log(Level.DEBUG, text);
     } else {
       String from = hello.get(Handshake.FROM);
@@ -260,10 +223,78 @@ public final class InboundStreams {
    * @param hello the peer's handshake headers
    * @param caller the peer's remote address
    */
-  public Inbound accept(MultiMap hello, StreamKind kind, SocketAddress caller) {
-    String peerId = hello.get(Handshake.FROM);
-    return new Inbound(
-        new StreamId(peerId, kind), peers.heard(peerId, hello, realCaller.apply(caller)));
+  public InboundStream accept(MultiMap hello, StreamKind kind, SocketAddress caller) {
+    return new InboundStream(context, parts, peers, this, hello, kind, realCaller.apply(caller));
+  }
+
+  Bandwidth bandwidth(StreamKind kind) {
+    return kind == StreamKind.SNAPSHOT ? snapshotBandwidth : Bandwidth.unlimited();
+  }
+
+  /** Registers an opened stream, and ends the earlier one of its process. */
+  void add(InboundStream stream) {
+    List<InboundStream> earlier = List.copyOf(openStreams(stream.peerId(), stream.kind()));
+    List<InboundStream> open = streams.computeIfAbsent(idOf(stream), id -> new Slot()).open;
+    open.add(stream);
+    for (InboundStream other : earlier) {
+      if (other.process().speaker() == stream.process().speaker()) {
+        other.close("replaced by a newer stream of the same node");
+      }
+    }
+    if (open.size() > PROCESSES_MAX) {
+      Comparator<InboundStream> byValue =
+          Comparator.comparing(InboundStream::counts)
+              .thenComparing(other -> other.process().affiliation());
+      Collections.min(earlier, byValue).close("too many processes use this node id");
+    }
+    reportAccepted(stream.peerId());
+  }
+
+  private void reportAccepted(String peerId) {
+    boolean wasRefused = false;
+    for (Handshake.Status status : Handshake.Status.values()) {
+      wasRefused |= parts.log().over(refusalKey(status, peerId));
+    }
+    if (wasRefused) {
+      parts.log().say(Level.INFO, () -> format("'%s' is no longer refused by '%s'", peerId, self));
+    }
+  }
+
+  /** Lets a newly admitted stream carry the replies, unless another one does. */
+  void admitted(InboundStream stream) {
+    if (current(stream.peerId(), stream.kind()) == null) {
+      sentOn(stream);
+    }
+  }
+
+  /** Lets an admitted stream carry the replies. */
+  void sentOn(InboundStream stream) {
+    Slot slot = streams.get(idOf(stream));
+    if (!stream.equals(slot.current)) {
+      slot.current = stream;
+    }
+  }
+
+  void remove(InboundStream stream) {
+    Slot slot = streams.get(idOf(stream));
+    if (slot != null && slot.open.remove(stream)) {
+      if (stream.equals(slot.current)) {
+        slot.current = null;
+      }
+      if (slot.open.isEmpty()) {
+        streams.remove(idOf(stream));
+      }
+    }
+  }
+
+  private static StreamId idOf(InboundStream stream) {
+    return new StreamId(stream.peerId(), stream.kind());
+  }
+
+  private void review(String peerId) {
+    for (StreamKind kind : StreamKind.values()) {
+      openStreams(peerId, kind).forEach(InboundStream::review);
+    }
   }
 
   /** Ends all streams of a peer. */
@@ -273,30 +304,33 @@ public final class InboundStreams {
     }
   }
 
-  private List<Inbound> openStreams(String peerId, StreamKind kind) {
+  private List<InboundStream> openStreams(String peerId, StreamKind kind) {
     Slot slot = streams.get(new StreamId(peerId, kind));
     return slot == null ? List.of() : slot.open;
   }
 
   /**
-   * Returns whether a second process with this node id is refused, or two keep replacing each
-   * other's streams. Any thread.
+   * Describes a process that calls under a member's id, but does not answer at its address. The
+   * groups themselves report a foreign one. Any thread.
+   *
+   * @return null if there is none
    */
-  public boolean runsTwice(String peerId) {
-    long now = System.nanoTime();
-    return peers.guard().refuses(peerId)
-        || openStreams(peerId, StreamKind.CONTROL).stream()
-            .anyMatch(inbound -> inbound.speakers.areTwo(now));
+  public String ignoredCaller(String peerId) {
+    return openStreams(peerId, StreamKind.CONTROL).stream()
+        .filter(stream -> stream.state() == InboundStream.State.REFUSED)
+        .filter(stream -> !stream.process().isForeign())
+        .findFirst()
+        .map(InboundStream::refusal)
+        .orElse(null);
   }
 
   /** Sends a reply on the stream that it belongs to, or drops it if there is none. Any thread. */
   public void reply(String peerId, String groupId, Origin origin, Message message) {
-    Slot slot = streams.get(new StreamId(peerId, StreamKind.of(message)));
-    Inbound inbound = slot == null ? null : recipient(slot, groupId, message);
-    if (inbound == null) {
+    InboundStream stream = recipient(peerId, groupId, message);
+    if (stream == null) {
       parts.counters().droppedDisconnected.increment();
     } else {
-      inbound.replies.offer(groupId, origin, message);
+      stream.replies().offer(groupId, origin, message);
     }
   }
 
@@ -306,331 +340,39 @@ public final class InboundStreams {
    * @return false if there is no stream that can carry it
    */
   public boolean sendHost(String peerId, StreamKind kind, byte[] payload) {
-    Inbound inbound = current(peerId, kind);
-    return inbound != null && inbound.replies.offerHost(payload);
+    InboundStream stream = current(peerId, kind);
+    return stream != null && stream.replies().offerHost(payload);
   }
 
-  /** Returns the process that has a control stream to this node, or null. Any thread. */
+  /** Returns the admitted process that has a control stream to this node, or null. Any thread. */
   public PeerProcess caller(String peerId) {
-    Inbound inbound = current(peerId, StreamKind.CONTROL);
-    return inbound == null ? null : inbound.process;
+    InboundStream stream = current(peerId, StreamKind.CONTROL);
+    return stream == null ? null : stream.process();
   }
 
-  private Inbound current(String peerId, StreamKind kind) {
+  private InboundStream current(String peerId, StreamKind kind) {
     Slot slot = streams.get(new StreamId(peerId, kind));
-    return slot == null ? null : slot.current;
+    InboundStream stream = slot == null ? null : slot.current;
+    return stream != null && stream.counts() ? stream : null;
   }
 
-  private static Inbound recipient(Slot slot, String groupId, Message message) {
-    if (!(message instanceof IntroductionReply || message instanceof StatusReply)) {
-      return slot.current;
+  private InboundStream recipient(String peerId, String groupId, Message message) {
+    StreamKind kind = StreamKind.of(message);
+    boolean isIntroduction = message instanceof IntroductionReply;
+    if (!isIntroduction && !(message instanceof StatusReply)) {
+      return current(peerId, kind);
     }
-    Request request = new Request(groupId, ((PeerRpc) message).requestId());
-    Inbound foreign = null;
-    for (Inbound inbound : slot.open) {
-      if (inbound.requests.remove(request)) {
-        return inbound;
+    InboundStream.Request request =
+        new InboundStream.Request(groupId, ((PeerRpc) message).requestId());
+    InboundStream foreign = null;
+    for (InboundStream stream : openStreams(peerId, kind)) {
+      // An introduction notifies a foreign leader of its mistake, even if it was not requested.
+      boolean isForeign = isIntroduction && stream.process().isForeign();
+      if ((isForeign || stream.counts()) && stream.takes(request)) {
+        return stream;
       }
-      if (inbound.process.isForeign()) {
-        foreign = inbound;
-      }
+      foreign = isForeign ? stream : foreign;
     }
-    // An introduction that was not requested notifies a foreign leader of its mistake.
-    return foreign != null && message instanceof IntroductionReply ? foreign : slot.current;
-  }
-
-  /** A peer's stream. */
-  public final class Inbound {
-    private final StreamId id;
-    private final PeerProcess process;
-    private final Announcements announcements;
-    private final SendQueue replies;
-    private final FrameReader reader;
-    private final Queue<Request> requests = new LinkedBlockingQueue<>(REQUESTS_MAX);
-    private SocketAddress caller;
-    private Consumer<String> end;
-
-    /** Null unless the stream is open. */
-    private Slot slot;
-
-    /** Whether a message with a matching group identity has arrived. */
-    private boolean hasMatched;
-
-    /** Whether a timer will ask for the next verdict on its process. */
-    private boolean awaitsVerdict;
-
-    /** When it replaced an earlier one; 0 if it did not. */
-    private long replacedAtNanos;
-
-    /**
-     * The processes that opened this stream and the still open streams that it successively
-     * replaced.
-     */
-    private volatile Speakers speakers;
-
-    private Inbound(StreamId id, PeerProcess process) {
-      this.id = id;
-      this.process = process;
-      this.announcements = peers.finder().announcements(id.peerId);
-      this.speakers = Speakers.NONE.heard(process.speaker(), 0);
-      this.replies =
-          new SendQueue(
-              context,
-              SendQueue.Limits.of(parts.options(), id.kind),
-              id.kind == StreamKind.SNAPSHOT ? snapshotBandwidth : Bandwidth.unlimited(),
-              parts,
-              id.kind + " replies to " + id.peerId);
-      this.reader = new FrameReader(parts, id.peerId, id.kind, false, new Requests());
-    }
-
-    /** Decides which of the peer's messages are delivered. */
-    private final class Requests implements FrameReader.Source {
-      @Override
-      public boolean admits(JoinedGroup group, Origin origin, Message message) {
-        return Inbound.this.admits(group, origin, message);
-      }
-
-      @Override
-      public boolean admitsToHost(boolean fromHost) {
-        if (fromHost) {
-          process.showedHost();
-        }
-        process.heard();
-        if (closeIfOlder() || isMuted()) {
-          return false;
-        }
-        if (isContender()) {
-          warnOfContender();
-          return false;
-        }
-        if (process.isForeign()) {
-          return false;
-        }
-        if (slot != null) {
-          // Hosts that share no group cannot tell an earlier process by its identities.
-          slot.current = Inbound.this;
-        }
-        return true;
-      }
-    }
-
-    /** Returns the reader for the peer's messages. */
-    public FrameReader reader() {
-      return reader;
-    }
-
-    /**
-     * Starts to carry replies, and ends the earlier streams that this one replaces.
-     *
-     * @param outlet the outlet for replies
-     * @param caller the peer's remote address
-     * @param endIt ends this stream with a reason when a newer one replaces it
-     */
-    public void open(Outlet outlet, SocketAddress caller, Consumer<String> endIt) {
-      this.caller = realCaller.apply(caller);
-      end = endIt;
-      peers.inboundOpened(id.peerId);
-      replies.attach(outlet);
-      slot = streams.computeIfAbsent(id, ignored -> new Slot());
-      slot.open.add(this);
-      if (announcements.bars(process)) {
-        awaitVerdict();
-      } else {
-        takePlace();
-      }
-      if (slot.open.size() > PROCESSES_MAX) {
-        Collections.min(
-                slot.open.subList(0, PROCESSES_MAX),
-                Comparator.comparing(other -> other.process.affiliation()))
-            .close("too many processes use this node id");
-      }
-      LOGGER.log(
-          Level.DEBUG, () -> format("%s: %s stream from '%s' is open", self, id.kind, id.peerId));
-      boolean wasRefused = false;
-      for (Handshake.Status status : Handshake.Status.values()) {
-        wasRefused |= parts.log().over(refusalKey(status, id.peerId));
-      }
-      if (wasRefused) {
-        parts
-            .log()
-            .say(Level.INFO, () -> format("'%s' is no longer refused by '%s'", id.peerId, self));
-      }
-    }
-
-    private void takePlace() {
-      replaceEarlier();
-      if (slot.current == null && !process.isForeign()) {
-        slot.current = this;
-      }
-    }
-
-    /**
-     * Ends the stream of a process that {@link OlderPeers} refuses, and returns whether it does.
-     */
-    private boolean closeIfOlder() {
-      String refusal = parts.groups().olderPeers().refusal(id.peerId, process.speaker());
-      if (refusal != null && slot != null) {
-        close(refusal);
-      }
-      return refusal != null;
-    }
-
-    /** Returns whether another process has the id, so that this one's messages are dropped. */
-    private boolean isMuted() {
-      if (!awaitsVerdict && announcements.bars(process)) {
-        judge();
-      }
-      return announcements.bars(process);
-    }
-
-    private void awaitVerdict() {
-      awaitsVerdict = true;
-      context.owner().setTimer(VERDICT_PAUSE_MS, timer -> judge());
-    }
-
-    private void judge() {
-      awaitsVerdict = false;
-      if (slot != null) {
-        switch (peers.guard().judge(id.peerId, process)) {
-          case ALLOWED -> takePlace();
-          case PENDING -> awaitVerdict();
-          // The process learns the reason in its next handshake.
-          case REFUSED -> close("another process has this node id");
-        }
-      }
-    }
-
-    private void replaceEarlier() {
-      boolean compares = parts.groups().hasIdentity();
-      for (Inbound other : slot.open) {
-        boolean isSameNode =
-            !compares
-                || other.process.speaker() == process.speaker()
-                || (process.isConfirmed() && other.process.isConfirmed());
-        if (!equals(other) && isSameNode) {
-          replace(other);
-        }
-      }
-    }
-
-    /** The peer has reconnected; it may not know yet that its earlier stream is gone. */
-    private void replace(Inbound previous) {
-      replacedAtNanos = System.nanoTime();
-      speakers = previous.speakers.heard(process.speaker(), replacedAtNanos);
-      // A single replacement is normal after a restart whose connection close was lost.
-      if (previous.replacedAtNanos != 0
-          && replacedAtNanos - previous.replacedAtNanos < SOON_NANOS) {
-        parts
-            .log()
-            .warn(
-                "replaced " + id,
-                () ->
-                    format(
-                            "'%s' repeatedly opens a new %s stream from %s while its earlier one is",
-                            id.peerId, id.kind, caller)
-                        + " open: two processes use this node id");
-      }
-      if (previous.equals(slot.current)) {
-        slot.current = this;
-      }
-      previous.close("replaced by a newer stream of the same node");
-    }
-
-    private boolean admits(JoinedGroup group, Origin origin, Message message) {
-      String groupId = group.identity().groupId();
-      boolean isNews = process.stated(groupId, origin.groupId());
-      process.heard();
-      if (closeIfOlder() || isMuted()) {
-        parts.counters().droppedForeign.increment();
-        return false;
-      }
-      if (isNews) {
-        peers.reviewAddresses(id.peerId);
-      }
-      boolean isRoutedById =
-          message instanceof IntroductionRequest || message instanceof StatusRequest;
-      if (isRoutedById) {
-        Request request = new Request(groupId, ((PeerRpc) message).requestId());
-        while (!requests.offer(request)) {
-          requests.poll();
-        }
-      }
-      Origin own = group.origin();
-      if (own.isForeignTo(origin)) {
-        if (slot != null && equals(slot.current) && process.isForeign()) {
-          slot.current = null;
-        }
-        // The group rejects it, and reports the other group.
-        return true;
-      }
-      boolean matches = own.groupId() != 0 && origin.groupId() != 0;
-      if (!matches && isContender()) {
-        return admitsFromContender(message);
-      }
-      if (slot != null) {
-        if (matches && !hasMatched) {
-          hasMatched = true;
-          replaceEarlier();
-        }
-        if (slot.current == null || (!isRoutedById && !equals(slot.current))) {
-          slot.current = this;
-        }
-      }
-      return true;
-    }
-
-    /** Returns whether this node is connected to the real member, and that is another process. */
-    private boolean isContender() {
-      PeerProcess member = peers.confirmed(id.peerId);
-      return member != null && !process.isConfirmed() && member.speaker() != process.speaker();
-    }
-
-    /** A contender may learn that the group exists, and nothing else. */
-    private boolean admitsFromContender(Message message) {
-      warnOfContender();
-      if (message instanceof IntroductionRequest) {
-        return true;
-      }
-      parts.counters().droppedForeign.increment();
-      return false;
-    }
-
-    private void warnOfContender() {
-      parts
-          .log()
-          .warn(
-              "contender " + id.peerId,
-              () ->
-                  format(
-                      "a node without data of this group calls from %s as '%s', while '%s' is"
-                          + " connected to the real member of that id: it is ignored; check its"
-                          + " node id and its members list",
-                      caller.host(), id.peerId, self));
-    }
-
-    private void close(String why) {
-      forget();
-      end.accept(why);
-    }
-
-    /** Unregisters the stream after it has ended. Idempotent. */
-    public void forget() {
-      if (slot == null) {
-        return;
-      }
-      slot.open.remove(this);
-      if (equals(slot.current)) {
-        slot.current = null;
-      }
-      if (slot.open.isEmpty()) {
-        streams.remove(id);
-      }
-      slot = null;
-      replies.detach();
-      // A running peer closes an on-demand stream whenever that is idle.
-      if (!id.kind.onDemand()) {
-        peers.inboundEnded(id.peerId);
-      }
-    }
+    return foreign == null ? current(peerId, kind) : foreign;
   }
 }

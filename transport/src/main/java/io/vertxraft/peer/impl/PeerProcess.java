@@ -1,13 +1,13 @@
 package io.vertxraft.peer.impl;
 
+import io.vertxraft.spi.PeerAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One process that uses a peer's node id, and the group identities it has stated in handshakes and
  * messages. Separate deployments can use the same cluster, group and node ids, so only these
- * identities show whether the process is the real member. Thread-safe.
+ * identities show whether the process belongs to another group. Thread-safe.
  */
 public final class PeerProcess {
   /** How a process relates to the groups joined here, from least to most trusted. */
@@ -26,8 +26,8 @@ public final class PeerProcess {
   private final GroupRegistry groups;
   private final long speaker;
   private final Map<String, Long> identities = new ConcurrentHashMap<>();
-  private final AtomicLong messages = new AtomicLong();
-  private volatile boolean statesCluster;
+  private volatile PeerAddress advertised;
+  private volatile boolean isOverdue;
   private volatile boolean runsHost;
 
   PeerProcess(GroupRegistry groups, long speaker) {
@@ -49,34 +49,22 @@ public final class PeerProcess {
     return runsHost;
   }
 
-  /** Records that the process is a host of an existing cluster. The handshake compares those. */
-  void statedCluster() {
-    statesCluster = true;
+  void advertises(PeerAddress address) {
+    advertised = address;
   }
 
-  /** Counts a message from the process, after recording what that states. */
-  void heard() {
-    messages.incrementAndGet();
+  /** Returns the address at which the process claims to listen, or null if it has not called. */
+  PeerAddress advertised() {
+    return advertised;
   }
 
-  /** Returns the number of its messages so far. */
-  long messages() {
-    return messages.get();
+  void overdue(boolean hasWaited) {
+    isOverdue = hasWaited;
   }
 
-  /** Returns whether the process has data that may make it the member, or a copy of the member. */
-  boolean claimsId() {
-    return speaker != 0
-        && (statesCluster || identities.values().stream().anyMatch(identity -> identity != 0))
-        && !isForeign();
-  }
-
-  /** Returns whether both processes have data of the same group, or are hosts. */
-  boolean isTwinOf(PeerProcess other) {
-    return (runsHost && other.runsHost)
-        || (isConfirmed() && other.isConfirmed())
-        || identities.entrySet().stream()
-            .anyMatch(own -> own.getValue() != 0 && other.identities.entrySet().contains(own));
+  /** Returns whether one of its streams has waited in vain, and none has been admitted since. */
+  boolean isOverdue() {
+    return isOverdue;
   }
 
   /**

@@ -9,7 +9,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.peer.PeerTransportOptions;
-import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
@@ -20,8 +19,6 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -39,26 +36,13 @@ public final class PeerStream {
   private static final String NO_ADDRESS =
       "its stored address is not used until a running node confirms it, or it is listed in the options";
 
+  private static final String NOT_ADMITTED = "the member is no longer the process at this address";
+
   /**
    * A connection to a node of another group is kept for this many maximum reconnect delays, so that
    * both sides can exchange introductions and report the mistake.
    */
   private static final int FOREIGN_DELAYS = 4;
-
-  /** All streams to the same peer, including this one. */
-  interface Siblings {
-    /** Re-evaluates the peer's announcements, because more is known about its identity. */
-    void reviewAddresses();
-
-    /** Disconnects from an address at which a node of another group listens. */
-    void leave(PeerAddress foreign);
-
-    /** Ends the connections, which then connect again. */
-    void reconnect(String reason);
-
-    /** Reports the members that the peer lists for a group that has no identity here. */
-    void listed(JoinedGroup group, List<PeerAddress> members);
-  }
 
   private final Vertx vertx;
   private final Context context;
@@ -68,16 +52,14 @@ public final class PeerStream {
   private final Map<PeerAddress, Dialer> dialers = new HashMap<>();
 
   private final PeerFinder finder;
-  private final IdGuard guard;
   private final PeerTransportOptions<?> options;
   private final GroupIdentity self;
   private final StreamKind kind;
   private final TransportParts parts;
-  private final PeerOutage outage;
   private final SendQueue queue;
   private final Backoff backoff;
   private final PeerCrashDetector lost;
-  private final Siblings siblings;
+  private final PeerLink link;
 
   private Dialer dialer;
 
@@ -87,10 +69,15 @@ public final class PeerStream {
   /** Whether the last attempt failed to reach the peer. */
   private boolean missed;
 
+  /** Whether the current attempt only checks which process answers. */
+  private boolean isProbe;
+
+  private int probes;
   private FrameReader reader;
   private long retryTimer = NO_TIMER;
   private long idleTimer = NO_TIMER;
   private long foreignTimer = NO_TIMER;
+  private long dialledAtNanos;
   private long openedAtNanos;
   private boolean closed;
 
@@ -101,10 +88,9 @@ public final class PeerStream {
   private volatile long connects;
   private volatile boolean isAbsent;
   private volatile String lastError = "";
-  private volatile PeerAddress lastOpenAt;
 
-  /** The addresses at which an attempt has failed since the stream was last open. */
-  private final Set<PeerAddress> missedAt = ConcurrentHashMap.newKeySet();
+  /** Why the peer ignores this process, or null. */
+  private volatile String refusal;
 
   /** The peer's message size limit; unlimited until its first handshake. */
   private volatile int messageBytesMax = Integer.MAX_VALUE;
@@ -115,17 +101,14 @@ public final class PeerStream {
       GroupIdentity self,
       PeerAddress peer,
       PeerFinder finder,
-      IdGuard guard,
       StreamKind kind,
       TransportParts parts,
-      PeerOutage outage,
-      Siblings siblings) {
-    this.siblings = siblings;
+      PeerLink link) {
+    this.link = link;
     this.vertx = context.owner();
     this.context = context;
     this.newDialer = newDialer;
     this.finder = finder;
-    this.guard = guard;
     this.peer = peer;
     this.dialer = newDialer.apply(peer);
     this.dialers.put(peer, dialer);
@@ -133,7 +116,6 @@ public final class PeerStream {
     this.self = self;
     this.kind = kind;
     this.parts = parts;
-    this.outage = outage;
     this.backoff = new Backoff(options.getReconnectDelayMinMs(), options.getReconnectDelayMaxMs());
     this.lost = new PeerCrashDetector(options.getReconnectDelayMinMs());
     this.queue =
@@ -151,29 +133,58 @@ public final class PeerStream {
       // Synchronously, because a group may send as soon as it has joined.
       queue.hold(this::wanted);
     } else {
-      context.runOnContext(v -> connect());
+      context.runOnContext(v -> connect(false));
     }
   }
 
-  /** Re-evaluates the peer's addresses. Any thread. */
-  void lookAgain() {
+  /** Re-evaluates the peer's addresses and identity. Any thread. */
+  void review() {
     context.runOnContext(
         v -> {
           List<PeerAddress> known = finder.known(peer.nodeId());
           if (!known.isEmpty() && !known.contains(peer)) {
             // Another node may use the old address by now.
             moveTo(known.get(0));
+            hurry();
+          } else if (connected && !isAdmitted()) {
+            abort(NOT_ADMITTED);
           }
           leaveSoonIfForeign();
         });
   }
 
-  /** Switches to a new address that the peer has announced. Any thread. */
-  void moved(PeerAddress address) {
+  /** Connects to the process that has just been admitted at an address. Any thread. */
+  void follow(PeerAddress address) {
     context.runOnContext(
         v -> {
-          if (!address.equals(peer)) {
+          boolean staysOnCourse =
+              connected ? isAdmitted() : attempt != null && address.equals(peer);
+          if (!staysOnCourse) {
             moveTo(address);
+            hurry();
+          }
+        });
+  }
+
+  /** Shortens the pause before the next attempt of a permanent stream. Any thread. */
+  void hurry() {
+    context.runOnContext(
+        v -> {
+          if (!closed && !kind.onDemand() && retryTimer != NO_TIMER) {
+            vertx.cancelTimer(retryTimer);
+            long sinceMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - dialledAtNanos);
+            long pauseMs = Math.max(1, options.getReconnectDelayMinMs() - sinceMs);
+            retryTimer = vertx.setTimer(pauseMs, id -> retry());
+          }
+        });
+  }
+
+  /** Opens an idle on-demand stream for a moment, to see which process answers. Any thread. */
+  void probe() {
+    context.runOnContext(
+        v -> {
+          if (attempt == null && retryTimer == NO_TIMER) {
+            connect(true);
           }
         });
   }
@@ -183,10 +194,7 @@ public final class PeerStream {
     context.runOnContext(
         v -> {
           if (!closed && connected && peer.equals(foreign) && !process.isConfirmed()) {
-            hangUp();
-            ended(
-                "the node there belongs to another group with the same ids: check the address",
-                Dialer.Ending.BROKEN);
+            abort("the node there belongs to another group with the same ids: check the address");
             missed = true;
           }
         });
@@ -197,10 +205,18 @@ public final class PeerStream {
     context.runOnContext(
         v -> {
           if (connected) {
-            hangUp();
-            ended(reason, Dialer.Ending.BROKEN);
+            abort(reason);
           }
         });
+  }
+
+  private void abort(String reason) {
+    hangUp();
+    ended(reason, Dialer.Ending.BROKEN);
+  }
+
+  private boolean isAdmitted() {
+    return link.admission().admits(process.speaker());
   }
 
   /** The real member may be at another address, or its host name may resolve to one by now. */
@@ -214,7 +230,7 @@ public final class PeerStream {
             id -> {
               foreignTimer = NO_TIMER;
               if (connected && process.isForeign()) {
-                siblings.leave(peer);
+                link.leave(peer);
               }
             });
   }
@@ -223,12 +239,10 @@ public final class PeerStream {
     if (closed) {
       return;
     }
-    boolean wasDialled = attempt != null;
-    hangUp();
-    turnTo(address);
-    if (wasDialled) {
-      ended("it has moved to " + address, Dialer.Ending.BROKEN);
+    if (attempt != null) {
+      abort(address.equals(peer) ? NOT_ADMITTED : "it has moved to " + address);
     }
+    turnTo(address);
     missed = false;
   }
 
@@ -245,8 +259,19 @@ public final class PeerStream {
     }
   }
 
-  /** Returns the address to try, which after a miss is the next known one. */
+  /**
+   * Returns the address to try. After a miss, the control stream tries the next one, and the others
+   * follow it. A probe tries those that take precedence over the admitted one, too.
+   */
   private PeerAddress likeliest(List<PeerAddress> known) {
+    PeerAddress answered = link.admission().address();
+    int admitted = answered == null ? -1 : known.indexOf(answered);
+    if (isProbe) {
+      return known.get(Math.floorMod(probes++, Math.max(1, admitted + 1)));
+    }
+    if (kind != StreamKind.CONTROL && admitted >= 0) {
+      return answered;
+    }
     int last = known.indexOf(peer);
     if (missed) {
       return known.get((last + 1) % known.size());
@@ -291,17 +316,15 @@ public final class PeerStream {
     return isAbsent;
   }
 
-  /** Returns whether no attempt has yet failed where the peer was last, or is most likely. */
-  boolean mayReconnect() {
-    List<PeerAddress> known = finder.known(peer.nodeId());
-    PeerAddress last = lastOpenAt;
-    return !known.isEmpty()
-        && !missedAt.contains(last != null && known.contains(last) ? last : known.get(0));
+  /** Returns why the peer is unreachable or ignores this process, or null. */
+  String trouble() {
+    String ignored = refusal;
+    return ignored == null ? link.outage().reason() : ignored;
   }
 
-  /** Returns why the peer is unreachable, or null. */
-  String trouble() {
-    return outage.reason();
+  /** Returns why the peer ignores this process, or null. */
+  String refusal() {
+    return refusal;
   }
 
   /** Makes future connections use the new keys and certificates. Any thread. */
@@ -331,11 +354,13 @@ public final class PeerStream {
   /** Connects on demand, because a message is waiting. */
   private void wanted() {
     if (attempt == null && retryTimer == NO_TIMER) {
-      connect();
+      connect(false);
     }
   }
 
-  private void connect() {
+  private void connect(boolean asProbe) {
+    isProbe = asProbe;
+    dialledAtNanos = System.nanoTime();
     retryTimer = NO_TIMER;
     if (closed) {
       return;
@@ -358,13 +383,15 @@ public final class PeerStream {
   }
 
   private void dial() {
+    if (finder.hasResolver()) {
+      link.review();
+    }
     List<PeerAddress> known = finder.known(peer.nodeId());
     if (known.isEmpty()) {
       ended(NO_ADDRESS, Dialer.Ending.UNRESOLVED);
       return;
     }
     turnTo(likeliest(known));
-    missedAt.retainAll(known);
     process = new PeerProcess(parts.groups(), 0);
     reader = new FrameReader(parts, peer.nodeId(), kind, true, new Replies());
     dialer.dial(
@@ -378,9 +405,9 @@ public final class PeerStream {
           @Override
           public void ended(String reason, Dialer.Ending ending) {
             if (ending == Dialer.Ending.DUPLICATE) {
-              guard.refusedBy(peer.nodeId(), reason);
+              refusal = format("'%s' does not accept this process: %s", peer.nodeId(), reason);
             } else if (!connected) {
-              missedAt.add(peer);
+              refusal = null;
             }
             PeerStream.this.ended(reason, ending);
           }
@@ -389,27 +416,25 @@ public final class PeerStream {
 
   /** Learns from the handshake and the replies which process answers. */
   private final class Replies implements FrameReader.Source {
-    private final Announcements announcements = finder.announcements(peer.nodeId());
-
     @Override
     public void answered(MultiMap handshake) {
       process = finder.process(peer.nodeId(), handshake);
-      heard();
+      AddressMismatch mismatch = Handshake.mismatch(handshake, self, parts.groups());
+      // The groups report a foreign node, which a probe must not prefer to the member.
+      boolean isForeign = process.isForeign();
+      refusal = mismatch == null || isForeign ? null : mismatch.ignoredBy(peer.nodeId());
+      if (!(isProbe && isForeign)) {
+        link.answered(peer, process);
+      }
     }
 
-    /** Counts a message, and returns whether its sender may use the peer's id. */
-    private boolean heard() {
-      process.heard();
+    /** Returns whether the process may use the peer's id. */
+    private boolean counts() {
       String tooOld = parts.groups().olderPeers().refusal(peer.nodeId(), process.speaker());
       if (tooOld != null) {
-        siblings.reconnect(tooOld);
-        return false;
+        link.reconnect(tooOld);
       }
-      if (announcements.bars(process) && !guard.reached(peer.nodeId(), process)) {
-        reconnect("the control stream is connected to another process with this node id");
-        return false;
-      }
-      return true;
+      return tooOld == null && isAdmitted();
     }
 
     @Override
@@ -417,29 +442,19 @@ public final class PeerStream {
       if (fromHost) {
         process.showedHost();
       }
-      return heard() && !process.isForeign();
+      return counts() && !process.isForeign();
     }
 
     @Override
     public boolean admits(JoinedGroup group, Origin origin, Message message) {
       parts.groups().olderPeers().inspect(peer.nodeId(), process, message);
-      boolean isNews = process.stated(group.identity().groupId(), origin.groupId());
-      if (!heard()) {
+      process.stated(group.identity().groupId(), origin.groupId());
+      if (!counts()) {
         return false;
-      }
-      if (isNews) {
-        siblings.reviewAddresses();
       }
       boolean isForeign = group.origin().isForeignTo(origin);
       if (isForeign) {
         leaveSoonIfForeign();
-      }
-      // A host knows the addresses of its nodes without the groups' logs.
-      boolean lacksMembers =
-          group.origin().groupId() == 0 && origin.groupId() != 0 && parts.groups().host() == null;
-      if (lacksMembers && message instanceof IntroductionReply) {
-        // An empty node repeats its introduction until it has entries, and so retries this too.
-        inquire(group);
       }
       if (!MemberInquiry.isAnswer(message)) {
         return true;
@@ -447,14 +462,21 @@ public final class PeerStream {
       if (!isForeign) {
         parts.groups().addMemberIds(MemberInquiry.memberIds((StatusReply) message));
       }
-      if (lacksMembers) {
-        siblings.listed(group, MemberInquiry.addresses((StatusReply) message));
-      }
       return false;
     }
   }
 
   private void opened(Outlet outlet) {
+    if (!isAdmitted()) {
+      Object present = attempt;
+      context.runOnContext(
+          v -> {
+            if (attempt == present) {
+              abort(NOT_ADMITTED);
+            }
+          });
+      return;
+    }
     LOGGER.log(Level.DEBUG, () -> format("%s: %s stream to %s is open", self, kind, peer));
     openedAtNanos = System.nanoTime();
     connects++;
@@ -466,32 +488,25 @@ public final class PeerStream {
     queue.attach(outlet);
     // Set the flag only now, so that a sender that sees it cannot have its message dropped.
     connected = true;
-    lastOpenAt = peer;
-    missedAt.clear();
     leaveSoonIfForeign();
-    if (kind == StreamKind.CONTROL) {
-      guard.refusedBy(peer.nodeId(), null);
-      siblings.reviewAddresses();
-    }
-    if (!kind.onDemand()) {
-      outage.opened(kind);
-    }
     if (kind.onDemand()) {
-      watchIdle();
+      watchIdle(isProbe ? options.getReconnectDelayMinMs() : options.getSnapshotIdleTimeoutMs());
+    } else {
+      link.outage().opened(kind);
     }
   }
 
   /** Closes the stream once it has been idle for a while and its queue is empty. */
-  private void watchIdle() {
+  private void watchIdle(long idleMs) {
     long before = passed();
     idleTimer =
         vertx.setTimer(
-            options.getSnapshotIdleTimeoutMs(),
+            idleMs,
             id -> {
               if (passed() == before && queue.isEmpty()) {
                 closeIdle();
               } else {
-                watchIdle();
+                watchIdle(options.getSnapshotIdleTimeoutMs());
               }
             });
   }
@@ -522,8 +537,8 @@ public final class PeerStream {
     isAbsent = ending == Dialer.Ending.NOBODY_LISTENS || ending == Dialer.Ending.UNRESOLVED;
     if (wasOpen) {
       backoff.lasted(openMs());
-      // The end of a process that may not be the member says nothing about the member.
-      lost.lost(peer, mayBeMember() ? openMs() : -1);
+      // The end of a foreign process says nothing about the member.
+      lost.lost(peer, process.isForeign() ? -1 : openMs());
     } else if (kind == StreamKind.CONTROL && lost.isGone(peer, ending)) {
       parts.groups().gone(peer.nodeId());
     }
@@ -547,14 +562,6 @@ public final class PeerStream {
     }
   }
 
-  private boolean mayBeMember() {
-    return switch (process.affiliation()) {
-      case CONFIRMED -> true;
-      case FOREIGN -> false;
-      case UNKNOWN -> !finder.isOnlyCandidate(peer);
-    };
-  }
-
   /** Adds the address to a reason if the peer has several. */
   private String located(String reason) {
     return finder.known(peer.nodeId()).size() < 2
@@ -565,7 +572,7 @@ public final class PeerStream {
   private void retry() {
     retryTimer = NO_TIMER;
     if (!kind.onDemand() || !queue.isEmpty()) {
-      connect();
+      connect(false);
     } else {
       // Also needed after a refusal, during which messages were not held.
       queue.hold(this::wanted);
@@ -580,7 +587,7 @@ public final class PeerStream {
                 "%s: %s stream to %s %s: %s",
                 self, kind, peer, wasOpen ? "ended" : "cannot be opened", reason));
     if (!closed && !kind.onDemand()) {
-      outage.failed(kind, reason);
+      link.outage().failed(kind, reason);
     }
   }
 

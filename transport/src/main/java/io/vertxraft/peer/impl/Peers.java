@@ -4,25 +4,24 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
-import io.vertx.core.net.SocketAddress;
 import io.vertxraft.spi.EntryLimit;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The outgoing streams to all peers, shared by the groups. Modified by one thread and read by any.
+ * The outgoing streams to all peers, shared by the groups. The process that answers them is the one
+ * that counts under a peer's id. Modified by one thread and read by any.
  */
 public final class Peers {
   private static final long INQUIRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -33,8 +32,8 @@ public final class Peers {
   private final WireProtocol protocol;
   private final TransportParts parts;
   private final PeerFinder finder;
-  private final IdGuard guard;
-  private final Map<String, Map<StreamKind, PeerStream>> streams = new ConcurrentHashMap<>();
+  private final Map<String, PeerLink> links = new ConcurrentHashMap<>();
+  private volatile Consumer<String> admissionListener = peerId -> {};
 
   /** When members were last asked for their member lists. Confined to the port's context. */
   private long inquiredAtNanos = System.nanoTime() - INQUIRY_PAUSE_NANOS;
@@ -44,23 +43,34 @@ public final class Peers {
   public Peers(WireProtocol protocol, TransportParts parts) {
     this.protocol = protocol;
     this.parts = parts;
-    this.finder = new PeerFinder(parts, this::confirmedAt);
-    this.guard =
-        new IdGuard(parts, finder, id -> stream(id, StreamKind.CONTROL), this::reviewAddresses);
+    this.finder = new PeerFinder(parts);
   }
 
   PeerFinder finder() {
     return finder;
   }
 
-  public IdGuard guard() {
-    return guard;
+  /** Sets who is notified, on any thread, when other processes count under a node id. */
+  void onAdmission(Consumer<String> listener) {
+    admissionListener = listener;
   }
 
   /** Returns the stream to a peer, or null if no group has this peer. */
   public PeerStream stream(String peerId, StreamKind kind) {
-    Map<StreamKind, PeerStream> kinds = streams.get(peerId);
-    return kinds == null ? null : kinds.get(kind);
+    PeerLink link = links.get(peerId);
+    return link == null ? null : link.stream(kind);
+  }
+
+  /**
+   * Returns whether a process counts under its id. An id without an address cannot be verified. Its
+   * node may be waiting to be added, or be a member that this node does not know yet.
+   */
+  boolean admits(String peerId, PeerProcess process) {
+    if (!parts.groups().hasPeer(peerId)) {
+      return true;
+    }
+    PeerLink link = links.get(peerId);
+    return link != null && link.admission().admits(process.speaker());
   }
 
   /**
@@ -71,7 +81,7 @@ public final class Peers {
   public void connect(JoinedGroup group, Context home) {
     for (String id : group.peerIds()) {
       // A group cannot change the address of a node that the host lists.
-      if (!parts.groups().isHostNode(id) || !streams.containsKey(id)) {
+      if (!parts.groups().isHostNode(id) || !links.containsKey(id)) {
         connect(group.identity(), id, home);
       }
     }
@@ -89,84 +99,48 @@ public final class Peers {
     List<PeerAddress> known = usable.isEmpty() ? parts.groups().addresses(peerId) : usable;
     // Empty if another thread has just removed the peer.
     if (!known.isEmpty() && !peerId.equals(self.nodeId())) {
-      streams
-          .computeIfAbsent(peerId, ignored -> open(self, known.get(0), home))
-          .values()
-          .forEach(PeerStream::lookAgain);
+      links.computeIfAbsent(peerId, id -> link(self, known.get(0), home)).review();
+      admissionListener.accept(peerId);
     }
   }
 
-  private Map<StreamKind, PeerStream> open(GroupIdentity self, PeerAddress address, Context home) {
-    Map<StreamKind, PeerStream> kinds = new EnumMap<>(StreamKind.class);
-    PeerOutage outage = new PeerOutage();
-    for (StreamKind kind : StreamKind.values()) {
-      // Snapshot chunks are large and not urgent, so they never use a group's event loop. The other
-      // kinds share it, or get separate loops so that decoding entries delays no heartbeat.
-      Context context =
-          parts.options().isOwnEventLoops() || kind == StreamKind.SNAPSHOT
-              ? EventLoops.newContextBeside(home)
-              : home;
-      PeerStream stream =
-          new PeerStream(
-              context,
-              peer -> protocol.dialer(EventLoops.internal(context), self, peer, kind),
-              self,
-              address,
-              finder,
-              guard,
-              kind,
-              parts,
-              outage,
-              siblings(address.nodeId(), home));
-      kinds.put(kind, stream);
-      stream.open();
+  private PeerLink link(GroupIdentity self, PeerAddress address, Context home) {
+    Runnable changed = () -> admissionListener.accept(address.nodeId());
+    return new PeerLink(protocol, parts, finder, self, address, home, changed);
+  }
+
+  private void withLink(String peerId, Consumer<PeerLink> action) {
+    PeerLink link = links.get(peerId);
+    if (link != null) {
+      action.accept(link);
     }
-    return kinds;
   }
 
-  private PeerStream.Siblings siblings(String peerId, Context home) {
-    return new PeerStream.Siblings() {
-      @Override
-      public void reviewAddresses() {
-        Peers.this.reviewAddresses(peerId);
-      }
-
-      @Override
-      public void leave(PeerAddress foreign) {
-        forEachStream(peerId, stream -> stream.leave(foreign));
-      }
-
-      @Override
-      public void reconnect(String reason) {
-        Peers.this.reconnect(peerId, reason);
-      }
-
-      @Override
-      public void listed(JoinedGroup group, List<PeerAddress> members) {
-        home.runOnContext(
-            v -> {
-              // Connecting announces this node's address, which the leader may lack.
-              if (!group.hasLeft() && parts.groups().addMembers(group, members)) {
-                connect(group, home);
-              }
-            });
-      }
-    };
+  /** Ends the admissions at addresses that a group no longer lists, at once. Any thread. */
+  public void review(JoinedGroup group) {
+    group.peerIds().stream().filter(id -> !parts.groups().isHostNode(id)).forEach(this::review);
   }
 
-  private void forEachStream(String peerId, Consumer<PeerStream> action) {
-    streams.getOrDefault(peerId, Map.of()).values().forEach(action);
+  /** Re-evaluates a peer after a change of its addresses or of its identity. Any thread. */
+  public void review(String peerId) {
+    withLink(peerId, PeerLink::review);
   }
 
-  /** Records the handshake of an authenticated caller, and returns its process. Any thread. */
-  PeerProcess heard(String peerId, MultiMap hello, SocketAddress caller) {
-    PeerProcess process = finder.process(peerId, hello);
-    finder.announce(peerId, process, hello, caller);
-    reviewAddresses(peerId);
-    return process;
+  /** Dials a peer without delay, because a process that does not count has called. Any thread. */
+  void called(String peerId, PeerProcess caller) {
+    finder.confirm(peerId, caller);
+    withLink(peerId, PeerLink::hurry);
   }
 
-  /** Records that a peer has opened a stream to this node. Any thread. */
+  /** Opens a further connection to a peer, to see whether the caller answers it. Any thread. */
+  void probe(String peerId, PeerProcess caller) {
+    finder.confirm(peerId, caller);
+    if (!caller.isForeign()) {
+      withLink(peerId, PeerLink::probe);
+    }
+  }
+
+  /** Records that a stream of a peer to this node is admitted. Any thread. */
   void inboundOpened(String peerId) {
     PeerStream stream = stream(peerId, StreamKind.CONTROL);
     if (stream != null) {
@@ -183,24 +157,6 @@ public final class Peers {
     if (stream != null && stream.crashDetector().hasEnded()) {
       parts.groups().gone(peerId);
     }
-  }
-
-  /** Redirects the streams to a peer after an announcement or a change of identity. Any thread. */
-  void reviewAddresses(String peerId) {
-    PeerAddress moved = finder.announcements(peerId).takeMove();
-    forEachStream(peerId, moved == null ? PeerStream::lookAgain : stream -> stream.moved(moved));
-  }
-
-  /** Returns the process that this node is connected to, if its identity matches; else null. */
-  PeerProcess confirmed(String peerId) {
-    PeerStream stream = stream(peerId, StreamKind.CONTROL);
-    PeerProcess process = stream == null ? null : stream.process();
-    return process != null && process.isConfirmed() ? process : null;
-  }
-
-  private PeerAddress confirmedAt(String peerId) {
-    PeerStream stream = stream(peerId, StreamKind.CONTROL);
-    return stream == null || confirmed(peerId) == null ? null : stream.status().peer();
   }
 
   /** Asks the members of the groups for their member lists, unless that was just done. */
@@ -225,7 +181,7 @@ public final class Peers {
   }
 
   /**
-   * Returns the address that a connected peer has announced, or null.
+   * Returns the address of a connected peer, if it has answered at the one that it advertises.
    *
    * @param orCandidate whether a process without a group identity counts as the peer
    */
@@ -242,9 +198,11 @@ public final class Peers {
     if (!orCandidate && parts.groups().hasIdentity() && !process.isConfirmed()) {
       return null;
     }
-    return finder
-        .announcements(peerId)
-        .announcedAt(stream.status().peer(), parts.groups().addresses(peerId));
+    PeerLink link = links.get(peerId);
+    PeerAddress reached = link == null ? null : link.admission().address();
+    return admits(peerId, process) && Objects.equals(reached, process.advertised())
+        ? reached
+        : null;
   }
 
   /** Returns the entry size limit that all members of a group accept. */
@@ -275,28 +233,38 @@ public final class Peers {
                 narrowest, bytesMax));
   }
 
-  /** Returns why a peer is unreachable, or null. */
+  /** Returns why a peer is unreachable or ignores this process, or null. */
   public String trouble(String peerId) {
     PeerStream stream = stream(peerId, StreamKind.CONTROL);
     return stream == null ? null : stream.trouble();
   }
 
+  /** Returns why a peer ignores this process, or null if none does. */
+  public String refusal() {
+    return sorted().stream()
+        .map(link -> link.stream(StreamKind.CONTROL).refusal())
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Ends the open streams to a peer, which then connect again. */
   public void reconnect(String peerId, String reason) {
-    forEachStream(peerId, stream -> stream.reconnect(reason));
+    withLink(peerId, link -> link.reconnect(reason));
   }
 
   /** Makes future connections use the new keys and certificates. */
   public void renewTls() {
-    streams.values().forEach(kinds -> kinds.values().forEach(PeerStream::renewTls));
+    links.values().forEach(link -> link.streams().forEach(PeerStream::renewTls));
   }
 
   /** Closes the streams to peers that neither the host nor a group lists any more. */
   public Future<Void> closeUnused() {
     List<Future<?>> closing = new ArrayList<>();
-    for (String peerId : List.copyOf(streams.keySet())) {
+    for (String peerId : List.copyOf(links.keySet())) {
       if (!parts.groups().hasPeer(peerId)) {
-        streams.remove(peerId).values().forEach(stream -> closing.add(stream.close()));
+        links.remove(peerId).streams().forEach(stream -> closing.add(stream.close()));
+        admissionListener.accept(peerId);
       }
     }
     return closing.isEmpty() ? Future.succeededFuture() : Future.join(closing).mapEmpty();
@@ -304,10 +272,13 @@ public final class Peers {
 
   /** Returns the state of all streams, sorted by peer id. */
   public List<PeerStatus> status() {
-    Collection<Map<StreamKind, PeerStream>> sorted = new TreeMap<>(streams).values();
-    return sorted.stream()
-        .flatMap(kinds -> kinds.values().stream())
+    return sorted().stream()
+        .flatMap(link -> link.streams().stream())
         .map(PeerStream::status)
         .toList();
+  }
+
+  private Collection<PeerLink> sorted() {
+    return new TreeMap<>(links).values();
   }
 }

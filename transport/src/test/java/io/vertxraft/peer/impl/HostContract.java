@@ -86,24 +86,31 @@ public abstract class HostContract extends ContractTest {
   }
 
   @Test
-  void anAddressThatTheHostBarsIsNotDialledButAnAnnouncedOneIs() {
+  void anAddressThatTheHostBarsIsDialledOnlyOnceACallerAdvertisesIt() {
     TestHost original = host("n2", n2);
     TestHost a = host("n1", n1);
     a.barred = n2;
     group(a, "n1", 7, n1, n2);
 
     until(() -> String.valueOf(a.endpoint.trouble("n2")).contains("stored address is not used"));
-    PeerAddress moved = address("n2");
-    TestHost b = host("n2", n1, moved);
-    a.awaitStreams();
+    TestHost other = host("n2", n1, address("n2"));
+    until(
+        () -> {
+          other.endpoint.send("n1", new byte[1]);
+          return a.transport.stats().droppedForeign() > 0;
+        });
+    assertThat(a.transport.peers()).allMatch(stream -> stream.connects() == 0);
 
-    a.reach(b);
-    assertThat(original.received).isEmpty();
+    original.endpoint.nodes(List.of(n1, n2));
+
+    a.reach(original);
+    assertThat(other.received).isEmpty();
   }
 
   @Test
-  void aCopyOfAHostIsRefusedWhileTheOriginalPings() {
-    TestHost a = host("n1", n1, n2);
+  void aCopyOfAHostIsIgnored() {
+    PeerTransport impatient = transport(o -> o.setReconnectDelayMaxMs(50).setConnectTimeoutMs(500));
+    TestHost a = new TestHost(vertx, impatient, "n1", n1, n2);
     TestHost original = host("n2", n1, n2);
     a.awaitStreams();
     PeerAddress elsewhere = address("n2");
@@ -118,7 +125,9 @@ public abstract class HostContract extends ContractTest {
           return copy.endpoint.duplicateTrouble() != null;
         });
 
-    assertThat(a.endpoint.duplicateTrouble()).contains(":" + n2.port(), ":" + elsewhere.port());
+    assertThat(copy.endpoint.duplicateTrouble())
+        .contains(":" + n2.port(), "raftctl nodes move n2 127.0.0.1:" + elsewhere.port());
+    assertThat(a.endpoint.duplicateTrouble()).isNull();
     assertThat(a.received).containsOnly("n2: original");
     a.reach(original);
   }

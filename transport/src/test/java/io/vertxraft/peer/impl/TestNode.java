@@ -115,6 +115,12 @@ public final class TestNode {
     return new PeerAddress(node, HOST, FreePorts.next());
   }
 
+  /** Forgets the peers' addresses, so that a raw caller counts although it answers at none. */
+  public TestNode withoutPeers() {
+    endpoint.members(List.of());
+    return this;
+  }
+
   /** The next message; fails if none comes. */
   public Received next() {
     Received next = poll(TimeUnit.SECONDS.toMillis(WAIT_SECONDS));

@@ -77,18 +77,16 @@ public abstract class TransportContract extends ContractTest {
 
   @Test
   void repliesComeBackOnTheStreamThatBroughtTheRequest() {
-    // n2 cannot connect to n1: only the response side of n1's stream leads there.
-    PeerAddress unreachable = new PeerAddress("n1", HOST, 1);
-    PeerTransport hidden = transport(o -> o.setBindPort(n1.port()));
-    TestNode a = TestNode.join(vertx, hidden, "c", "g", "n1", unreachable, n2);
-    TestNode b = TestNode.join(vertx, transport(), "c", "g", "n2", unreachable, n2);
+    // n2 has no address of n1: only the response side of n1's stream leads there.
+    TestNode a = join("n1");
+    TestNode b = TestNode.join(vertx, transport(), "c", "g", "n2", n2);
     a.awaitStreams(b, "n2");
 
     b.endpoint.send("n1", new HeartbeatReply(5, 99, 0, 0));
     assertThat(a.next().message()).isEqualTo(new HeartbeatReply(5, 99, 0, 0));
     b.endpoint.send("n1", AppendEntriesReply.accepted(5, 17));
     assertThat(a.next().message()).isEqualTo(AppendEntriesReply.accepted(5, 17));
-    assertThat(b.transport.peers()).noneMatch(PeerStatus::connected);
+    assertThat(b.transport.peers()).isEmpty();
   }
 
   @Test

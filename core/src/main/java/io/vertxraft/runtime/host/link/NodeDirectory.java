@@ -177,6 +177,19 @@ public final class NodeDirectory {
   }
 
   /**
+   * Replaces a learned address by the one in the host's first roster, and withholds that. Until
+   * then, the host has taken any caller with an unlisted id for a new node.
+   */
+  public void correct(Member registered) {
+    Member node = learned.get(registered.getNodeId());
+    if (node != null && !NodeMove.address(node).equals(NodeMove.address(registered))) {
+      learned.put(node.getNodeId(), registered);
+      unconfirmed.add(node.getNodeId());
+      storeOrLog();
+    }
+  }
+
+  /**
    * Records a node that has sent a ping. It adds an unknown node, updates the priority of a learned
    * one and confirms its stored address, but never changes an address.
    */
@@ -195,17 +208,14 @@ public final class NodeDirectory {
   }
 
   /**
-   * Records a node that a running peer reaches. That gives the address of a learned node which is
-   * withheld or down, unless a move has retired it.
-   *
-   * @param isUp whether the node answers this host
+   * Records a node that a running peer reaches. That gives the address of an unknown or withheld
+   * node, unless a move has retired it.
    */
-  public void listed(Member node, boolean isUp) {
+  public void listed(Member node) {
     String id = node.getNodeId();
     if (get(id) == null) {
       learn(node);
-    } else if (!configured.containsKey(id)
-        && (!isUp || usable.get(id).isEmpty())
+    } else if (usable.get(id).isEmpty()
         && !(moves.containsKey(id) && moves.get(id).retires(node))) {
       update(node.withPriority(get(id).getPriority()), true);
     }

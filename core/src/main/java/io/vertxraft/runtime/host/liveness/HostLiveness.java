@@ -422,7 +422,7 @@ public final class HostLiveness implements NodeLiveness {
       Member node = Member.parse(listed);
       // A peer's own entry is an announcement, like its ping.
       if (!node.getNodeId().equals(from)) {
-        nodes.listed(node, isUp(node.getNodeId()));
+        nodes.listed(node);
       }
     }
     return nodes.adopt(list.moves());

@@ -58,6 +58,9 @@ public final class Registry {
 
   private String obstacle;
 
+  /** Whether the host has had a roster with the cluster's nodes. */
+  private boolean knowsNodes;
+
   public Registry(
       HostParts parts, LifecycleCalls calls, LocalReplicas replicas, GroupRouter router) {
     this.parts = parts;
@@ -68,6 +71,8 @@ public final class Registry {
     this.server = new RegistryServer(parts, calls);
     this.report = new CatalogReport(parts, replicas, client);
     this.intent = new IntentKeeper(parts, calls, client);
+    this.knowsNodes = !parts.roster().nodes().isEmpty();
+    parts.cluster().onChange(this::correctLearnedNodes);
     parts.cluster().onChange(() -> parts.scheduler().execute(this::follow));
     parts.liveness().onChange(this::inform);
   }
@@ -245,6 +250,15 @@ public final class Registry {
       cleanUp = remove(replica -> replica == own, Tombstone.SUPERSEDED);
     }
     follow();
+  }
+
+  private void correctLearnedNodes() {
+    if (!knowsNodes) {
+      parts.roster().nodes().values().stream()
+          .filter(node -> node.state() != Roster.State.LEFT)
+          .forEach(node -> parts.nodes().correct(node.member()));
+      knowsNodes = !parts.roster().nodes().isEmpty();
+    }
   }
 
   /** Acts on the roster. */

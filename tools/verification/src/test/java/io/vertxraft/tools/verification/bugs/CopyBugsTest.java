@@ -40,15 +40,26 @@ class CopyBugsTest {
             Options.OWN),
         Arguments.of(
             "a copy passes the recorded addresses to its peers",
-            runtime("MessageReceiver", "hosted::located", "member -> member"),
+            runtime("MessageReceiver", "this::inUse", "member -> member"),
             Options.OWN),
         Arguments.of(
-            "the latest caller gets the id",
+            "any process counts while the member's has answered once",
             new SourceEdit(
-                "io.vertxraft.impl.peer.Takeover",
-                "return isRefused ? Verdict.REFUSED : Verdict.PENDING;",
-                "return Verdict.ALLOWED;"),
-            Options.ORIGINAL));
+                "io.vertxraft.impl.peer.Admission",
+                "return last != null && last.process == process;",
+                "return last != null;"),
+            Options.ORIGINAL),
+        Arguments.of(
+            "any process counts until the member's has answered",
+            new SourceEdit(
+                "io.vertxraft.impl.peer.Admission",
+                "return last != null && last.process == process;",
+                "return last == null || last.process == process;"),
+            Options.ORIGINAL),
+        Arguments.of(
+            "a member that reaches no quorum follows a node without an address",
+            runtime("context.UnknownNodes", "(isJoining && failedPolls", "(failedPolls"),
+            Options.ONE_WRONG));
   }
 
   @ParameterizedTest(name = "{0}")

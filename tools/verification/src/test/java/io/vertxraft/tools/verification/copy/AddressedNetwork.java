@@ -1,31 +1,29 @@
 package io.vertxraft.tools.verification.copy;
 
 import io.vertx.core.Future;
-import io.vertxraft.impl.peer.Takeover;
-import io.vertxraft.impl.peer.Takeover.Incumbent;
-import io.vertxraft.impl.peer.Takeover.Verdict;
+import io.vertxraft.impl.peer.Admission;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.Transport;
 import io.vertxraft.testkit.impl.sim.SimContext;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
  * A simulated network on which processes find each other by address, so that several can have one
- * node id. Like the real transport, a process dials the announced and the permitted addresses of
- * each peer in turn, and lets a {@link Takeover} decide on a second caller.
+ * node id. Like the real transport, a process dials the permitted addresses of each peer in turn,
+ * and lets an {@link Admission} decide which process counts.
  */
 final class AddressedNetwork {
   private static final long DELAY_NANOS = 1_000_000;
   private static final long REDIAL_NANOS = 50_000_000;
-  private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
   /** Observes the hosts between which something happens. */
   interface Observer {
@@ -36,6 +34,8 @@ final class AddressedNetwork {
 
   private final Observer observer;
   private final Map<String, Process> byHost = new HashMap<>();
+  private final Set<String> partitioned = new HashSet<>();
+  private long processes;
 
   AddressedNetwork(Observer observer) {
     this.observer = observer;
@@ -52,21 +52,40 @@ final class AddressedNetwork {
     return process;
   }
 
+  /** Cuts a host off from all others, or connects it again. */
+  void partition(String host, boolean isCut) {
+    if (isCut) {
+      partitioned.add(host);
+    } else {
+      partitioned.remove(host);
+    }
+  }
+
   /** What a process knows of one node id. */
   private static final class Link {
-    final Map<Process, Takeover> takeovers = new HashMap<>();
+    final Admission admission;
     Process dialled;
-    Process holder;
-    PeerAddress announced;
+
+    /** The process whose request was the last to be accepted. */
+    Process caller;
+
     int attempts;
-    boolean hasMissedAll;
+
+    Link(Admission admission) {
+      this.admission = admission;
+    }
   }
 
   private final class Process implements Transport, Transport.Endpoint {
+    private final long number = ++processes;
     private final String host;
     private final SimContext context;
     private final boolean isEarlierRelease;
     private final Map<String, Link> links = new TreeMap<>();
+
+    /** The addresses that callers have advertised, which confirms a listed one. */
+    private final Set<PeerAddress> advertised = new HashSet<>();
+
     private PeerAddress self;
     private Receiver receiver;
     private List<PeerAddress> listed;
@@ -92,20 +111,28 @@ final class AddressedNetwork {
       return receiver != null && !context.isKilled();
     }
 
+    private boolean reaches(Process other) {
+      return other != null
+          && other.isRunning()
+          && !partitioned.contains(host)
+          && !partitioned.contains(other.host);
+    }
+
     private Link link(String peer) {
-      return links.computeIfAbsent(peer, id -> new Link());
+      return links.computeIfAbsent(peer, id -> new Link(new Admission(() -> known(id))));
     }
 
     private List<PeerAddress> known(String peer) {
-      List<PeerAddress> known = new ArrayList<>();
-      if (link(peer).announced != null) {
-        known.add(link(peer).announced);
-      }
-      listed.stream()
+      return listed.stream()
           .filter(a -> a.nodeId().equals(peer))
-          .filter(receiver::mayDial)
-          .forEach(known::add);
-      return known;
+          .filter(a -> receiver.mayDial(a) || advertised.contains(a))
+          .toList();
+    }
+
+    private boolean admits(Process other) {
+      String peer = other.self.nodeId();
+      return listed.stream().noneMatch(address -> address.nodeId().equals(peer))
+          || link(peer).admission.admits(other.number);
     }
 
     private void tick() {
@@ -115,9 +142,8 @@ final class AddressedNetwork {
       context.after(REDIAL_NANOS, this::tick);
       for (String peer : listed.stream().map(PeerAddress::nodeId).distinct().toList()) {
         Link link = link(peer);
-        if (link.dialled != null && link.dialled.isRunning()) {
-          link.dialled = link.dialled.judge(this) == Verdict.REFUSED ? null : link.dialled;
-        } else if (!peer.equals(self.nodeId())) {
+        boolean isConnected = reaches(link.dialled) && admits(link.dialled);
+        if (!isConnected && !peer.equals(self.nodeId())) {
           dial(peer, link);
         }
       }
@@ -129,62 +155,33 @@ final class AddressedNetwork {
       if (known.isEmpty()) {
         return;
       }
-      String to = known.get(link.attempts++ % known.size()).host();
-      observer.dialled(host, to);
-      Process listener = byHost.get(to);
-      if (listener == null || !listener.isRunning()) {
-        link.hasMissedAll = link.attempts >= known.size();
-      } else if (listener.judge(this) != Verdict.REFUSED) {
+      PeerAddress address = known.get(link.attempts++ % known.size());
+      observer.dialled(host, address.host());
+      Process listener = byHost.get(address.host());
+      if (reaches(listener)) {
+        listener.advertised.add(self);
+        link.admission.answered(address, listener.number);
         link.dialled = listener;
         link.attempts = 0;
-        link.hasMissedAll = false;
       }
-    }
-
-    private Verdict judge(Process caller) {
-      Link link = link(caller.self.nodeId());
-      Verdict verdict =
-          link.holder == caller
-              ? Verdict.ALLOWED
-              : link.takeovers
-                  .computeIfAbsent(caller, first -> new Takeover())
-                  .judge(incumbent(link, caller), TIMEOUT_NANOS, context.loop().nowNanos());
-      if (verdict == Verdict.ALLOWED && link.holder != caller) {
-        link.takeovers.remove(caller);
-        link.holder = caller;
-        link.announced = caller.self;
-        if (link.dialled != caller) {
-          link.dialled = null;
-          link.attempts = 0;
-        }
-      }
-      return verdict;
-    }
-
-    private Incumbent incumbent(Link link, Process caller) {
-      if (link.dialled != null && link.dialled.isRunning()) {
-        return link.dialled == caller ? Incumbent.GONE : Incumbent.ANSWERS;
-      }
-      return link.hasMissedAll || known(caller.self.nodeId()).isEmpty()
-          ? Incumbent.GONE
-          : Incumbent.SILENT;
     }
 
     @Override
     public void send(String to, Message message) {
       boolean isReply = message.getClass().getSimpleName().endsWith("Reply");
-      Process target = isReply ? link(to).holder : link(to).dialled;
+      Process target = isReply ? link(to).caller : link(to).dialled;
       Origin sender = origin;
-      if (isRunning() && target != null) {
+      if (isRunning() && reaches(target) && admits(target)) {
         target.context.after(DELAY_NANOS, () -> target.receive(this, sender, message, isReply));
       }
     }
 
     private void receive(Process from, Origin sender, Message message, boolean isReply) {
-      String peer = from.self.nodeId();
-      if (isRunning() && (isReply ? link(peer).dialled == from : judge(from) == Verdict.ALLOWED)) {
+      Link link = link(from.self.nodeId());
+      if (isRunning() && admits(from) && (!isReply || link.dialled == from)) {
+        link.caller = isReply ? link.caller : from;
         observer.delivered(from.host, host);
-        receiver.receive(peer, sender, message);
+        receiver.receive(from.self.nodeId(), sender, message);
       }
     }
 
@@ -197,20 +194,21 @@ final class AddressedNetwork {
     @Override
     public boolean members(List<PeerAddress> members) {
       listed = members;
+      links.values().forEach(link -> link.admission.review());
       return true;
     }
 
     @Override
     public PeerAddress foundAt(String member) {
-      return candidateAt(member) != null && link(member).holder.origin.groupId() != 0
-          ? link(member).announced
-          : null;
+      PeerAddress found = candidateAt(member);
+      return found != null && link(member).dialled.origin.groupId() != 0 ? found : null;
     }
 
     @Override
     public PeerAddress candidateAt(String member) {
       Link link = link(member);
-      return link.dialled != null && link.dialled == link.holder ? link.announced : null;
+      boolean isThere = link.dialled != null && link.dialled.self.equals(link.admission.address());
+      return isThere ? link.dialled.self : null;
     }
 
     @Override

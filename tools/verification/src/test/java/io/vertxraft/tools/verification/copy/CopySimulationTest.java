@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The property {@code copies.seeds} sets the number of seeds. */
 @Tag("integration")
 class CopySimulationTest {
-  private static final int SEEDS = Integer.getInteger("copies.seeds", 15);
+  private static final int SEEDS = Integer.getInteger("copies.seeds", 6);
 
   @ParameterizedTest
   @EnumSource

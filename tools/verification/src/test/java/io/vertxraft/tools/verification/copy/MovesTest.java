@@ -13,14 +13,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The moves that must work although they resemble a copy, and what a waiting member reports. */
+/** The ways to state a move, and what a waiting member reports. */
 class MovesTest implements AddressedNetwork.Observer {
   private final Sites sites = new Sites(1, this);
   private final Set<String> dialled = new TreeSet<>();
+
+  /** The hosts that have sent or received a message. */
+  private final Set<String> inContact = new TreeSet<>();
 
   @Override
   public void dialled(String fromHost, String toHost) {
@@ -28,16 +32,300 @@ class MovesTest implements AddressedNetwork.Observer {
   }
 
   @Override
-  public void delivered(String fromHost, String toHost) {}
+  public void delivered(String fromHost, String toHost) {
+    inContact.add(fromHost);
+    inContact.add(toHost);
+  }
 
+  /** Restarts a node at another site, and states that through a member that stays. */
   private void move(Node node, String site, List<Node> group) {
     node.machine.kill();
     node.moveTo(site);
     node.start();
+    state(node, group);
+    requireRecorded(node, group);
+  }
+
+  private void state(Node moved, List<Node> group) {
+    List<Node> others = group.stream().filter(each -> !each.hasIdOf(moved)).toList();
+    sites.requireService(others);
+    MembershipChange move = new MembershipChange().move(moved.id(), moved.options.getAddress());
+    sites.await(others.get(0).runtime.changeMembership(move));
+  }
+
+  private void requireRecorded(Node moved, List<Node> group) {
     sites.requireService(group);
     for (Node each : group) {
-      sites.await("the new address", () -> each.recordedHosts().anyMatch(node.host::equals));
+      sites.await("the new address", () -> each.recordedHosts().anyMatch(moved.host::equals));
     }
+  }
+
+  private void restart(Node node) {
+    node.machine.kill();
+    node.start();
+  }
+
+  /** Restarts a node whose option {@code members} has the present address of another. */
+  private void list(Node moved, Node in) {
+    List<Member> members = new ArrayList<>(in.options.getMembers());
+    members.removeIf(member -> member.getNodeId().equals(moved.id()));
+    members.add(new Member(moved.id(), moved.host, Sites.PORT));
+    in.options.setMembers(members);
+    restart(in);
+  }
+
+  private void lead(Node node) {
+    sites.lead(node, sites.running());
+  }
+
+  private void assertIgnored(Node node) {
+    sites.run(1_000);
+    inContact.clear();
+    sites.run(20_000);
+    assertThat(inContact).isNotEmpty().doesNotContain(node.host);
+  }
+
+  /** Returns a stopped node at another site, with a copy of a node's disk. */
+  private Node copyOf(Node node, String site) {
+    Node copy = sites.add(site, node.id());
+    copy.machine.disk().restore(node.machine.disk().copy());
+    copy.options.setMembers(node.options.getMembers());
+    return copy;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberAtANewAddressIsAbsentUntilItsMoveIsStated(boolean losesDisk) {
+    List<Node> group = sites.found("a", false);
+    Node node = group.get(2);
+    node.machine.kill();
+    if (losesDisk) {
+      node.machine.disk().empty();
+    }
+    node.moveTo("b");
+    node.start();
+    assertIgnored(node);
+
+    state(node, group);
+
+    requireRecorded(node, group);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theOldAddressNoLongerCountsAlthoughTheOptionsListIt(boolean isByOptions) {
+    List<Node> group = sites.found("a", false);
+    Node old = group.remove(2);
+    old.machine.kill();
+    Node moved = copyOf(old, "b");
+    moved.start();
+    group.add(moved);
+    if (isByOptions) {
+      list(moved, group.get(0));
+      lead(group.get(0));
+    } else {
+      state(moved, group);
+    }
+    requireRecorded(moved, group);
+
+    moved.machine.kill();
+    old.start();
+    restart(group.get(1));
+
+    assertIgnored(old);
+  }
+
+  @Test
+  void aRefilledMemberWithOutdatedOptionsForgetsTheOldAddress() {
+    List<Node> group = sites.found("a", false);
+    Node old = copyOf(group.get(2), "old");
+    old.moveTo("a");
+    move(group.get(2), "b", group);
+    group.get(1).machine.kill();
+    group.get(1).machine.disk().empty();
+    group.get(1).start();
+    sites.requireService(group);
+    sites.run(5_000);
+
+    group.get(2).machine.kill();
+    old.start();
+    restart(group.get(1));
+
+    assertIgnored(old);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMoveMayBeListedInAdvance(boolean wasAddedLater) {
+    List<Node> group = sites.found("a", false);
+    if (wasAddedLater) {
+      group.add(addLearner(group, "a", "n4"));
+    }
+    Node node = group.get(group.size() - 1);
+    Node planned = sites.add("b", node.id());
+    for (Node peer : group.subList(0, group.size() - 1)) {
+      list(planned, peer);
+      sites.requireService(group);
+    }
+    sites.run(5_000);
+
+    node.machine.kill();
+    node.moveTo("b");
+    node.start();
+
+    requireRecorded(node, group);
+  }
+
+  /** The member may also be there before the leader has recorded that it is back. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberCatchesUpThroughAddressesThatNoLongerHold(boolean startsFirst) {
+    List<Node> group = sites.found("a", false);
+    List<Node> moving = group.subList(0, 2);
+    sites.run(1_000);
+    group.get(2).machine.kill();
+    moveAll(moving, "b");
+    moving.forEach(node -> requireRecorded(node, moving));
+    // Enough entries that the member receives the memberships in separate messages.
+    for (int i = 0; i < 5_000 && !startsFirst; i++) {
+      moving.get(0).write();
+      sites.run(1);
+    }
+    moveAll(moving, "a");
+    if (!startsFirst) {
+      moving.forEach(node -> requireRecorded(node, moving));
+    }
+
+    group.get(2).start();
+    sites.run(5_000);
+
+    sites.requireService(group);
+  }
+
+  @Test
+  void aMovedLeaderRecordsItsAddressOnceAPeerHasReachedIt() {
+    List<Node> group = sites.found("a", false);
+    Node node = group.get(2);
+    group.forEach(each -> each.machine.kill());
+    node.moveTo("b");
+    List<Member> members =
+        List.of(
+            Sites.member("a", "n1").withPriority(0),
+            Sites.member("a", "n2").withPriority(0),
+            Sites.member("b", "n3"));
+    group.forEach(each -> each.options.setMembers(members));
+    group.forEach(Node::start);
+
+    requireRecorded(node, group);
+  }
+
+  @Test
+  void aLeaderDoesNotRecordAnAddressThatOnlyItUses() {
+    List<Node> group = sites.found("a", false);
+    Node node = group.get(2);
+    node.options.setAddress("private:7100");
+    restart(node);
+    sites.requireService(group);
+
+    lead(node);
+    sites.run(10_000);
+
+    assertThat(group.get(0).recordedHosts()).containsExactly("a-n1", "a-n2", "a-n3");
+    sites.requireService(group);
+  }
+
+  @Test
+  void aMemberThatHasMissedAMoveFindsTheLeaderThroughAPeer() {
+    List<Node> group = sites.found("a", false);
+    Node learner = addLearner(group, "a", "n4");
+    learner.machine.kill();
+    move(group.get(2), "b", group);
+    lead(group.get(2));
+
+    learner.start();
+
+    sites.requireService(List.of(learner));
+    assertThat(sites.await(learner.runtime.status()).getLeaderId()).isEqualTo("n3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberFollowsALeaderThatWasAddedInItsAbsence(boolean hasLostAllPeers) {
+    List<Node> group = sites.found("a", false);
+    Node absent = group.get(2);
+    absent.machine.kill();
+    Node fourth = sites.add("a", "n4");
+    fourth.start();
+    sites.add("a", "n5").start();
+    sites.await(
+        group
+            .get(0)
+            .runtime
+            .changeMembership(
+                new MembershipChange()
+                    .add(Sites.member("a", "n4"))
+                    .replace("n2", Sites.member("a", "n5"))));
+    group.get(1).machine.kill();
+    if (hasLostAllPeers) {
+      sites.await(fourth.runtime.changeMembership(new MembershipChange().remove("n1")));
+      group.get(0).machine.kill();
+    }
+    lead(fourth);
+
+    absent.start();
+    if (hasLostAllPeers) {
+      sites.run(20_000);
+      assertThat(sites.await(absent.runtime.status()).getAlarms())
+          .anyMatch(alarm -> alarm.getText().contains("list n4=HOST:PORT in the option members"));
+      list(fourth, absent);
+    }
+
+    sites.requireService(List.of(absent));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n3", "n6"})
+  void anEmptyNodeJoinsAGroupThatHasReplacedThePeersInItsOptions(String id) {
+    List<Node> group = sites.found("a", false);
+    Node fourth = addLearner(group, "a", "n4");
+    addLearner(group, "a", "n5");
+    List<Member> voters = Stream.of("n3", "n4", "n5").map(v -> Sites.member("a", v)).toList();
+    sites.await(fourth.runtime.changeMembership(new MembershipChange().setMembers(voters)));
+    lead(fourth);
+    group.forEach(node -> node.machine.kill());
+
+    if (id.equals("n3")) {
+      group.get(2).machine.disk().empty();
+      group.get(2).start();
+      sites.requireService(List.of(group.get(2)));
+    } else {
+      addLearner(List.of(fourth), "a", id);
+    }
+
+    assertThat(sites.running())
+        .hasSize(3)
+        .allMatch(node -> "n4".equals(sites.await(node.runtime.status()).getLeaderId()));
+  }
+
+  @Test
+  void aFounderThatListsOnlyItselfIsRefilled() {
+    Node founder = sites.add("a", "n1");
+    founder.options.setMembers(List.of(Sites.member("a", "n1"))).setBootstrap(Bootstrap.AUTO);
+    founder.start();
+    sites.requireService(List.of(founder));
+    MembershipChange growth = new MembershipChange();
+    for (String id : List.of("n4", "n5")) {
+      sites.add("a", id).start();
+      growth.add(Sites.member("a", id));
+    }
+    sites.await(founder.runtime.changeMembership(growth));
+
+    founder.machine.kill();
+    founder.machine.disk().empty();
+    founder.options.setBootstrap(Bootstrap.NEVER);
+    founder.start();
+
+    sites.requireService(List.of(founder));
   }
 
   private void moveAll(List<Node> nodes, String site) {
@@ -91,7 +379,11 @@ class MovesTest implements AddressedNetwork.Observer {
 
     founder.isEarlierRelease = false;
     founder.options.setMembers(List.of(Sites.member("b", "n1")));
-    move(founder, "b", List.of(founder, learner));
+    founder.moveTo("b");
+    restart(founder);
+    list(founder, learner);
+
+    requireRecorded(founder, List.of(founder, learner));
   }
 
   @ParameterizedTest
@@ -106,17 +398,6 @@ class MovesTest implements AddressedNetwork.Observer {
     sites.run(5_000);
 
     assertThat(dialled).noneMatch(pair -> pair.startsWith("b-"));
-  }
-
-  @Test
-  void aMemberMayMoveAndLoseItsDisk() {
-    List<Node> group = sites.found("a", false);
-    Node node = group.get(2);
-    node.machine.kill();
-    node.machine.disk().empty();
-    node.start();
-
-    move(node, "b", group);
   }
 
   @Test
@@ -158,6 +439,7 @@ class MovesTest implements AddressedNetwork.Observer {
     follower.machine.kill();
     follower.options.setMembers(withFourth);
     follower.start();
+    list(follower, unmoved);
 
     sites.requireService(List.of(unmoved));
     assertThat(listForClients(leader)).contains("a-n4");

@@ -32,6 +32,7 @@ final class Sites {
   final SimLoop loop;
   private final SimWorld world;
   private final AddressedNetwork network;
+  private final List<Node> all = new ArrayList<>();
   private int writes;
 
   Sites(long seed, AddressedNetwork.Observer observer) {
@@ -51,7 +52,31 @@ final class Sites {
 
   /** Adds a node that is down, and lists the founders of its site. */
   Node add(String site, String id) {
-    return new Node(site, id);
+    Node node = new Node(site, id);
+    all.add(node);
+    return node;
+  }
+
+  /** Makes a node the leader. A voter drops its first request if they have not compared logs. */
+  void lead(Node node, List<Node> group) {
+    await(
+        "the leadership of " + node.host,
+        () -> {
+          requireService(List.of(node));
+          String leader = await(node.runtime.status()).getLeaderId();
+          if (node.id().equals(leader)) {
+            return true;
+          }
+          group.stream()
+              .filter(each -> each.id().equals(leader))
+              .forEach(each -> await(each.runtime.transferLeadership(node.id()).otherwiseEmpty()));
+          return false;
+        });
+  }
+
+  /** Returns the nodes that are up. */
+  List<Node> running() {
+    return all.stream().filter(node -> node.machine.isUp()).toList();
   }
 
   /** Starts the founders of a new group. */
@@ -129,6 +154,15 @@ final class Sites {
 
     String id() {
       return options.getNodeId();
+    }
+
+    boolean hasIdOf(Node other) {
+      return id().equals(other.id());
+    }
+
+    /** Cuts the node off from all others, or connects it again. */
+    void partition(boolean isCut) {
+      network.partition(host, isCut);
     }
 
     /** Changes the node's own address, and nothing else. */
