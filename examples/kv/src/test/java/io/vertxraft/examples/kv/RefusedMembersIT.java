@@ -3,9 +3,11 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.PeerContact;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,22 +78,25 @@ class RefusedMembersIT extends ProcessStory {
   }
 
   @Test
-  void a_member_that_runs_twice_is_named_before_anything_is_changed() throws IOException {
-    // The leader checks the change, and an empty node never calls a member of its own id.
-    String doubled = leader().equals("n3") ? "n2" : "n3";
+  void a_second_process_with_a_members_id_is_named_and_hinders_nothing() throws IOException {
+    String doubled = "n3";
     describeNewcomer("n4");
     String[] second = with(arguments.get("n4"), "--id", doubled);
     running.put("second " + doubled, ChildProcess.start(directory, httpPorts.get("n4"), second));
-    JsonObject plan = new JsonObject().put("remove", doubled.equals("n3") ? "n2" : "n3");
+
     String text =
-        Await.response(
-            "a refusal",
-            () -> askForMembers("n1", "?dryRun=true", plan).text(),
-            answer -> answer.contains("two processes"));
-    assertThat(text)
-        .contains(
-            "two processes with different storage directories run as "
-                + doubled
-                + ": stop the unwanted one");
+        Await.value(
+            "the ignored process",
+            () ->
+                status("n1").getContacts().stream()
+                    .map(PeerContact::getIgnoredCaller)
+                    .filter(Objects::nonNull)
+                    .findAny()
+                    .orElse(null));
+
+    assertThat(text).contains("as 'n3' is ignored", "raftctl members move n3");
+    assertThat(status("n1").getAlarms()).isEmpty();
+    JsonObject plan = new JsonObject().put("remove", "n2");
+    assertThat(askForMembers("n1", "?dryRun=true", plan).text()).contains("Voters: 3");
   }
 }
