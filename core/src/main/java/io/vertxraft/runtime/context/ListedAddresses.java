@@ -57,15 +57,20 @@ public final class ListedAddresses {
     this.store = store;
   }
 
-  /** Returns the addresses of a member that the log has at this one, the more likely first. */
-  List<PeerAddress> besides(PeerAddress recorded) {
+  /**
+   * Returns the addresses of a member that the log has at this one, the more likely first.
+   *
+   * @param isReported whether it comes from a peer whose log is ahead of the local one
+   */
+  List<PeerAddress> besides(PeerAddress recorded, boolean isReported) {
     PeerAddress option = listed.get(recorded.nodeId());
     if (option == null || option.equals(recorded)) {
       return List.of(recorded);
     }
     return switch (state(option)) {
       case EDITED -> List.of(option, recorded);
-      case UNKNOWN, RECORDED -> List.of(recorded, option);
+      case UNKNOWN -> List.of(recorded, option);
+      case RECORDED -> isReported ? List.of(recorded) : List.of(recorded, option);
       case RETIRED -> List.of(recorded);
     };
   }

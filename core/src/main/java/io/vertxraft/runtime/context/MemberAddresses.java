@@ -132,11 +132,15 @@ public final class MemberAddresses {
     Map<String, PeerAddress> recorded = new LinkedHashMap<>();
     log.inForce().members().forEach(m -> recorded.put(m.id(), ConfirmedAddresses.of(m)));
     offered.forEach(member -> recorded.put(member.id(), ConfirmedAddresses.of(member)));
-    reported.addTo(recorded, log.index());
+    Map<String, PeerAddress> newer = reported.after(log.index());
+    recorded.putAll(newer);
+    reported.all().forEach(recorded::putIfAbsent);
     if (!log.inForce().isKnown()) {
       inOptions().forEach(address -> recorded.putIfAbsent(address.nodeId(), address));
     }
-    return recorded.values().stream().flatMap(each -> listed.besides(each).stream()).toList();
+    return recorded.values().stream()
+        .flatMap(each -> listed.besides(each, newer.containsKey(each.nodeId())).stream())
+        .toList();
   }
 
   private List<PeerAddress> inOptions() {

@@ -15,29 +15,32 @@ final class ReportedMembers {
 
   private final Map<String, Report> byPeer = new TreeMap<>();
 
-  /** Records the members that a peer lists, and the log index of its committed membership. */
+  /**
+   * Records the members that a peer lists, except that peer, which has answered where it is.
+   *
+   * @param index the log index of its committed membership
+   */
   void put(String peer, long index, List<PeerAddress> members) {
-    byPeer.put(peer, new Report(index, members));
+    List<PeerAddress> others = members.stream().filter(m -> !m.nodeId().equals(peer)).toList();
+    byPeer.put(peer, new Report(index, others));
   }
 
   void clear() {
     byPeer.clear();
   }
 
-  /**
-   * Adds the members that the local log lacks, and the addresses of the latest membership.
-   *
-   * @param recorded the local log's address of each member, by id
-   * @param index the index of that membership
-   */
-  void addTo(Map<String, PeerAddress> recorded, long index) {
-    List<Report> latestFirst =
-        byPeer.values().stream().sorted(Comparator.comparing(Report::index).reversed()).toList();
-    for (Report report : latestFirst) {
-      report.members.forEach(member -> recorded.putIfAbsent(member.nodeId(), member));
-    }
-    if (!latestFirst.isEmpty() && latestFirst.get(0).index > index) {
-      latestFirst.get(0).members.forEach(member -> recorded.put(member.nodeId(), member));
-    }
+  /** Returns the latest address of each member in the reports beyond a log index, by id. */
+  Map<String, PeerAddress> after(long index) {
+    Map<String, PeerAddress> latest = new TreeMap<>();
+    byPeer.values().stream()
+        .filter(report -> report.index > index)
+        .sorted(Comparator.comparingLong(Report::index))
+        .forEach(report -> report.members.forEach(member -> latest.put(member.nodeId(), member)));
+    return latest;
+  }
+
+  /** Returns the latest address of each member in any report, by id. */
+  Map<String, PeerAddress> all() {
+    return after(-1);
   }
 }

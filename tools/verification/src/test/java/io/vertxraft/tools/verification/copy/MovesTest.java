@@ -136,6 +136,38 @@ class MovesTest implements AddressedNetwork.Observer {
   }
 
   @Test
+  void aMemberThatHasMissedAMoveDropsTheOldAddressOnceAPeerReportsIt() {
+    List<Node> group = sites.found("a", false);
+    Node absent = group.get(0);
+    Node old = copyOf(group.get(2), "old");
+    old.moveTo("a");
+    sites.run(1_000);
+    absent.machine.kill();
+    // Nobody can lead in the end, so only the report has the new address.
+    group.get(1).options.setMembers(withoutPriorityOfN2(group.get(1).options.getMembers()));
+    group.get(2).machine.kill();
+    group.get(2).moveTo("b");
+    group.get(2).start();
+    list(group.get(2), group.get(1));
+    requireRecorded(group.get(2), group.subList(1, 3));
+    sites.run(1_000);
+    group.get(2).machine.kill();
+    absent.start();
+    sites.run(1_000);
+
+    old.start();
+
+    assertIgnored(old);
+    assertThat(sites.await(absent.runtime.status()).getLeaderId()).isNull();
+  }
+
+  private static List<Member> withoutPriorityOfN2(List<Member> members) {
+    return members.stream()
+        .map(member -> member.getNodeId().equals("n2") ? member.withPriority(0) : member)
+        .toList();
+  }
+
+  @Test
   void aRefilledMemberWithOutdatedOptionsForgetsTheOldAddress() {
     List<Node> group = sites.found("a", false);
     Node old = copyOf(group.get(2), "old");
