@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.MultiMap;
 import io.vertxraft.Member;
 import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import java.util.List;
@@ -133,8 +134,7 @@ public final class Handshake {
 
   /** Returns an address as {@code host:port}, in the form that options and commands take. */
   static String text(PeerAddress address) {
-    return format(
-        address.host().contains(":") ? "[%s]:%d" : "%s:%d", address.host(), address.port());
+    return MembershipEntry.Member.address(address.host(), address.port());
   }
 
   /** Returns the address in such a text, or null if the text is missing or malformed. */

@@ -10,10 +10,10 @@ import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
 import io.vertxraft.impl.options.OptionText;
+import io.vertxraft.protocol.MembershipEntry;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -119,9 +119,7 @@ public final class MembersCommand implements Runnable {
 
     /** The form that {@code members add} accepts. */
     private static String address(JsonObject member) {
-      String host = member.getString("host");
-      return String.format(
-          Locale.ROOT, host.contains(":") ? "[%s]:%d" : "%s:%d", host, member.getInteger("port"));
+      return MembershipEntry.Member.address(member.getString("host"), member.getInteger("port"));
     }
 
     private static String role(
