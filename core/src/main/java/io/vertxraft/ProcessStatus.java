@@ -17,6 +17,8 @@ public class ProcessStatus {
   private long diskFreeBytes = -1;
   private long diskTotalBytes = -1;
   private long heapLiveBytes = -1;
+  private long stateBytes = -1;
+  private long stateBytesMax = -1;
   private long startTimeMs = -1;
   private String version;
   private int pauses;
@@ -182,6 +184,28 @@ public class ProcessStatus {
   /** Sets {@link #getHeapLiveBytes()}. */
   public ProcessStatus setHeapLiveBytes(long heapLiveBytes) {
     this.heapLiveBytes = heapLiveBytes;
+    return this;
+  }
+
+  /** Returns the counted size of a model's state; on a host, the sum of all its groups. */
+  public long getStateBytes() {
+    return stateBytes;
+  }
+
+  /** Sets {@link #getStateBytes()}. */
+  public ProcessStatus setStateBytes(long stateBytes) {
+    this.stateBytes = stateBytes;
+    return this;
+  }
+
+  /** Returns this node's {@linkplain RaftOptions#getStateBytesMax() limit} for that size. */
+  public long getStateBytesMax() {
+    return stateBytesMax;
+  }
+
+  /** Sets {@link #getStateBytesMax()}. */
+  public ProcessStatus setStateBytesMax(long stateBytesMax) {
+    this.stateBytesMax = stateBytesMax;
     return this;
   }
 

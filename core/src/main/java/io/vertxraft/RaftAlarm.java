@@ -131,6 +131,12 @@ public class RaftAlarm {
   /** The disk of this member or {@link RaftHost} is too full to accept entries. */
   public static final String DISK_FULL = "DISK_FULL";
 
+  /**
+   * The state of a model, or the sum of the states on a {@link RaftHost}, has reached 80 % of its
+   * {@linkplain RaftOptions#getStateBytesMax() limit}.
+   */
+  public static final String STATE_LIMIT = "STATE_LIMIT";
+
   private String code;
   private String peerId;
   private String text;

@@ -6,7 +6,7 @@ import io.vertx.core.VertxException;
  * The failure of a call. The subclass indicates whether a retry is safe:
  *
  * <ul>
- *   <li>{@link Rejected}: the command is definitely not in the log. A read changes nothing, so its
+ *   <li>{@link Rejected}: the command definitely takes no effect. A read changes nothing, so its
  *       outcome is never unknown.
  *   <li>{@link Unknown}: the command may have been applied, or may be applied later.
  *   <li>{@link Fatal}: this member can no longer serve.
@@ -21,6 +21,8 @@ import io.vertx.core.VertxException;
  *       <td>yes, with backoff; a command stream does this automatically</td></tr>
  *   <tr><td>Rejected</td><td>STORAGE_FULL</td><td>the leader is low on disk space</td>
  *       <td>yes, once space is available</td></tr>
+ *   <tr><td>Rejected</td><td>STATE_FULL</td><td>the state would exceed its limit</td>
+ *       <td>yes, after a deletion or with a larger heap</td></tr>
  *   <tr><td>Rejected</td><td>RECOVERING, TIMEOUT</td><td>a read could not be served</td>
  *       <td>yes, here or on another member</td></tr>
  *   <tr><td>Rejected</td><td>SHUTTING_DOWN</td><td>the node is closing</td>
@@ -87,7 +89,7 @@ public abstract sealed class RaftException extends VertxException {
   /** Returns the name of the subclass's reason, as a machine-readable code. */
   public abstract String reasonName();
 
-  /** The command is definitely not in the log and never will be. */
+  /** The command has definitely not taken effect, and never will. */
   public static final class Rejected extends RaftException {
     private static final long serialVersionUID = 1L;
 
@@ -152,7 +154,12 @@ public abstract sealed class RaftException extends VertxException {
       /** A node that must take part in creating or moving a replica does not answer. */
       NODE_UNAVAILABLE,
       /** A node hosts {@link RaftHostOptions#getGroupsMax() groupsMax} groups. */
-      HOST_FULL
+      HOST_FULL,
+      /**
+       * The write of a transactional model would grow its state beyond the {@linkplain
+       * RaftOptions#getStateBytesMax() limit}, so it is undone. Writes that do not grow it succeed.
+       */
+      STATE_FULL
     }
 
     private final Reason reason;

@@ -175,6 +175,9 @@ public class RaftOptions {
   @NumericOption(min = 1, help = "Log that a witness retains for data members that are behind.")
   private long witnessLogBytesMax = DEFAULT_WITNESS_LOG_BYTES_MAX;
 
+  @NumericOption(help = "Limit of a model's state, or of all on a host; 0: derived from the heap.")
+  private long stateBytesMax;
+
   @NumericOption(min = 1, max = 1_000_000)
   private int applyEntriesMax = DEFAULT_APPLY_ENTRIES_MAX;
 
@@ -584,6 +587,17 @@ public class RaftOptions {
   /** Sets the {@linkplain #getWitnessLogBytesMax() limit of a witness}. */
   public RaftOptions setWitnessLogBytesMax(long witnessLogBytesMax) {
     this.witnessLogBytesMax = witnessLogBytesMax;
+    return this;
+  }
+
+  /** Returns the limit of a model's state, or of all on a host; 0 derives it from the heap. */
+  public long getStateBytesMax() {
+    return stateBytesMax;
+  }
+
+  /** Sets this node's {@linkplain #getStateBytesMax() limit}. A group keeps to its lowest one. */
+  public RaftOptions setStateBytesMax(long stateBytesMax) {
+    this.stateBytesMax = stateBytesMax;
     return this;
   }
 

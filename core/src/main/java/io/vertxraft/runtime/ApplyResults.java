@@ -29,7 +29,7 @@ final class ApplyResults implements Applier.Listener {
   private final ProposalRouter router;
   private final Runnable advanceLogTime;
   private final BiConsumer<StuckEntry, Throwable> onStuck;
-  private final GroupMember.FailureSink failureSink;
+  private final FailureSink failureSink;
 
   /**
    * Creates the listener of one member's applier.
@@ -44,7 +44,7 @@ final class ApplyResults implements Applier.Listener {
       ReplicaChecks replicas,
       Runnable advanceLogTime,
       BiConsumer<StuckEntry, Throwable> onStuck,
-      GroupMember.FailureSink failureSink) {
+      FailureSink failureSink) {
     this.core = parts.core();
     this.host = parts.host();
     this.proposals = path.proposals();

@@ -14,7 +14,7 @@ final class Fencing {
   private final MemberContext parts;
   private final MemberMetadata metadata;
   private final Consumer<String> alarm;
-  private final GroupMember.FailureSink lifecycle;
+  private final FailureSink lifecycle;
 
   /**
    * Creates the fencing of one member.
@@ -22,10 +22,7 @@ final class Fencing {
    * @param alarm takes the advice for a member that has to keep its data
    */
   Fencing(
-      MemberContext parts,
-      MemberMetadata metadata,
-      Consumer<String> alarm,
-      GroupMember.FailureSink lifecycle) {
+      MemberContext parts, MemberMetadata metadata, Consumer<String> alarm, FailureSink lifecycle) {
     this.parts = parts;
     this.metadata = metadata;
     this.alarm = alarm;

@@ -22,6 +22,7 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.impl.state.ConvertingState;
+import io.vertxraft.impl.state.CountedState;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.impl.state.PublishedState;
@@ -80,25 +81,6 @@ import java.util.function.Supplier;
  * and messages pass directly between the components. Confined to the node's context.
  */
 final class GroupMember {
-  /** Is notified when the member can no longer serve requests. */
-  interface FailureSink extends Consumer<Throwable> {
-    /**
-     * Reports that the state machine has failed; the member keeps running without it.
-     *
-     * @return the exception with which to fail pending calls
-     */
-    RaftException stuck(StuckEntry where, Throwable cause);
-
-    /** Reports that all entries before the one that destroys the group are applied. */
-    void destroyed();
-
-    /** Updates the description of the state machine's failure. */
-    void news(String what);
-
-    /** Restarts the member with an empty log, after it has left a second group without commands. */
-    void rejoin();
-  }
-
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final MemberRecovery.Opened opened;
@@ -118,6 +100,7 @@ final class GroupMember {
   private final Applier applier;
   private final SnapshotExecutor snapshots;
   private final LogRoom room;
+  private final StateLimit stateLimit;
   private final TransferCalls transfers;
   private final LogTime logTime;
   private final UnvalidatedCommands unvalidated;
@@ -195,6 +178,7 @@ final class GroupMember {
     this.snapshots =
         new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);
     this.room = new LogRoom(parts, applier, snapshots, health::witnessLog);
+    this.stateLimit = newStateLimit(Wrapped.find(stateMachine, CountedState.class));
     this.transfers = new TransferCalls(parts);
     this.logTime = new LogTime(parts, new AppliedView(applier));
     EvaluatingState evaluating = Wrapped.find(stateMachine, EvaluatingState.class);
@@ -223,6 +207,11 @@ final class GroupMember {
     connectStages(path);
   }
 
+  private StateLimit newStateLimit(CountedState state) {
+    return new StateLimit(
+        parts, state, opened.metadata(), snapshots::newestBytes, this::storageFailed);
+  }
+
   /** Another threading model suggests handlers that block. */
   private MemberGate newGate(StateMachine stateMachine) {
     PublishedState state = Wrapped.find(stateMachine, PublishedState.class);
@@ -236,7 +225,7 @@ final class GroupMember {
   /** Adds the links that lead back to earlier stages, which no constructor can be given. */
   private void connectStages(WritePath path) {
     host.connect(turns::endTurn);
-    host.watch(List.of(this::renewLeaseDemand, health::check, views::refresh));
+    host.watch(List.of(this::renewLeaseDemand, stateLimit::look, health::check, views::refresh));
     logWriter.connect(effects::send, router::release);
     applier.connect(
         new ApplyResults(
@@ -384,7 +373,8 @@ final class GroupMember {
     handshake.start(endpoint, peers.calls());
     peers.removal().start();
     room.start();
-    health.watchDisk(room::diskAlarm);
+    stateLimit.start(peers.calls());
+    health.watchSpace(room::diskAlarm, stateLimit::alarm);
     events.publish(
         RaftEventType.STARTED,
         null,
@@ -475,6 +465,7 @@ final class GroupMember {
     logWriter.stop();
     logReader.stop();
     applier.stop();
+    stateLimit.stop();
     unvalidated.stop();
     replicas.stop(answer);
     snapshots.stop(answer);
@@ -516,6 +507,7 @@ final class GroupMember {
     long now = scheduler.nanoTime();
     StatusBuilder.addCore(target, core, notices.roleSince(), now);
     health.describe(target, opened.storage().room(), now);
+    stateLimit.describe(target.getProcess());
     replicas.describe(target).setEffectiveApplicationVersion(effectiveVersion());
     boolean damaged = core.eligibility().isDamaged();
     target

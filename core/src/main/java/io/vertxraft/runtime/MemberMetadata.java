@@ -18,6 +18,7 @@ final class MemberMetadata {
   private static final String LISTED_ADDRESS = "listed.";
   private static final String PROMISE_NANOS = "promiseNanos";
   private static final String REPLACED_INDEX = "replacedIndex";
+  private static final String STATE_BYTES_MAX = "stateBytesMax.";
 
   private final GroupStorage storage;
   private final Map<String, Long> values;
@@ -78,7 +79,7 @@ final class MemberMetadata {
 
   /** Replaces that record, if it differs. */
   Future<Void> listedPeers(long value) {
-    return value == listedPeers() ? Future.succeededFuture() : put(LISTED_PEERS, value);
+    return change(LISTED_PEERS, value);
   }
 
   /** Returns what {@link ListedAddresses} has recorded about a peer's address, or 0. */
@@ -88,9 +89,17 @@ final class MemberMetadata {
 
   /** Replaces that record, if it differs. */
   Future<Void> listedAddress(String nodeId, long value) {
-    return value == listedAddress(nodeId)
-        ? Future.succeededFuture()
-        : put(LISTED_ADDRESS + nodeId, value);
+    return change(LISTED_ADDRESS + nodeId, value);
+  }
+
+  /** Returns the limit for the state that a peer has last stated, or 0. */
+  long stateBytesMax(String nodeId) {
+    return get(STATE_BYTES_MAX + nodeId);
+  }
+
+  /** Replaces that record, if it differs. */
+  Future<Void> stateBytesMax(String nodeId, long bytesMax) {
+    return change(STATE_BYTES_MAX + nodeId, bytesMax);
   }
 
   /** Returns whether this is the storage of a witness. */
@@ -105,6 +114,10 @@ final class MemberMetadata {
 
   private long get(String key) {
     return values.getOrDefault(key, 0L);
+  }
+
+  private Future<Void> change(String key, long value) {
+    return value == get(key) ? Future.succeededFuture() : put(key, value);
   }
 
   private Future<Void> put(String key, long value) {

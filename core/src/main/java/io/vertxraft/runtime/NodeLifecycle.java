@@ -284,7 +284,7 @@ final class NodeLifecycle {
   // --- failure ----------------------------------------------------------------------------------
 
   /** Handles the member's fatal failures, which stop this node but not the process. */
-  private final class Failures implements GroupMember.FailureSink {
+  private final class Failures implements FailureSink {
     /** Whether the member has been replaced, in which case its late failures are ignored. */
     private boolean isReplaced;
 

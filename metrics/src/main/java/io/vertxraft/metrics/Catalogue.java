@@ -185,6 +185,7 @@ final class Catalogue {
       Map.of(
           "heap",
               p -> ratio(Math.min(p.getHeapLiveBytes(), p.getHeapUsedBytes()), p.getHeapMaxBytes()),
+          "state", p -> ratio(p.getStateBytes(), p.getStateBytesMax()),
           "disk", p -> 1 - ratio(p.getDiskFreeBytes(), p.getDiskTotalBytes()),
           "descriptors", p -> ratio(p.getOpenFiles(), p.getOpenFilesMax()));
 
@@ -274,6 +275,7 @@ final class Catalogue {
           RaftAlarm.COMPONENT_DROPPED,
           RaftAlarm.INDEX_DUPLICATES,
           RaftAlarm.STATE_DIVERGED,
+          RaftAlarm.STATE_LIMIT,
           RaftAlarm.WITNESS_LOG);
 
   /** The published latency quantiles, by tag value. */

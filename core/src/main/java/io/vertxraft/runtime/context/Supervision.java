@@ -4,6 +4,7 @@ import io.vertxraft.Member;
 import io.vertxraft.consensus.DiskReserve;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.impl.state.StateBudget;
 import java.util.List;
 
 /**
@@ -41,6 +42,11 @@ public interface Supervision {
   /** Returns the space that the replica may use while the disk is low. */
   default DiskReserve reserve() {
     return DiskReserve.NONE;
+  }
+
+  /** Returns the budget for the states on a node, which may be this one; null if it is unknown. */
+  default StateBudget stateOf(String nodeId) {
+    return null;
   }
 
   /** Returns a member with the address at which clients find it; null if that is not known. */

@@ -77,9 +77,9 @@ public final class MemberHealth {
     monitor.start(endpoint, handshake, parts.addresses(), parts.bootstrap());
   }
 
-  /** Starts monitoring the disk space; the source returns the text of the alarm, or null. */
-  public void watchDisk(Supplier<String> shortage) {
-    monitor.watchDisk(shortage);
+  /** Starts monitoring the disk and the state's size; each source returns an alarm, or null. */
+  public void watchSpace(Supplier<String> disk, Supplier<String> state) {
+    monitor.watchSpace(disk, state);
   }
 
   /** Starts the timers that detect pauses of the process and slow stages. */

@@ -85,6 +85,7 @@ final class MemberMonitor {
   private Supplier<String> plainText = () -> null;
   private Supplier<String> duplicates = () -> null;
   private Supplier<String> diskShortage = () -> null;
+  private Supplier<String> largeState = () -> null;
   private Predicate<String> doubles = member -> false;
   private UnaryOperator<String> ignoredLeader = reason -> reason;
   private BootstrapRequest bootstrap;
@@ -144,8 +145,9 @@ final class MemberMonitor {
         });
   }
 
-  void watchDisk(Supplier<String> shortage) {
-    diskShortage = shortage;
+  void watchSpace(Supplier<String> disk, Supplier<String> state) {
+    diskShortage = disk;
+    largeState = state;
   }
 
   /**
@@ -301,6 +303,7 @@ final class MemberMonitor {
     }
     lookAtDirectory(now);
     report(RaftAlarm.DISK_FULL, diskShortage.get(), "disk space is sufficient again", now);
+    report(RaftAlarm.STATE_LIMIT, largeState.get(), "the state is well below its limit", now);
     lookAtBindings(now);
     lookAtStateMachine(now);
   }

@@ -261,6 +261,11 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     return catalog.newestBytes() + triggers.logBytes();
   }
 
+  /** Returns the size of the newest snapshot, or 0. */
+  public long newestBytes() {
+    return catalog.newestBytes();
+  }
+
   /** Starts an automatic snapshot if one is due; called whenever that may have changed. */
   public void saveIfDue() {
     if (stopped || unsupported != null) {

@@ -17,6 +17,7 @@ final class EffectsWriter implements RowChanges {
   private final int entryBytesMax;
   private byte[] bytes = new byte[128];
   private int length;
+  private long emittedBytes;
   private boolean hasScheduledItself;
 
   /** Kept, because a handler might catch the exception. */
@@ -67,6 +68,12 @@ final class EffectsWriter implements RowChanges {
   void emit(EventLog.Entry event) {
     begin(Operation.EMIT).number(event.revision()).text(event.tag());
     array(event.payload()).requireRoom();
+    emittedBytes += event.bytes();
+  }
+
+  /** Returns the memory that the events will take. */
+  long emittedBytes() {
+    return emittedBytes;
   }
 
   void declare(String path, String kind) {

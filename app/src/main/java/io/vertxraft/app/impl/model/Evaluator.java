@@ -12,6 +12,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
+import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.Thrown;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -25,7 +26,7 @@ import java.util.function.Function;
  * @param <S> the type of the state
  */
 final class Evaluator<S> {
-  /** How long a timer waits after its handler has failed, for example for a corrected release. */
+  /** How long a timer waits after it is undone: for a corrected release, or for space. */
   static final long POSTPONED_MS = 60_000;
 
   private static final Buffer NO_REPLY = Buffer.buffer(0);
@@ -46,18 +47,23 @@ final class Evaluator<S> {
   private final Replica<S> fork;
   private final Model<S> model;
   private final Declarations declarations;
+  private final StateSize size;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
   /** The rows after the last pending call. */
   private ManagedState.Version latest;
 
+  /** The events of the call that has just been committed. */
+  private long emittedBytes;
+
   private volatile String tag = "";
 
-  Evaluator(Replica<S> applied) {
+  Evaluator(Replica<S> applied, StateAccount account) {
     this.applied = applied;
     this.fork = applied.fork();
     this.model = applied.model();
     this.declarations = new Declarations(fork);
+    this.size = new StateSize(fork, applied.events().bytes(), account);
     this.latest = fork.managed().version();
   }
 
@@ -70,6 +76,7 @@ final class Evaluator<S> {
   /** Adds a timer that the applied replica has got without a call. */
   void add(Timer sessionEnd) {
     fork.timers().add(sessionEnd);
+    size.count(0);
   }
 
   /** Returns the rows after a command if this fork has evaluated it next; otherwise null. */
@@ -85,6 +92,8 @@ final class Evaluator<S> {
   private Buffer pending(byte[] effects) {
     ManagedState.Version before = latest;
     latest = fork.managed().version();
+    size.count(emittedBytes);
+    emittedBytes = 0;
     pending.add(new Pending(before, ByteBuffer.wrap(effects), latest));
     return Buffer.buffer(effects);
   }
@@ -139,12 +148,15 @@ final class Evaluator<S> {
     }
     EffectsWriter undone = EffectsWriter.unlimited(tag);
     undone.removeTimer(timer.id());
-    if (outcome.cause() instanceof CommandRefusedException refusal) {
+    boolean isFull = StateSize.isFull(outcome.cause());
+    if (!isFull && outcome.cause() instanceof CommandRefusedException refusal) {
       if (!applied.isProbed()) {
         applied.endedChains().refused(tag, refusal);
       }
     } else {
-      report(outcome, at, "it runs again in a minute");
+      if (!isFull) {
+        report(outcome, at, "it runs again in a minute");
+      }
       Timer later = new Timer(timer.id(), at.timeMs() + POSTPONED_MS, 0, tag, timer.payload());
       fork.timers().add(later);
       undone.addTimer(later);
@@ -197,7 +209,9 @@ final class Evaluator<S> {
       Buffer reply = handler.apply(call);
       byte[] effects = out.finish(fork.revisions(), reply);
       if (effects != null) {
+        size.requireRoom(out.emittedBytes());
         Set<String> dropped = rows.commit();
+        emittedBytes = out.emittedBytes();
         if (!dropped.isEmpty()) {
           applied.dropped().add(subject(), dropped);
         }

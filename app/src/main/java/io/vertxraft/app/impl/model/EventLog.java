@@ -72,6 +72,11 @@ public final class EventLog {
     return entries.isEmpty() ? lost.index() : entries.get(entries.size() - 1).index();
   }
 
+  /** Returns the approximate memory of the retained events. */
+  long bytes() {
+    return bytes;
+  }
+
   Lost lost() {
     return lost;
   }

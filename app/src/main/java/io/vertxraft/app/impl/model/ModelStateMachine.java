@@ -18,9 +18,11 @@ import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.StateLoad;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ConvertingState;
+import io.vertxraft.impl.state.CountedState;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.impl.state.PublishedState;
+import io.vertxraft.impl.state.StateAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +41,12 @@ import java.util.concurrent.Callable;
  * @param <S> the type of the state
  */
 public final class ModelStateMachine<S>
-    implements StateMachine, ObservedState, ConvertingState, EvaluatingState, PublishedState {
+    implements StateMachine,
+        ObservedState,
+        CountedState,
+        ConvertingState,
+        EvaluatingState,
+        PublishedState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
   private final Model<S> model;
@@ -67,6 +74,7 @@ public final class ModelStateMachine<S>
   /** Queries wait for it, because it may change the old state. */
   private Future<?> converting = Future.succeededFuture();
 
+  private volatile StateAccount account = StateAccount.unlimited();
   private boolean checksMutations;
   private long retainedBytesMax = RetainedRows.bytesMaxOfMember();
 
@@ -122,6 +130,20 @@ public final class ModelStateMachine<S>
     retainedBytesMax = bytesMax;
     use(replica);
     return this;
+  }
+
+  @Override
+  public void countIn(StateAccount newAccount) {
+    account = newAccount;
+  }
+
+  @Override
+  public boolean countsAll() {
+    return running().hasRows();
+  }
+
+  private long heapBytes() {
+    return replica.storedBytes() + replica.events().bytes();
   }
 
   /** Returns the model whose handlers run: the given one, or a predecessor. */
@@ -235,6 +257,10 @@ public final class ModelStateMachine<S>
       }
     }
     publish();
+    // A leader counts its fork, which is ahead.
+    if (transactions == null || transactions.evaluator() == null) {
+      account.changed(heapBytes());
+    }
     return Future.succeededFuture(replies);
   }
 
@@ -313,7 +339,7 @@ public final class ModelStateMachine<S>
 
   @Override
   public void restart() {
-    transactions.restart();
+    transactions.restart(account);
   }
 
   /** A declaration before the check would hide a rename from it. */
@@ -492,6 +518,7 @@ public final class ModelStateMachine<S>
               lastIndex = reader.lastIndex();
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
               use(loaded);
+              account.loaded(heapBytes());
               startCheck.changed(transactionalRows());
               publish();
               return null;

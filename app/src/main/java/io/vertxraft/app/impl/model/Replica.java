@@ -182,6 +182,12 @@ final class Replica<S> {
     return next;
   }
 
+  /** Returns the approximate memory of the rows, indexes and timers. */
+  long storedBytes() {
+    ManagedState<S> rows = managed;
+    return (rows == null ? 0 : rows.heapBytes()) + timers.heapBytes();
+  }
+
   Revisions revisions() {
     return revisions;
   }

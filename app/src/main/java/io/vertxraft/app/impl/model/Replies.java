@@ -6,6 +6,7 @@ import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CodecException;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.Revised;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -70,6 +71,9 @@ public final class Replies {
       case QUERY_FAILED -> throw new VertxException(reply.getString(1, reply.length()), true);
       default -> {
         CommandRefusedException refusal = CommandRefusedException.in(reply);
+        if (StateSize.isFull(refusal)) {
+          throw new Rejected(Rejected.Reason.STATE_FULL, refusal.getMessage(), null);
+        }
         throw refusal != null
             ? refusal
             : failure(request, "decoded: the group does not run a RaftModel", null);

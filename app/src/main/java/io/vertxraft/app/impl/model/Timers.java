@@ -30,6 +30,11 @@ final class Timers {
       return SnapshotFiles.toRow(this);
     }
 
+    /** A leader has each timer twice, in its state and in its fork. */
+    private long heapBytes() {
+      return 2L * (OVERHEAD_BYTES + payload.length);
+    }
+
     /** Returns the session whose end this stands for, or 0. */
     long endedSession() {
       return Math.max(0, -id);
@@ -38,6 +43,9 @@ final class Timers {
 
   /** No write can have this tag. */
   static final String SESSION_END = "(session end)";
+
+  /** The approximate memory of a timer beyond its payload, with its nodes in both trees. */
+  private static final int OVERHEAD_BYTES = 200;
 
   private static final Comparator<Timer> BY_DUE_TIME =
       Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id);
@@ -52,6 +60,7 @@ final class Timers {
   private NavigableSet<Timer> byDueTime;
   private long nextDueMs = Long.MAX_VALUE;
   private long checksum;
+  private long heapBytes;
 
   Timers(boolean isPersistent) {
     this.isPersistent = isPersistent;
@@ -66,6 +75,7 @@ final class Timers {
     copy.byDueTime = byDueTime;
     copy.nextDueMs = nextDueMs;
     copy.checksum = checksum;
+    copy.heapBytes = heapBytes;
     return copy;
   }
 
@@ -78,6 +88,7 @@ final class Timers {
       byDueTime.add(timer);
     }
     checksum += hash(timer);
+    heapBytes += timer.heapBytes();
     nextDueMs = Math.min(nextDueMs, timer.dueMs());
   }
 
@@ -92,6 +103,7 @@ final class Timers {
         byDueTime.remove(timer);
       }
       checksum -= hash(timer);
+      heapBytes -= timer.heapBytes();
       nextDueMs = byDueTime.isEmpty() ? Long.MAX_VALUE : byDueTime.first().dueMs();
     }
     return timer;
@@ -114,6 +126,10 @@ final class Timers {
   /** Returns a row state's timers in the order of their ids, unaffected by later changes. */
   Collection<Timer> capture() {
     return byId.values();
+  }
+
+  long heapBytes() {
+    return heapBytes;
   }
 
   /** Returns a sum over the ids and due times. */

@@ -9,6 +9,7 @@ import io.vertxraft.app.impl.format.JsonState;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
+import io.vertxraft.impl.state.StateAccount;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,8 +29,8 @@ final class Transactions {
     this.replica = replica;
   }
 
-  void restart() {
-    evaluator = new Evaluator<>(replica);
+  void restart(StateAccount account) {
+    evaluator = new Evaluator<>(replica, account);
   }
 
   /** Returns the fork; may be called on any thread. */

@@ -339,6 +339,18 @@ public final class ManagedState<S> implements RowChanges {
     return sizes;
   }
 
+  /** Returns the approximate memory of all rows and indexes. */
+  public long heapBytes() {
+    long sum = 0;
+    for (Table table : tables) {
+      sum += table.heapBytes();
+    }
+    for (Table table : unknown.values()) {
+      sum += table.heapBytes();
+    }
+    return sum;
+  }
+
   public List<IndexTree> indexes() {
     return Arrays.stream(tables).flatMap(table -> table.indexes().trees().stream()).toList();
   }

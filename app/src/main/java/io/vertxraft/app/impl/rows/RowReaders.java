@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.rows;
 
 import io.vertx.core.Future;
 import io.vertxraft.SnapshotWriter;
-import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.impl.rows.RetainedRows;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +13,6 @@ import java.util.concurrent.Executor;
  * RetainedRows}. Confined to the state machine's context.
  */
 public final class RowReaders {
-  /** What a row costs on the heap beyond its encoding. */
-  private static final int ROW_OVERHEAD_BYTES = 80;
-
   private static final Future<Void> NO_WAIT = Future.succeededFuture();
 
   private final ManagedState<?> live;
@@ -30,7 +26,7 @@ public final class RowReaders {
 
   /** Registers a snapshot of the current rows. */
   public RetainedRows<ManagedState<?>>.Hold holdForSnapshot(SnapshotWriter writer) {
-    return retained.holdForSnapshot(live.fork(ReadBudget.UNLIMITED), liveBytes(), writer);
+    return retained.holdForSnapshot(live.fork(ReadBudget.UNLIMITED), live.heapBytes(), writer);
   }
 
   /**
@@ -42,7 +38,7 @@ public final class RowReaders {
   public RetainedRows<ManagedState<?>>.Hold holdForQuery(ManagedState<?> fork) {
     return retained.holdForQuery(
         fork,
-        liveBytes(),
+        live.heapBytes(),
         () -> {
           fork.budget().revoke();
           fork.dropRows();
@@ -51,7 +47,7 @@ public final class RowReaders {
 
   /** Returns a future that completes when the next write may be applied, usually at once. */
   public Future<Void> whenWithinLimit() {
-    return retained.hasReaders() ? retained.whenWithinLimit(liveBytes()) : NO_WAIT;
+    return retained.hasReaders() ? retained.whenWithinLimit(live.heapBytes()) : NO_WAIT;
   }
 
   /** Returns the receiver of each change before it is made, or null if there is no reader. */
@@ -78,22 +74,6 @@ public final class RowReaders {
     uncommitted.clear();
   }
 
-  private long liveBytes() {
-    return live.byName().values().stream().mapToLong(RowReaders::heapBytes).sum();
-  }
-
-  private static long heapBytes(Table table) {
-    return table.bytes() + (long) table.rows().size() * ROW_OVERHEAD_BYTES + indexBytes(table);
-  }
-
-  private static long indexBytes(Table table) {
-    long bytes = 0;
-    for (IndexTree index : table.indexes().trees()) {
-      bytes += index.bytes() + (long) index.entries().size() * ROW_OVERHEAD_BYTES;
-    }
-    return bytes;
-  }
-
   private final class Counter implements RowChanges {
     private final ManagedState<?> before;
     private final Executor charges;
@@ -116,11 +96,11 @@ public final class RowReaders {
       Table current = before.table(container);
       if (low == null && high == null) {
         // An upper bound, so that clearing a container still takes constant time.
-        long bytes = heapBytes(current);
+        long bytes = current.heapBytes();
         charges.execute(
             () ->
                 retained.cleared(
-                    container, held -> Math.min(heapBytes(held.table(container)), bytes)));
+                    container, held -> Math.min(held.table(container).heapBytes(), bytes)));
         return;
       }
       for (Map.Entry<byte[], byte[]> row : current.rows().range(low, high, false)) {
@@ -131,8 +111,8 @@ public final class RowReaders {
     @SuppressWarnings({"ReferenceEquality", "ArrayEquals"}) // whether the versions share the row
     private void count(String container, byte[] key, byte[] row) {
       Table current = before.table(container);
-      long entries = indexBytes(current) / current.rows().size();
-      long bytes = entries + key.length + row.length + ROW_OVERHEAD_BYTES;
+      long entries = current.indexHeapBytes() / current.rows().size();
+      long bytes = entries + key.length + row.length + Table.OVERHEAD_BYTES;
       charges.execute(
           () -> retained.replaced(bytes, held -> held.table(container).rows().get(key) == row));
     }

@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.rows;
 
+import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.TableIndexes;
 import io.vertxraft.impl.bytes.Digests;
 import java.util.Arrays;
@@ -19,6 +20,9 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
   public static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
 
   public static final Table EMPTY = new Table(RowTree.ofSorted(List.of()), 0, 0, TableIndexes.NONE);
+
+  /** The approximate memory of a row or an index entry beyond its bytes. */
+  static final int OVERHEAD_BYTES = 65;
 
   /** Builds a table without indexes in linear time from rows that are in order. */
   static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
@@ -70,6 +74,19 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
       rest = rest.with(row.getKey(), row.getValue(), null);
     }
     return rest;
+  }
+
+  /** Returns the approximate memory of the rows and their indexes. */
+  long heapBytes() {
+    return bytes + (long) rows.size() * OVERHEAD_BYTES + indexHeapBytes();
+  }
+
+  long indexHeapBytes() {
+    long sum = 0;
+    for (IndexTree index : indexes.trees()) {
+      sum += index.bytes() + (long) index.entries().size() * OVERHEAD_BYTES;
+    }
+    return sum;
   }
 
   private static long size(byte[] key, byte[] value) {

@@ -217,7 +217,9 @@ public final class HostOperations {
         currentAttributes(),
         upgrade.pending(feed),
         parts.options().getZone(),
-        ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room()),
+        parts
+            .states()
+            .describe(ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room())),
         parts.nodeFactory().traffic().describe(now),
         registry.status(gaps.current()));
   }

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 
 /**
  * Raises the alarms that concern all groups of a host: one for each node that is down or has other
- * timing, one for all leaderless replicas, one for all diverged ones, and those about TLS and disk
- * space. Confined to the host's context.
+ * timing, one for all leaderless replicas, one for all diverged ones, and those about TLS, disk
+ * space and the size of the states. Confined to the host's context.
  */
 public final class NodeAlarms {
   private static final Logger LOG = Logs.of(NodeAlarms.class);
@@ -76,6 +76,7 @@ public final class NodeAlarms {
     addLocal(alarms, RaftAlarm.TLS_OPTIONAL, parts.endpoint().plainTextWarning(), now);
     addLocal(alarms, RaftAlarm.DUPLICATE_NODE, parts.endpoint().duplicateTrouble(), now);
     addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
+    addLocal(alarms, RaftAlarm.STATE_LIMIT, parts.states().alarm(), now);
     addLocal(alarms, RaftAlarm.REGISTRY_UNAVAILABLE, registry.trouble(), now);
     addLocal(alarms, RaftAlarm.DUPLICATE_GROUP, duplicates(), now);
     addLocal(alarms, RaftAlarm.REPLICATION_GAP, gaps(), now);

@@ -6,6 +6,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.impl.state.StateBudget;
 import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.link.HostContexts;
 import io.vertxraft.runtime.host.link.KnownCluster;
@@ -52,6 +53,7 @@ public final class HostLiveness implements NodeLiveness {
   private final StallWatch stalls;
   private final PauseGrace grace;
   private final LeaderDigests digests;
+  private final StateBudget states;
   private final AtomicLongArray wakeUps = new AtomicLongArray(WakeCause.values().length);
   private final List<Consumer<PeerHost>> listeners = new ArrayList<>();
 
@@ -91,6 +93,7 @@ public final class HostLiveness implements NodeLiveness {
     this.stalls = new StallWatch(timing(), loops, catalog);
     this.grace = new PauseGrace(timing(), scheduler.nanoTime());
     this.digests = new LeaderDigests(options.getNodeId(), calls, timeoutNanos);
+    this.states = new StateBudget(StateBudget.Limit.of(options.getNodeId(), timing(), scheduler));
     nodes.onChange(this::nodesChanged);
     nodesChanged();
   }
@@ -135,6 +138,12 @@ public final class HostLiveness implements NodeLiveness {
     return peer == null
         ? nodeId.equals(options.getNodeId()) && catalog.room().low()
         : peer.isDiskFull();
+  }
+
+  /** Returns the budget for the states on a node, or null if it is unknown. Thread-safe. */
+  public StateBudget stateOf(String nodeId) {
+    PeerHost peer = peer(nodeId);
+    return peer != null ? peer.states() : nodeId.equals(options.getNodeId()) ? states : null;
   }
 
   /** Returns the random number of this host's process, as its pings announce it. */
@@ -319,7 +328,8 @@ public final class HostLiveness implements NodeLiveness {
             (int) timing().getElectionTimeoutMs(),
             timing().getClockDriftMaxPercent(),
             nodes.get(options.getNodeId()),
-            new Ping.Traits(cluster.roster().cluster(), options.getGroupsMax(), options.getZone()));
+            new Ping.Traits(cluster.roster().cluster(), options.getGroupsMax(), options.getZone()),
+            new Ping.States(states.bytes(), states.limit().bytesMax()));
     endpoint.send(peer.nodeId(), ping.encode());
   }
 

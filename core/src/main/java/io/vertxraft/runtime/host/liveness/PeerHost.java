@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.impl.state.StateBudget;
 
 /**
  * What a host knows of another one from pings. Written on the host's context; the public methods
@@ -8,6 +9,7 @@ import io.vertxraft.consensus.NodeLiveness;
  */
 public final class PeerHost {
   private final String nodeId;
+  private final StateBudget states;
   private volatile NodeLiveness.State state = NodeLiveness.State.DOWN;
   private volatile long since;
   private volatile long lastContact;
@@ -24,6 +26,7 @@ public final class PeerHost {
 
   PeerHost(String nodeId, long now) {
     this.nodeId = nodeId;
+    this.states = new StateBudget(new StateBudget.Limit(nodeId, 0));
     this.since = now;
     this.lastContact = now;
   }
@@ -101,6 +104,11 @@ public final class PeerHost {
     return last == null ? 0 : last.clockDriftMaxPercent();
   }
 
+  /** Returns the size of the peer's states, as last reported and estimated since. */
+  StateBudget states() {
+    return states;
+  }
+
   /** Returns the last ping, or null. */
   Ping last() {
     return last;
@@ -114,6 +122,8 @@ public final class PeerHost {
     }
     lastContact = now;
     last = ping;
+    states.limit(new StateBudget.Limit(nodeId, ping.states().bytesMax()));
+    states.reported(ping.states().bytes());
     hasEnded = false;
     if (ping.echoEpoch() == ownEpoch) {
       echoed = ping.echoSentAt();

@@ -32,7 +32,19 @@ record Ping(
     int electionTimeoutMs,
     int clockDriftMaxPercent,
     Member sender,
-    Traits traits) {
+    Traits traits,
+    States states) {
+  /**
+   * The counted size of the sender's states.
+   *
+   * @param bytesMax their limit, or 0 if it states none
+   */
+  record States(long bytes, long bytesMax) {
+    private static States decode(ByteBuffer in) {
+      return in.hasRemaining() ? new States(in.getLong(), in.getLong()) : new States(0, 0);
+    }
+  }
+
   /**
    * The facts that rarely change.
    *
@@ -53,7 +65,7 @@ record Ping(
   static final int RESTARTING = 1 << 2;
   static final int DISK_FULL = 1 << 3;
 
-  private static final int FIXED_BYTES = 77;
+  private static final int FIXED_BYTES = 93;
 
   byte[] encode() {
     byte[] host = sender.getHost().getBytes(StandardCharsets.UTF_8);
@@ -78,6 +90,8 @@ record Ping(
         .putInt(traits.groupsMax())
         .putShort((short) zone.length)
         .put(zone)
+        .putLong(states.bytes())
+        .putLong(states.bytesMax())
         .array();
   }
 
@@ -102,7 +116,8 @@ record Ping(
           in.getInt(),
           in.getInt(),
           sender(from, in, before == null ? null : before.sender()),
-          Traits.decode(in));
+          Traits.decode(in),
+          States.decode(in));
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
       return null;
     }

@@ -4,6 +4,7 @@ import io.vertxraft.Member;
 import io.vertxraft.consensus.DiskReserve;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.impl.state.StateBudget;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.Supervision;
@@ -59,6 +60,11 @@ public final class ReplicaSupervision implements Supervision {
   @Override
   public DiskReserve reserve() {
     return new DiskReserve(liveness.catalog()::reserveBytes, groupId.equals(Roster.REGISTRY));
+  }
+
+  @Override
+  public StateBudget stateOf(String nodeId) {
+    return liveness.stateOf(nodeId);
   }
 
   @Override

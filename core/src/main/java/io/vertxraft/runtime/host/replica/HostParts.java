@@ -2,6 +2,7 @@ package io.vertxraft.runtime.host.replica;
 
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.StateBudget;
 import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.link.HostRecord;
 import io.vertxraft.runtime.host.link.KnownCluster;
@@ -47,6 +48,11 @@ public record HostParts(
   /** Returns the election timeout, which all groups share. */
   public long electionTimeoutNanos() {
     return TimeUnit.MILLISECONDS.toNanos(options.getGroupDefaults().getElectionTimeoutMs());
+  }
+
+  /** Returns the size and the limit of the local states. Thread-safe. */
+  public StateBudget states() {
+    return liveness.stateOf(nodeId());
   }
 
   /** Returns what this host knows of the registry. Thread-safe. */

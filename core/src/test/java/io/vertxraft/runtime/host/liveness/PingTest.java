@@ -26,7 +26,8 @@ class PingTest {
           1_000,
           10,
           new Member("n2", "h", 40_000, 3),
-          new Ping.Traits(8, 9, "z"));
+          new Ping.Traits(8, 9, "z"),
+          new Ping.States(10, 11));
   private static final String WITHOUT_TRAITS =
       "01"
           + "0000000000000001"
@@ -43,8 +44,9 @@ class PingTest {
           + "9c40"
           + "0001"
           + "68";
-  private static final String GOLDEN =
+  private static final String WITHOUT_STATES =
       WITHOUT_TRAITS + "0000000000000008" + "00000009" + "0001" + "7a";
+  private static final String GOLDEN = WITHOUT_STATES + "000000000000000a" + "000000000000000b";
 
   @Test
   void theFormatIsStableAndMayBeExtended() {
@@ -53,8 +55,14 @@ class PingTest {
   }
 
   @Test
+  void aPingWithoutStatesHasNoLimit() {
+    assertThat(Ping.decode("n2", HexFormat.of().parseHex(WITHOUT_STATES), null).states())
+        .isEqualTo(new Ping.States(0, 0));
+  }
+
+  @Test
   void aTruncatedPingIsDropped() {
-    byte[] frame = PING.encode();
+    byte[] frame = HexFormat.of().parseHex(WITHOUT_STATES);
     for (int length = 1; length < frame.length; length++) {
       assertThat(Ping.decode("n2", Arrays.copyOf(frame, length), PING)).isNull();
     }

@@ -1,0 +1,75 @@
+package io.vertxraft.impl.state;
+
+import java.util.List;
+
+/**
+ * One replica's part of the {@link StateBudget} of its node. Thread-safe.
+ *
+ * <p>On a host it also charges each change to the estimates of the other hosts of its group. Their
+ * next pings replace those, so the charges matter while a host is down: its groups must not outgrow
+ * it.
+ */
+public final class StateAccount {
+  private final StateBudget own;
+  private volatile List<StateBudget> peers = List.of();
+  private long countedBytes;
+  private long snapshotBytes;
+  private boolean isClosed;
+
+  /** Opens an empty account. */
+  public StateAccount(StateBudget own) {
+    this.own = own;
+  }
+
+  /** Returns an account without a limit, for a state machine that runs in no member. */
+  public static StateAccount unlimited() {
+    return new StateAccount(new StateBudget(new StateBudget.Limit("", 0)));
+  }
+
+  /** Sets the budgets of the other hosts that hold the group. */
+  public void peers(List<StateBudget> budgets) {
+    peers = budgets;
+  }
+
+  /** Sets the size after a snapshot is loaded, whose rows the other hosts have already. */
+  public synchronized void loaded(long bytes) {
+    if (!isClosed) {
+      own.add(bytes - countedBytes);
+      countedBytes = bytes;
+    }
+  }
+
+  /** Sets the size after a write. */
+  public synchronized void changed(long bytes) {
+    if (!isClosed && bytes != countedBytes) {
+      for (StateBudget peer : peers) {
+        peer.add(bytes - countedBytes);
+      }
+      loaded(bytes);
+    }
+  }
+
+  /** Sets the size of the snapshot that stands for a state which cannot be counted. */
+  public synchronized void saved(long bytes) {
+    if (!isClosed) {
+      own.add(bytes - snapshotBytes);
+      snapshotBytes = bytes;
+    }
+  }
+
+  /** Returns why the state cannot grow by so many bytes on one of its nodes, or null. */
+  public String refusal(long growth) {
+    String refusal = own.refusal(growth);
+    for (StateBudget peer : peers) {
+      refusal = refusal == null ? peer.refusal(growth) : refusal;
+    }
+    return refusal;
+  }
+
+  /** Returns the replica's bytes to its node, and ignores later changes. */
+  public synchronized void close() {
+    loaded(0);
+    saved(0);
+    isClosed = true;
+  }
+}

@@ -1,0 +1,109 @@
+package io.vertxraft.impl.state;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.ProcessStatus;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.impl.text.Words;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The counted size of the states on one node, and their limit. Thread-safe.
+ *
+ * <p>The default limit leaves the rest of the heap to the collector, to the rows that a snapshot
+ * retains, and to the queues, whose size does not grow with the heap.
+ */
+public final class StateBudget {
+  /** Half of {@code -Xmx}, of which some collectors report only 95 %. */
+  private static final int HEAP_PERCENT = 53;
+
+  private static final long QUEUE_BYTES = 128L << 20;
+  private static final int PART_OF_SMALL_HEAP = 4;
+  private static final int ALARM_PERCENT = 80;
+  private static final int CALM_PERCENT = 75;
+
+  /**
+   * The limit that a node has stated.
+   *
+   * @param bytesMax 0 for none
+   */
+  public record Limit(String nodeId, long bytesMax) {
+    /** Returns the limit of this process. */
+    public static Limit of(String nodeId, RaftOptions options, RaftScheduler scheduler) {
+      long stated = options.getStateBytesMax();
+      return new Limit(nodeId, stated > 0 ? stated : ofHeap(scheduler.processUse().heapMaxBytes()));
+    }
+
+    /** Returns the lower of two limits; this one if they are equal. */
+    public Limit orLower(Limit other) {
+      return other.bytesMax > 0 && (bytesMax == 0 || other.bytesMax < bytesMax) ? other : this;
+    }
+  }
+
+  private final AtomicLong bytes = new AtomicLong();
+  private volatile Limit limit;
+  private volatile boolean isAlarming;
+
+  /** Creates an empty budget. */
+  public StateBudget(Limit limit) {
+    this.limit = limit;
+  }
+
+  /** Returns the default limit for a heap, or 0 if its size is unknown. */
+  static long ofHeap(long heapBytes) {
+    return Math.max(heapBytes / PART_OF_SMALL_HEAP, heapBytes / 100 * HEAP_PERCENT - QUEUE_BYTES);
+  }
+
+  public long bytes() {
+    return bytes.get();
+  }
+
+  public Limit limit() {
+    return limit;
+  }
+
+  public void limit(Limit next) {
+    limit = next;
+  }
+
+  /** Replaces the estimate of another node's size with its own report. */
+  public void reported(long newBytes) {
+    bytes.set(newBytes);
+  }
+
+  void add(long growth) {
+    bytes.addAndGet(growth);
+  }
+
+  /** Returns why the states cannot grow by so many bytes, or null. */
+  String refusal(long growth) {
+    Limit current = limit;
+    long used = bytes();
+    return current.bytesMax == 0 || growth <= current.bytesMax - used
+        ? null
+        : format("the write would add %s, but %s", Words.bytes(growth), advice(used, current));
+  }
+
+  /** Returns the text of the alarm {@code STATE_LIMIT}, or null. */
+  public String alarm() {
+    Limit current = limit;
+    long used = bytes();
+    isAlarming =
+        current.bytesMax > 0
+            && 100.0 * used / current.bytesMax >= (isAlarming ? CALM_PERCENT : ALARM_PERCENT);
+    return isAlarming ? advice(used, current) : null;
+  }
+
+  private static String advice(long used, Limit limit) {
+    return format(
+        "the state takes %s of the %s that %s allows: delete rows, or raise the heap of %3$s, and"
+            + " its stateBytesMax if that is set",
+        Words.bytes(used), Words.bytes(limit.bytesMax), limit.nodeId);
+  }
+
+  /** Adds the size and the limit to a status. */
+  public ProcessStatus describe(ProcessStatus target) {
+    return target.setStateBytes(bytes()).setStateBytesMax(limit.bytesMax);
+  }
+}
