@@ -374,6 +374,7 @@ final class GroupMember {
     peers.removal().start();
     room.start();
     stateLimit.start(peers.calls());
+    health.watchWrites(logWriter::writeNanos);
     health.watchSpace(room::diskAlarm, stateLimit::alarm);
     events.publish(
         RaftEventType.STARTED,

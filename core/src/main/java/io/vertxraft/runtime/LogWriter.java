@@ -39,6 +39,7 @@ final class LogWriter {
 
   private Consumer<Effects.Outbound> sender;
   private Runnable onDurable;
+  private long latestNanos;
   private boolean stopped;
 
   LogWriter(MemberContext parts, Consumer<Throwable> onFailure) {
@@ -78,6 +79,11 @@ final class LogWriter {
       }
     }
     return meter.describe(depth, bytes, oldestNanos, nanoTime.getAsLong());
+  }
+
+  /** Returns the duration of the latest write, or of one in flight if that is longer. */
+  long writeNanos() {
+    return Math.max(latestNanos, since.isEmpty() ? 0 : nanoTime.getAsLong() - since.peek());
   }
 
   /** Checks the write latency; see {@link StageMeter#look}. */
@@ -141,9 +147,8 @@ final class LogWriter {
     inFlight.poll();
     long now = nanoTime.getAsLong();
     long began = since.poll();
-    if (!persist.entries().isEmpty()) {
-      meter.left(now - began, now);
-    }
+    latestNanos = now - began;
+    meter.left(latestNanos, now);
     release(persist);
     host.step(raft -> raft.persisted(persist.seq(), nanoTime.getAsLong()));
     onDurable.run();

@@ -78,6 +78,19 @@ class OverviewTest {
   }
 
   @Test
+  void anElectionThatWaitsForADiskNamesIt() {
+    RaftStatus[] reports =
+        Stream.of("n1", "n2", "n3")
+            .map(id -> Reports.lost(id, RaftRole.CANDIDATE, 9).setVotedFor(id))
+            .toArray(RaftStatus[]::new);
+    reports[1].setOldestWriteAgeMs(1_200);
+
+    JsonObject banner = frame(Views.of(reports)).toJson().getJsonObject("banner");
+
+    assertThat(banner.getString("nextStep")).contains("the slow storage of n2.");
+  }
+
+  @Test
   void aDeadFollowerIsOneAlertWithItsRemedy() {
     JsonObject state = frame(withN3Down()).toJson();
 

@@ -24,6 +24,7 @@ import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -80,6 +81,11 @@ public final class MemberHealth {
   /** Starts monitoring the disk and the state's size; each source returns an alarm, or null. */
   public void watchSpace(Supplier<String> disk, Supplier<String> state) {
     monitor.watchSpace(disk, state);
+  }
+
+  /** Sets the source of the time that a write to the log takes, in nanoseconds. */
+  public void watchWrites(LongSupplier nanos) {
+    monitor.watchWrites(nanos);
   }
 
   /** Starts the timers that detect pauses of the process and slow stages. */

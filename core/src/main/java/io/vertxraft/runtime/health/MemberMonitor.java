@@ -17,6 +17,7 @@ import io.vertxraft.consensus.StrictRestart;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.state.ObservedState;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -56,6 +58,9 @@ final class MemberMonitor {
 
   /** A member that takes part in elections sends messages more often than this. */
   private static final int HEARD_TIMEOUTS = 4;
+
+  /** A vote needs a write on the candidate, and then one on the voter. */
+  private static final int SLOW_WRITES_PER_TIMEOUT = 4;
 
   private final RaftOptions options;
   private final RaftScheduler scheduler;
@@ -86,6 +91,7 @@ final class MemberMonitor {
   private Supplier<String> duplicates = () -> null;
   private Supplier<String> diskShortage = () -> null;
   private Supplier<String> largeState = () -> null;
+  private LongSupplier writeNanos = () -> 0;
   private Predicate<String> doubles = member -> false;
   private UnaryOperator<String> ignoredLeader = reason -> reason;
   private BootstrapRequest bootstrap;
@@ -143,6 +149,10 @@ final class MemberMonitor {
           String stranger = handshake.trouble(member);
           return stranger == null ? addresses.explain(member, endpoint.trouble(member)) : stranger;
         });
+  }
+
+  void watchWrites(LongSupplier nanos) {
+    writeNanos = nanos;
   }
 
   void watchSpace(Supplier<String> disk, Supplier<String> state) {
@@ -421,6 +431,12 @@ final class MemberMonitor {
     if (heard.stream().allMatch(member -> member.getPriority() == 0)) {
       return "all reachable members have priority 0 and cannot lead; start a member with a"
           + " higher priority";
+    }
+    if (writeNanos.getAsLong() >= electionTimeoutNanos() / SLOW_WRITES_PER_TIMEOUT) {
+      return format(
+          "a write to the disk of %s takes %s, and each vote waits for the disks: use faster disks,"
+              + " or raise electionTimeoutMs",
+          core.nodeId(), Words.duration(TimeUnit.NANOSECONDS.toMillis(writeNanos.getAsLong())));
     }
     return format(
         "a quorum is reachable, but %s has no contact with a leader; check the status of"

@@ -136,6 +136,18 @@ class MemberMonitorTest {
   }
 
   @Test
+  void the_alarm_for_a_missing_leader_names_a_slow_disk() {
+    NodeRuntime node = start();
+    fixture.diskIsStuck = true;
+    peers.pass(40_000);
+
+    assertThat(alarms(node))
+        .filteredOn(alarm -> alarm.getCode().equals(RaftAlarm.NO_LEADER))
+        .singleElement()
+        .matches(alarm -> alarm.getText().contains("a write to the disk of n1 takes"));
+  }
+
+  @Test
   void members_that_start_one_after_the_other_raise_no_alarm_but_one_that_stays_alone_does() {
     peers.up.clear();
     NodeRuntime node = start();

@@ -119,13 +119,22 @@ public final class Banner {
           Explainer.bootstrapAdvice(view)
               .map(BannerText::sentence)
               .orElse("Add it with 'raftctl members add', run against a member of the group.");
-      case ELECTING -> BannerText.AWAIT_ELECTION;
+      case ELECTING -> awaitElection();
       case UNKNOWN ->
           compareDirectories()
               .orElse(format("Check %s and its network, and ask another member.", view.seenFrom()));
       case QUORUM_LOST -> compareDirectories().orElseGet(this::restoreQuorum);
       case DEGRADED -> repair();
     };
+  }
+
+  private String awaitElection() {
+    List<String> slow = SlowFindings.slowDisks(view);
+    return slow.isEmpty()
+        ? BannerText.AWAIT_ELECTION
+        : format(
+            "Votes wait for the slow storage of %s. Use faster disks, or raise electionTimeoutMs.",
+            Words.list(slow));
   }
 
   /** Without a leader, the observer's own directory may be the wrong one. */

@@ -78,6 +78,17 @@ final class SlowFindings {
                 .isPresent());
   }
 
+  /** Returns the ids of the members whose disks are so slow that they delay elections. */
+  static List<String> slowDisks(ClusterView view) {
+    return view.fresh().stream()
+        .filter(
+            member ->
+                member.status().getOldestWriteAgeMs() >= STALL_MS_MIN
+                    || isSlow(stage(member, RaftStage.LOG).getLatency()))
+        .map(MemberReport::nodeId)
+        .toList();
+  }
+
   private List<Sentence> find() {
     boolean settled =
         view.claimant().filter(l -> l.status().getRoleSinceMs() >= SETTLED_MS).isPresent();
