@@ -22,7 +22,15 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates the consensus core from the options and the state recovered from storage. */
 final class CoreFactory {
+  private static final int LOG_CACHE_PART_OF_HEAP = 16;
+
   private CoreFactory() {}
+
+  /** Leaves most of a small heap, whose size is negative if unknown, to the state. */
+  static long logCacheBytes(RaftOptions options, long heapBytes) {
+    long stated = options.getLogCacheBytesMax();
+    return heapBytes > 0 ? Math.min(stated, heapBytes / LOG_CACHE_PART_OF_HEAP) : stated;
+  }
 
   static RaftCore create(
       RaftOptions options, MemberRecovery.Opened opened, RaftScheduler scheduler, Probe probe) {
@@ -34,7 +42,7 @@ final class CoreFactory {
             recovered.prevTerm(),
             recovered.termRuns().stream().mapToLong(RecoveredLog.TermRun::firstIndex).toArray(),
             recovered.termRuns().stream().mapToLong(RecoveredLog.TermRun::term).toArray(),
-            options.getLogCacheBytesMax(),
+            logCacheBytes(options, scheduler.processUse().heapMaxBytes()),
             new MembershipLog(opened.memberships()));
     log.recoverLineage(opened.compacted(), opened.termStarts());
     Recovery recovery =

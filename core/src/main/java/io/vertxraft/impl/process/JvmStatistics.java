@@ -1,6 +1,7 @@
 package io.vertxraft.impl.process;
 
 import com.sun.management.GcInfo;
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
@@ -42,6 +43,16 @@ record JvmStatistics(
       }
     }
     return new JvmStatistics(cpu, files, filesMax, HAS_JAVA_MANAGEMENT ? pausesMs() : -1, live);
+  }
+
+  static long regionBytes() {
+    if (!HAS_JDK_MANAGEMENT
+        || ManagementFactory.getGarbageCollectorMXBeans().stream()
+            .noneMatch(collector -> collector.getName().startsWith("G1 "))) {
+      return 0;
+    }
+    HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return Long.parseLong(vm.getVMOption("G1HeapRegionSize").getValue());
   }
 
   /** In a container, the JDK reads files for this, and throws if it cannot open them. */

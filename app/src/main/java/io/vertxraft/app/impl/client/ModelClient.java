@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.ApplyOptions;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftCommands;
@@ -94,7 +95,14 @@ public final class ModelClient implements RemoteApp {
     }
     return CallbackThreads.forCaller(
         afterSubscriptions(options, rest -> writer.apply(command, rest))
-            .compose(reply -> decoded(reply, () -> Replies.<R>decode(registered, reply))));
+            .compose(
+                reply -> decoded(reply, () -> Replies.<R>decode(registered, reply)),
+                ModelClient::refused));
+  }
+
+  private static <R> Future<R> refused(Throwable cause) {
+    return Future.failedFuture(
+        cause instanceof CommandRefusedException refusal ? Replies.forCaller(refusal) : cause);
   }
 
   @Override

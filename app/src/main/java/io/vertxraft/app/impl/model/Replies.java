@@ -71,14 +71,21 @@ public final class Replies {
       case QUERY_FAILED -> throw new VertxException(reply.getString(1, reply.length()), true);
       default -> {
         CommandRefusedException refusal = CommandRefusedException.in(reply);
-        if (StateSize.isFull(refusal)) {
-          throw new Rejected(Rejected.Reason.STATE_FULL, refusal.getMessage(), null);
-        }
         throw refusal != null
-            ? refusal
+            ? forCaller(refusal)
             : failure(request, "decoded: the group does not run a RaftModel", null);
       }
     };
+  }
+
+  /**
+   * Returns what the caller of a refused write receives. A full state is logged like a refusal, so
+   * that the write keeps its place in its session, but it is the leader's rejection.
+   */
+  public static RuntimeException forCaller(CommandRefusedException refusal) {
+    return StateSize.isFull(refusal)
+        ? new Rejected(Rejected.Reason.STATE_FULL, refusal.getMessage(), null)
+        : refusal;
   }
 
   private static Object value(Registered<?> request, Buffer payload) {

@@ -112,7 +112,8 @@ public final class RowReaders {
     private void count(String container, byte[] key, byte[] row) {
       Table current = before.table(container);
       long entries = current.indexHeapBytes() / current.rows().size();
-      long bytes = entries + key.length + row.length + Table.OVERHEAD_BYTES;
+      long bytes =
+          entries + key.length + row.length + ArraySpace.padding(row) + Table.OVERHEAD_BYTES;
       charges.execute(
           () -> retained.replaced(bytes, held -> held.table(container).rows().get(key) == row));
     }

@@ -13,13 +13,16 @@ import java.util.zip.CRC32C;
  * The rows of one container at one time. Immutable.
  *
  * @param bytes the length of all keys and values
+ * @param padding the sum of the values' {@link ArraySpace#padding}
  * @param checksum the sum of the rows' hashes, so it does not depend on the order of the writes
  * @param indexes those of this release, which are no part of the bytes or the checksum
  */
-public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexes indexes) {
+public record Table(
+    RowTree<byte[]> rows, long bytes, long padding, long checksum, TableIndexes indexes) {
   public static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
 
-  public static final Table EMPTY = new Table(RowTree.ofSorted(List.of()), 0, 0, TableIndexes.NONE);
+  public static final Table EMPTY =
+      new Table(RowTree.ofSorted(List.of()), 0, 0, 0, TableIndexes.NONE);
 
   /** The approximate memory of a row or an index entry beyond its bytes. */
   static final int OVERHEAD_BYTES = 65;
@@ -27,17 +30,19 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
   /** Builds a table without indexes in linear time from rows that are in order. */
   static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
     long bytes = 0;
+    long padding = 0;
     long checksum = 0;
     for (Map.Entry<byte[], byte[]> row : rows) {
       bytes += size(row.getKey(), row.getValue());
+      padding += ArraySpace.padding(row.getValue());
       checksum += hash(row.getKey(), row.getValue());
     }
-    return new Table(RowTree.ofSorted(rows), bytes, checksum, TableIndexes.NONE);
+    return new Table(RowTree.ofSorted(rows), bytes, padding, checksum, TableIndexes.NONE);
   }
 
   /** Returns these rows with indexes like the given ones, which it builds. */
   public Table indexedLike(TableIndexes other) {
-    return new Table(rows, bytes, checksum, other.of(rows));
+    return new Table(rows, bytes, padding, checksum, other.of(rows));
   }
 
   /**
@@ -59,6 +64,7 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
     return new Table(
         rows.with(key, next),
         bytes - size(key, current) + size(key, next),
+        padding - ArraySpace.padding(current) + ArraySpace.padding(next),
         checksum - hash(key, current) + hash(key, next),
         indexes.with(key, current, next, isChecked));
   }
@@ -78,7 +84,7 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
 
   /** Returns the approximate memory of the rows and their indexes. */
   long heapBytes() {
-    return bytes + (long) rows.size() * OVERHEAD_BYTES + indexHeapBytes();
+    return bytes + padding + (long) rows.size() * OVERHEAD_BYTES + indexHeapBytes();
   }
 
   long indexHeapBytes() {

@@ -23,6 +23,9 @@ import java.util.Map;
 
 /** Findings on members' alarms and conditions, as reported by themselves or by the leader. */
 final class MemberFindings {
+  /** The alarms that all members raise for one problem. */
+  private static final List<String> OF_GROUP = List.of(RaftAlarm.NO_LEADER, RaftAlarm.STATE_LIMIT);
+
   private final ClusterView view;
   private final List<Sentence> sentences;
 
@@ -52,7 +55,7 @@ final class MemberFindings {
     Map<String, List<Raised>> problems = new LinkedHashMap<>();
     for (MemberReport member : view.fresh()) {
       for (RaftAlarm alarm : member.status().getAlarms()) {
-        boolean isShared = alarm.getPeerId() != null || RaftAlarm.NO_LEADER.equals(alarm.getCode());
+        boolean isShared = alarm.getPeerId() != null || OF_GROUP.contains(alarm.getCode());
         String subject = isShared ? "peer " + alarm.getPeerId() : "node " + member.nodeId();
         if (member.status().getState() == NodeState.RUNNING && !isExplained(verdict, alarm)) {
           problems
