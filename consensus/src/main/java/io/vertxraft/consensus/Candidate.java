@@ -40,7 +40,7 @@ final class Candidate extends Role {
   static void campaign(MemberState state, boolean transfer, String cause, long now) {
     state.incrementTerm();
     state.vote(state.nodeId());
-    Candidate candidate = new Candidate(state, now + state.waits().forLeader());
+    Candidate candidate = new Candidate(state, now + state.waits().forElection());
     state.changeRole(candidate, cause);
     candidate.requestVotes(transfer);
   }

@@ -8,11 +8,17 @@ final class ElectionWaits {
   /** Limits fast campaigns, which would flood the group if elections fail for another reason. */
   private static final int EARLY_CAMPAIGNS_MAX = 6;
 
+  /** Limits the wait for an election to 8 to 12 election timeouts. */
+  private static final int DOUBLINGS_MAX = 3;
+
   private final CoreSettings settings;
   private final RandomSource random;
 
   /** Remaining fast campaigns: these use short waits, because the group appears leaderless. */
   private int earlyCampaigns;
+
+  /** The recent terms in which this member has seen no leader, including the current one. */
+  private int undecidedTerms;
 
   ElectionWaits(CoreSettings settings, RandomSource random) {
     this.settings = settings;
@@ -26,6 +32,41 @@ final class ElectionWaits {
       return timeout;
     }
     return timeout + random.next((timeout + 1) / 2);
+  }
+
+  /**
+   * Returns how long a candidate or voter waits for the outcome of an election. A vote takes an
+   * fsync on each of them, which may outlast an election timeout. The wait therefore doubles with
+   * each election that fails; otherwise every campaign would interrupt the one before.
+   */
+  long forElection() {
+    return forLeader() << Math.max(0, undecidedTerms - 1);
+  }
+
+  /** Returns how long a member that has just become a follower waits before it campaigns. */
+  long forNewFollower() {
+    return campaignsEarly() ? forNextCampaign() : forElection();
+  }
+
+  /** Records that this member has entered a later term. */
+  void termBegan() {
+    undecidedTerms = Math.min(undecidedTerms + 1, DOUBLINGS_MAX + 1);
+  }
+
+  /**
+   * Halves the wait for an election. A pre-vote needs no fsync, so its failure shows that a quorum
+   * is missing, which must not slow the election after the repair.
+   */
+  void preVoteFailed() {
+    undecidedTerms = Math.max(0, undecidedTerms - 1);
+  }
+
+  /**
+   * Resets the wait for an election, because a leader and a follower are in contact. Winning is not
+   * enough: a voter may have begun the next term while its vote was being stored.
+   */
+  void electionSettled() {
+    undecidedTerms = 0;
   }
 
   /** Returns whether members campaign in sequence, without waiting for an election timeout. */

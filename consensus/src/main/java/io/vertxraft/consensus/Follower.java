@@ -54,7 +54,7 @@ final class Follower extends Role {
     this.leaderId = leaderId;
     this.lastLeaderContact = now;
     // A sole voter campaigns immediately.
-    this.electionDeadline = state.isLoneVoter() ? now : now + state.waits().forNextCampaign();
+    this.electionDeadline = state.isLoneVoter() ? now : now + state.waits().forNewFollower();
   }
 
   @Override
@@ -210,7 +210,7 @@ final class Follower extends Role {
   @Override
   void voteGranted(String candidate, long now) {
     // Give the candidate time to win and send its first heartbeat.
-    electionDeadline = now + state.waits().forLeader();
+    electionDeadline = now + state.waits().forElection();
   }
 
   /** Figure 2, AppendEntries, steps 2 to 5. {@link RaftCore#receive} has compared the terms. */
@@ -445,6 +445,7 @@ final class Follower extends Role {
     lastLeaderContact = now;
     electionDeadline = now + state.waits().forLeader();
     state.waits().leaderFound();
+    state.waits().electionSettled();
     state.eligibility().leaderFound();
     state.eligibility().stickToLeader(now);
   }

@@ -326,6 +326,7 @@ final class Leader extends Role {
     if (follower == null || endsTermForLoss(from, reply, now)) {
       return;
     }
+    state.waits().electionSettled();
     noteRepair(follower, reply);
     rounds.answered(follower, reply, now);
     quiescence.answered(follower, reply, now);

@@ -488,6 +488,7 @@ final class MemberState {
       term = newTerm;
       votedFor = null;
       hardStateChanged = true;
+      waits.termBegan();
     }
     Follower next = new Follower(this, leaderId, now);
     changeRole(next, cause);
@@ -506,6 +507,7 @@ final class MemberState {
     votedFor = null;
     hardStateChanged = true;
     electionsStarted++;
+    waits.termBegan();
   }
 
   /** Steps down in order to lead a new term that begins with {@code newOpening}. */

@@ -48,6 +48,7 @@ final class PreCandidate extends Role {
   void tick(long now) {
     if (now - deadline >= 0) {
       state.reached(Mark.PRE_VOTE_LOST);
+      state.waits().preVoteFailed();
       state.becomePreCandidate("pre-vote found no majority, trying again", now);
     }
   }

@@ -17,7 +17,8 @@
  * next vote.
  *
  * <p><b>Election waits are 1 to 1.5 timeouts.</b> A wider range slows failover without reducing
- * split votes, provided that the timeout is ten times a round trip plus an fsync.
+ * split votes, provided that the timeout is ten times a round trip plus an fsync. On slower disks
+ * elections fail, and each failure doubles the wait for the next outcome, up to eight times.
  *
  * <p><b>Every catch-up condition has a fixed target</b>: the leader's first commit index for
  * readiness, the first index that a leader names for the repair of a corrupt log, and the pending

@@ -38,6 +38,7 @@ final class NodeFingerprints {
           // Only reports of two histories are ever dropped for their age.
           "Report.heardAt",
           "ElectionWaits.earlyCampaigns",
+          "ElectionWaits.undecidedTerms",
           "PreCandidate.campaignsInOrder",
           // The fingerprint holds whether the promise is still in force.
           "Eligibility.lease",
