@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.codec.CommandDecoding;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.Thrown;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -67,6 +68,7 @@ final class TypedAdapter<C, R> implements StateMachine {
     try {
       decoded = commandCodec.decode(command.payload());
     } catch (Exception e) {
+      OutOfMemory.rethrowFrom(e);
       return undecodable(command, e);
     }
     R reply;
@@ -80,6 +82,7 @@ final class TypedAdapter<C, R> implements StateMachine {
     try {
       return Objects.requireNonNull(replyCodec.encode(reply), "the codec returned null");
     } catch (Exception e) {
+      OutOfMemory.rethrowFrom(e);
       LOG.log(
           Logger.Level.WARNING,
           "the command at log index {0} is applied, but its reply cannot be encoded: {1}",

@@ -11,7 +11,8 @@ import io.vertx.core.buffer.Buffer;
  * evaluated entry that took effect before it.
  *
  * <p>Unless noted otherwise, the methods are called on the state machine's context. An exception is
- * fatal for the member.
+ * fatal for the member, except that an {@link OutOfMemoryError} in {@link #evaluate} only rejects
+ * the command and discards the fork.
  */
 public interface EvaluatingState {
   /** A limit for the effects of a command is at least this. */

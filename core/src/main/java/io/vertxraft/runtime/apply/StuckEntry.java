@@ -6,6 +6,7 @@ import io.vertxraft.CodecException;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.Thrown;
 import io.vertxraft.runtime.context.StateMachineFailures;
@@ -20,9 +21,6 @@ import java.util.List;
  * @param detail the location, cause and remedy, for operators
  */
 public record StuckEntry(long index, long term, long bytes, String detail) {
-  /** Bounds the search in a chain of causes, which may have a cycle. */
-  private static final int CAUSES_MAX = 16;
-
   /** Identifies the command that failed in a non-empty batch. */
   static StuckEntry in(List<Command> batch, Throwable cause, String groupId) {
     if (cause instanceof ConvertingState.ConversionFailure) {
@@ -30,7 +28,7 @@ public record StuckEntry(long index, long term, long bytes, String detail) {
     }
     Command first = batch.get(0);
     Command last = batch.get(batch.size() - 1);
-    OutOfMemoryError exhausted = outOfMemory(cause);
+    OutOfMemoryError exhausted = OutOfMemory.in(cause);
     if (exhausted != null) {
       // No entry is named, because the command is not at fault and must not be skipped.
       return new StuckEntry(
@@ -85,16 +83,5 @@ public record StuckEntry(long index, long term, long bytes, String detail) {
                 + " %d, %d bytes): %s; fix the state machine and restart this member, or have all"
                 + " members skip the command: raftctl log skip, or RaftNode.skipEntry(%2$d, %3$d)",
             groupId, command.index(), command.term(), command.payloadBytes(), reason));
-  }
-
-  private static OutOfMemoryError outOfMemory(Throwable failure) {
-    Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-      if (cause instanceof OutOfMemoryError exhausted) {
-        return exhausted;
-      }
-      cause = cause.getCause();
-    }
-    return null;
   }
 }

@@ -36,6 +36,9 @@ final class Batch {
   private long bytes;
   private boolean isOverdue;
 
+  /** The position of the command that is being evaluated, or -1. */
+  private int evaluating = -1;
+
   Batch(
       Moment at,
       CommandEncoder encoder,
@@ -61,7 +64,9 @@ final class Batch {
     }
     while (results.size() < commands.size() && hasRoom()) {
       Envelope next = commands.get(results.size());
+      evaluating = results.size();
       results.add(next == null ? null : evaluate(state, next));
+      evaluating = -1;
       isOverdue = nanoTime.getAsLong() - start >= NANOS_MAX;
     }
   }
@@ -117,6 +122,11 @@ final class Batch {
   /** Returns the entries of the first commands, without their bases; null where there was none. */
   List<byte[]> results() {
     return results;
+  }
+
+  /** Returns the position of the command at which {@link #run} has thrown, or -1. */
+  int failedCommand() {
+    return evaluating;
   }
 
   /** Returns whether it has ended for its time. */

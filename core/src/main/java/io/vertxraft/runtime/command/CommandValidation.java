@@ -5,9 +5,11 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandValidator;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
+import io.vertxraft.runtime.context.Rejections;
 import java.util.List;
 
 /** Runs the state machine's validator on the commands of an unsealed entry. Thread-safe. */
@@ -43,8 +45,10 @@ final class CommandValidation {
           Buffer.buffer(part.length()).appendBytes(part.bytes(), part.from(), part.length());
       try {
         required = Math.max(required, Math.max(0, validator.validate(command)));
-      } catch (Exception | StackOverflowError e) {
-        throw invalid(i, commands.size(), e);
+      } catch (Exception | StackOverflowError | OutOfMemoryError e) {
+        throw OutOfMemory.in(e) == null
+            ? invalid(i, commands.size(), e)
+            : Rejections.outOfMemory(nodeId);
       }
     }
     return required;

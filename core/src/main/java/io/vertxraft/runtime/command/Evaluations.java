@@ -4,6 +4,8 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.context.VertxExecutor;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.EntryCodec;
@@ -13,6 +15,7 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StateMachineCalls;
 import io.vertxraft.spi.Transport;
+import java.lang.System.Logger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +46,7 @@ public final class Evaluations {
   public record Links(
       StateMachineCalls calls, Runnable forgetSessionOrder, Consumer<Throwable> failed) {}
 
+  private static final Logger LOG = Logs.of(Evaluations.class);
   private static final long NO_CHAIN = -1;
 
   private record CommandId(long sessionId, long sequence) {}
@@ -94,6 +98,9 @@ public final class Evaluations {
 
   /** The base of the next entry. */
   private long tip = NO_CHAIN;
+
+  /** The next chain waits until this index is applied, because entries up to it take effect. */
+  private long restartIndex;
 
   /** The batch that is running or waits to be appended, or null. */
   private Batch batch;
@@ -234,7 +241,7 @@ public final class Evaluations {
 
   private void evaluate() {
     boolean restarts = tip == NO_CHAIN;
-    if (restarts && !(applied.isBetweenBatches() && isSwitchApplied())) {
+    if (restarts && !mayRestart()) {
       return;
     } else if (restarts) {
       tip = applied.lastEvaluatedIndex();
@@ -264,8 +271,10 @@ public final class Evaluations {
     parts.stateMachineContext().call(() -> run(started, restarts));
   }
 
-  private boolean isSwitchApplied() {
-    return state.evaluatesAt(applied.applicationVersion());
+  private boolean mayRestart() {
+    return applied.isBetweenBatches()
+        && applied.index() >= restartIndex
+        && state.evaluatesAt(applied.applicationVersion());
   }
 
   /** Runs on the state machine's context. */
@@ -302,9 +311,29 @@ public final class Evaluations {
   }
 
   private void failed(Batch finished, Throwable cause) {
-    if (finished == batch) {
-      links.failed().accept(cause);
+    if (finished != batch) {
+      return;
     }
+    if (OutOfMemory.in(cause) == null || finished.failedCommand() < 0) {
+      links.failed().accept(cause);
+    } else {
+      discardFork(queue.stream().skip(finished.failedCommand()).findFirst().orElseThrow(), cause);
+    }
+  }
+
+  /**
+   * Rejects a command that has run out of memory, without a log entry. Only the fork is affected.
+   * If the member failed instead, the retries of one such command would end each leader in turn.
+   */
+  private void discardFork(Queued culprit, Throwable cause) {
+    Rejected rejection = Rejections.outOfMemory(core.nodeId());
+    queue.remove(culprit);
+    restartIndex = core.log().lastIndex();
+    breakChain();
+    proposals.fail(culprit.proposal, rejection);
+    proposals.flush();
+    onProgress.run();
+    LOG.log(Logger.Level.WARNING, rejection.getMessage(), cause);
   }
 
   private void append() {
@@ -402,6 +431,7 @@ public final class Evaluations {
     }
     proposals.flush();
     breakChain();
+    restartIndex = 0;
     isDue = false;
   }
 

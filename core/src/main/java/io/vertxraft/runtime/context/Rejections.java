@@ -25,6 +25,20 @@ public final class Rejections {
         null);
   }
 
+  /**
+   * Returns the rejection of a command that has met an {@link OutOfMemoryError} before the log.
+   * Clients do not retry it, because the command itself may exhaust the heap.
+   */
+  public static Rejected outOfMemory(String nodeId) {
+    return new Rejected(
+        Rejected.Reason.TOO_LARGE,
+        format(
+            "%s has run out of memory while it prepared the command, which was not applied: make"
+                + " the command need less memory, or raise -Xmx and send it again",
+            nodeId),
+        null);
+  }
+
   /** Returns the rejection of an ordered command whose predecessor is not in the log. */
   public static Rejected outOfOrder() {
     return new Rejected(

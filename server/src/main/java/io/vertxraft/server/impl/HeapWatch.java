@@ -2,6 +2,7 @@ package io.vertxraft.server.impl;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.process.OutOfMemory;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -21,12 +22,13 @@ import java.util.logging.Logger;
  * wherever it is caught. An error from one large allocation leaves the heap partly empty, and is
  * noticed when it is logged or ends a thread. Nothing is allocated on the way to the exit.
  *
- * <p>{@code -XX:+ExitOnOutOfMemoryError} is no alternative, because a jar cannot set it.
+ * <p>A member that has lost a task fails by itself, as in any process. Only a program that owns its
+ * process may also end it. {@code -XX:+ExitOnOutOfMemoryError} is no alternative, because a jar
+ * cannot set it.
  */
 final class HeapWatch implements Runnable {
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final int FULL_PERCENT = 90;
-  private static final int CAUSES_MAX = 16;
 
   private final Runtime runtime = Runtime.getRuntime();
   private final FileOutputStream stderr = new FileOutputStream(FileDescriptor.err);
@@ -82,16 +84,11 @@ final class HeapWatch implements Runnable {
   }
 
   private void check(Throwable failure) {
-    Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-      // The same class also reports a lack of direct memory or threads, which may pass.
-      if (cause instanceof OutOfMemoryError
-          && cause.getMessage() != null
-          && (cause.getMessage().startsWith("Java heap space")
-              || cause.getMessage().startsWith("GC overhead"))) {
-        exit();
-      }
-      cause = cause.getCause();
+    OutOfMemoryError error = OutOfMemory.in(failure);
+    String kind = error == null ? null : error.getMessage();
+    // The same class also reports a lack of direct memory or threads, which may pass.
+    if (kind != null && (kind.startsWith("Java heap space") || kind.startsWith("GC overhead"))) {
+      exit();
     }
   }
 

@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.types.ComponentFilter;
 import io.vertxraft.app.impl.types.Json;
 import io.vertxraft.app.impl.types.Origins;
 import io.vertxraft.app.impl.types.ValueType;
+import io.vertxraft.impl.process.OutOfMemory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -95,6 +96,7 @@ final class ReplacedEntries {
     try {
       return knownPart(type, type.decode(stored.toBytes()));
     } catch (RuntimeException unreadable) {
+      OutOfMemory.rethrowFrom(unreadable);
       // It has an unknown subtype or constant, so no value of this release equals it.
       return stored;
     }

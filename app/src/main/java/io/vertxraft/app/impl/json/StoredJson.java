@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.Components;
 import io.vertxraft.impl.json.JsonMapping;
 import io.vertxraft.impl.json.Redaction;
+import io.vertxraft.impl.process.OutOfMemory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,7 @@ public final class StoredJson {
     try {
       return codec.encode(earlier.decode(json)).equals(json) ? null : ignored;
     } catch (Exception refused) {
+      OutOfMemory.rethrowFrom(refused);
       return ignored;
     }
   }
@@ -146,6 +148,7 @@ public final class StoredJson {
     try {
       return (isAllWritten ? inputCodec(codecOf(format)) : codecOf(ordinary)).encode(write);
     } catch (Exception refused) {
+      OutOfMemory.rethrowFrom(refused);
       return null;
     }
   }

@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.evolution.UntouchedRows;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.ReadBudget;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.Thrown;
 import java.io.IOException;
 import java.util.function.BiConsumer;
@@ -86,6 +87,7 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
       convert.accept(rows == null ? old.state() : rows.state(), converted.state());
       converted.managed().commit();
     } catch (Exception | AssertionError | StackOverflowError e) {
+      OutOfMemory.rethrowFrom(e);
       throw new VertxException(
           format(
               "the conversion to version %d threw %s: correct the function that was passed to"

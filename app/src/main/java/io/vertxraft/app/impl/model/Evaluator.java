@@ -11,9 +11,12 @@ import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.Thrown;
+import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Set;
@@ -21,7 +24,8 @@ import java.util.function.Function;
 
 /**
  * Runs the handlers of a transactional model on the leader's fork of a replica, and returns their
- * effects. Whatever a handler throws undoes only its call. Confined to the state machine's context.
+ * effects. Whatever a handler throws undoes only its call. An {@link OutOfMemoryError} is no
+ * outcome of a call and never reaches the log. Confined to the state machine's context.
  *
  * @param <S> the type of the state
  */
@@ -29,6 +33,10 @@ final class Evaluator<S> {
   /** How long a timer waits after it is undone: for a corrected release, or for space. */
   static final long POSTPONED_MS = 60_000;
 
+  /** How long a timer waits after running out of memory. Each further time doubles that. */
+  private static final long DEFERRED_MS_MIN = 1_000;
+
+  private static final Logger LOG = Logs.of(Evaluator.class);
   private static final Buffer NO_REPLY = Buffer.buffer(0);
 
   /** A call that has not been applied yet. */
@@ -57,6 +65,14 @@ final class Evaluator<S> {
   private long emittedBytes;
 
   private volatile String tag = "";
+
+  private long deferralMs = DEFERRED_MS_MIN;
+
+  /** The log time until which this fork alone holds a timer back. */
+  private long deferredUntilMs;
+
+  /** Describes that timer; null if there is none. */
+  private volatile String deferral;
 
   Evaluator(Replica<S> applied, StateAccount account) {
     this.applied = applied;
@@ -98,7 +114,21 @@ final class Evaluator<S> {
     return Buffer.buffer(effects);
   }
 
+  /** Returns when the next timer is due, which is later for one that this fork holds back. */
+  long wakeAtMs() {
+    return Math.max(
+        applied.timers().nextDueMs(), Math.min(fork.timers().nextDueMs(), deferredUntilMs));
+  }
+
+  /** Describes the timer that this fork holds back, or returns null; callable on any thread. */
+  String deferral() {
+    return deferral;
+  }
+
   private void enter(Moment at) {
+    if (deferral != null && at.timeMs() >= deferredUntilMs) {
+      deferral = null;
+    }
     fork.enter(at.term());
     fork.revisions().formatVersion(at.formatVersion());
   }
@@ -147,6 +177,10 @@ final class Evaluator<S> {
       return outcome.effects().array();
     }
     EffectsWriter undone = EffectsWriter.unlimited(tag);
+    if (OutOfMemory.in(outcome.cause()) != null) {
+      defer(timer, at, outcome.cause());
+      return undone.finish(fork.revisions(), NO_REPLY);
+    }
     undone.removeTimer(timer.id());
     boolean isFull = StateSize.isFull(outcome.cause());
     if (!isFull && outcome.cause() instanceof CommandRefusedException refusal) {
@@ -162,6 +196,22 @@ final class Evaluator<S> {
       undone.addTimer(later);
     }
     return undone.finish(fork.revisions(), NO_REPLY);
+  }
+
+  /**
+   * Holds a timer back on this fork only, so it stays due for the next leader. If writes waited for
+   * it, a timer that always exhausts the heap would stop the group.
+   */
+  private void defer(Timer timer, Moment at, Throwable cause) {
+    deferredUntilMs = at.timeMs() + deferralMs;
+    fork.timers().add(new Timer(timer.id(), deferredUntilMs, timer.index(), tag, timer.payload()));
+    deferral =
+        format(
+            "the leader has run out of memory in a timer of %s, which runs again in %d s: raise"
+                + " -Xmx, or make the handler need less memory",
+            subject(), deferralMs / 1_000);
+    deferralMs = Math.min(2 * deferralMs, POSTPONED_MS);
+    LOG.log(Logger.Level.WARNING, deferral, cause);
   }
 
   /** Runs a write, and returns effects of at most {@code bytesMax}. */
@@ -182,6 +232,7 @@ final class Evaluator<S> {
     if (outcome.effects() != null) {
       return pending(outcome.effects().array());
     }
+    OutOfMemory.rethrowFrom(outcome.cause());
     CommandRefusedException refusal =
         outcome.cause() instanceof CommandRefusedException refused
             ? refused
@@ -205,11 +256,13 @@ final class Evaluator<S> {
     ManagedState<S> rows = fork.managed();
     rows.begin(out);
     Throwable cause = null;
+    boolean isCommitting = false;
     try {
       Buffer reply = handler.apply(call);
       byte[] effects = out.finish(fork.revisions(), reply);
       if (effects != null) {
         size.requireRoom(out.emittedBytes());
+        isCommitting = true;
         Set<String> dropped = rows.commit();
         emittedBytes = out.emittedBytes();
         if (!dropped.isEmpty()) {
@@ -220,6 +273,10 @@ final class Evaluator<S> {
         return new Outcome(ByteBuffer.wrap(effects), null);
       }
     } catch (Throwable thrown) {
+      if (isCommitting) {
+        // A partial commit cannot be undone, so this fork must not be used again.
+        OutOfMemory.rethrowFrom(thrown);
+      }
       // Even an error leaves the fork intact, because its trees are immutable.
       cause = thrown;
     }

@@ -391,7 +391,8 @@ public final class ModelStateMachine<S>
 
   @Override
   public long wakeAtMs() {
-    return replica.timers().nextDueMs();
+    Evaluator<?> evaluator = transactions == null ? null : transactions.evaluator();
+    return evaluator == null ? replica.timers().nextDueMs() : evaluator.wakeAtMs();
   }
 
   /** Always true, because the answer must not change when a version adds a handler. */

@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.ReadBudget;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.Thrown;
 import java.util.Collection;
@@ -108,6 +109,7 @@ final class QueryCall<S> {
       registered = replica.model().tagged(Kind.QUERY, frame.tag());
       decoded = registered.decode(frame.payload());
     } catch (RuntimeException e) {
+      OutOfMemory.rethrowFrom(e);
       throw invalid(e);
     }
     if (decoded instanceof OperatorCalls.Browse browse) {
@@ -135,6 +137,7 @@ final class QueryCall<S> {
     } catch (CommandRefusedException refused) {
       return Reply.encoded(refused.toReply());
     } catch (Exception e) {
+      OutOfMemory.rethrowFrom(e);
       String message =
           format("the handler of %s threw %s at log index %d", registered, Thrown.name(e), index);
       if (!budget.isExhausted() && !replica.isProbed()) {

@@ -7,6 +7,7 @@ import io.vertxraft.CodecException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.impl.process.OutOfMemory;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -83,6 +84,7 @@ public record Registered<S>(
   }
 
   private CodecException failure(String verb, Exception cause) {
+    OutOfMemory.rethrowFrom(cause);
     return new CodecException(
         format("%s (%s) cannot be %s: %s", this, type.getName(), verb, JsonFormat.reason(cause)),
         false,

@@ -9,6 +9,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.ReadBudget;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.Thrown;
 import java.util.Collection;
 import java.util.List;
@@ -127,6 +128,7 @@ final class Replica<S> {
       reply = handler.handle(state, write, call);
     } catch (Exception | AssertionError | StackOverflowError e) {
       // Kotlin and Lombok throw checked exceptions too.
+      OutOfMemory.rethrowFrom(e);
       call.rollBack();
       if (rows != null) {
         rows.rollBack();

@@ -12,6 +12,7 @@ import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.json.JsonMapping;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.process.OutOfMemory;
 import java.lang.System.Logger;
 
 /**
@@ -36,6 +37,7 @@ public final class Replies {
       Buffer payload = request.reply().at(formatVersion).encode(reply);
       return Buffer.buffer(1 + payload.length()).appendByte(VALUE).appendBuffer(payload);
     } catch (Exception e) {
+      OutOfMemory.rethrowFrom(e);
       LOG.log(Logger.Level.WARNING, format("the reply of %s cannot be encoded", request), e);
       // Replies must be equal on all members, which only the path of a round-trip check is.
       boolean isPath = JsonMapping.isReplicated(e);

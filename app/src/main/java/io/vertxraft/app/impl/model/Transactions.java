@@ -62,6 +62,10 @@ final class Transactions {
     if (endedChain != null) {
       notices.add(endedChain);
     }
+    String deferral = current == null ? null : current.deferral();
+    if (deferral != null) {
+      notices.add(deferral);
+    }
     if (!remaining.isEmpty()) {
       notices.add(
           format(

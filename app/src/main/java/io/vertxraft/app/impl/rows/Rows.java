@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.rows;
 
 import io.vertxraft.app.impl.evolution.DiscardedValues;
 import io.vertxraft.app.impl.types.Container;
+import io.vertxraft.impl.process.OutOfMemory;
 import java.util.Arrays;
 
 /** The current rows of one container, with the step between their bytes and objects. */
@@ -30,6 +31,7 @@ public record Rows(ManagedState<?> state, int position) {
     try {
       return (K) container().keyType().decode(key);
     } catch (RuntimeException e) {
+      OutOfMemory.rethrowFrom(e);
       throw state.unreadable(position, e);
     }
   }
@@ -49,6 +51,7 @@ public record Rows(ManagedState<?> state, int position) {
               ? container().valueType().decode(bytes)
               : state.merge().read(this, key, bytes);
     } catch (RuntimeException e) {
+      OutOfMemory.rethrowFrom(e);
       throw state.unreadable(position, e);
     }
     if (state.mutations() != null) {

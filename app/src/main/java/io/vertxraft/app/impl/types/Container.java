@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.types;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.process.OutOfMemory;
 import java.util.Arrays;
 import java.util.List;
 
@@ -38,6 +39,7 @@ public record Container(String name, KeyType keyType, ValueType valueType) {
       }
       return bytes;
     } catch (RuntimeException e) {
+      OutOfMemory.rethrowFrom(e);
       throw new IllegalArgumentException(
           format("cannot store a row in %s: %s", name, reason(e)), e);
     }
