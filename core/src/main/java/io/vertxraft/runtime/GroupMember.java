@@ -54,6 +54,7 @@ import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StatusBuilder;
+import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.format.UnvalidatedCommands;
@@ -255,7 +256,7 @@ final class GroupMember {
         scheduler,
         opened.storage(),
         health.stateMachine(),
-        new CallContext(opened.context()),
+        new CallContext(opened.context(), VertxScheduler.vitalsOf(scheduler)),
         core,
         host,
         new MemberAddresses(options, scheduler, core),
@@ -373,6 +374,7 @@ final class GroupMember {
     handshake.start(endpoint, peers.calls());
     peers.removal().start();
     room.start();
+    opened.storage().failureHandler(this::storageFailed);
     stateLimit.start(peers.calls());
     health.watchWrites(logWriter::writeNanos);
     health.watchSpace(room::diskAlarm, stateLimit::alarm);

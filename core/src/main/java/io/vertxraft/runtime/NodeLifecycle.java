@@ -17,6 +17,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.net.PortGuard;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.context.ConfirmedAddresses;
@@ -25,6 +26,7 @@ import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StatusBuilder;
+import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.GroupIdentity;
@@ -36,6 +38,7 @@ import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -69,6 +72,8 @@ final class NodeLifecycle {
   private final Probe probe;
   private final NodeCalls calls;
   private final Function<ClientRequest, Future<ClientReply>> clients;
+  private final Vitals vitals;
+  private final Consumer<Throwable> onLostTask = this::taskLost;
   private final Attributes attributes = new Attributes();
   private final Promise<Void> started = Promise.promise();
   private final Promise<Void> closed = Promise.promise();
@@ -87,6 +92,10 @@ final class NodeLifecycle {
 
   private boolean closing;
   private String failure;
+
+  /** Whether a failure has been handled to its end, which a lack of memory can prevent. */
+  private boolean isFailureHandled;
+
   private MemberRecovery recovery;
   private Transport.Endpoint endpoint;
   private volatile GroupMember member;
@@ -113,6 +122,7 @@ final class NodeLifecycle {
     this.storage = storage;
     this.transport = transport;
     this.scheduler = scheduler;
+    this.vitals = VertxScheduler.vitalsOf(scheduler);
     this.probe = probe;
     this.calls = calls;
     this.clients = clients;
@@ -129,7 +139,7 @@ final class NodeLifecycle {
   }
 
   NodeState state() {
-    return stage.state;
+    return stage == Stage.STARTING && vitals.failure() != null ? NodeState.FAILED : stage.state;
   }
 
   /** Returns whether the member replicates and votes, even if its state machine has failed. */
@@ -174,6 +184,7 @@ final class NodeLifecycle {
   }
 
   private void open() {
+    vitals.watch(onLostTask);
     stateMachineContext.whenLeaving(() -> scheduler.execute(this::close));
     recovery = new MemberRecovery(options, scheduler, storage, stateMachine, stateMachineContext);
     run(
@@ -254,7 +265,8 @@ final class NodeLifecycle {
   }
 
   /** Starts the member, or releases the resources if opening has failed or the node was closed. */
-  private Future<Void> opened(Throwable cause) {
+  private Future<Void> opened(Throwable thrown) {
+    Throwable cause = thrown == null ? vitals.failure() : thrown;
     if (stage == Stage.STOPPED) {
       String why = "node '" + options.getNodeId() + "' was closed during startup";
       return release()
@@ -266,6 +278,7 @@ final class NodeLifecycle {
       failure = cause.getMessage();
       stage = Stage.FAILED;
       calls.fail(new RaftException.Fatal("node could not start: " + failure, cause));
+      isFailureHandled = true;
       return release().onComplete(released -> started.tryFail(cause));
     }
     stage = Stage.RUNNING;
@@ -294,8 +307,7 @@ final class NodeLifecycle {
         if (cause instanceof StorageException e && e.kind() == StorageException.Kind.WRONG_OWNER) {
           started.tryFail(cause);
         }
-        RaftException.Fatal fatal = fail(Stage.FAILED, String.valueOf(cause.getMessage()), cause);
-        member.end(RaftEventType.FAULT, failure, fatal);
+        endMember(cause);
       }
     }
 
@@ -331,6 +343,33 @@ final class NodeLifecycle {
           options.getNodeId(),
           what);
     }
+  }
+
+  /** Fails the node, because its context or its state machine's has lost a task. */
+  private void taskLost(Throwable cause) {
+    if (stage == Stage.STARTING) {
+      // The attempt to start releases the resources when it ends.
+      failure = describe(cause);
+      calls.fail(new RaftException.Fatal("node could not start: " + failure, cause));
+    } else if (stage != Stage.STOPPED && !isFailureHandled) {
+      endMember(cause);
+    }
+    started.tryFail(cause);
+  }
+
+  private void endMember(Throwable cause) {
+    RaftException.Fatal fatal = fail(Stage.FAILED, describe(cause), cause);
+    member.end(RaftEventType.FAULT, failure, fatal);
+    isFailureHandled = true;
+  }
+
+  private static String describe(Throwable cause) {
+    return cause instanceof OutOfMemoryError
+        ? format(
+            "a task of the member has ended with %s: restart the process with more memory (-Xmx);"
+                + " acknowledged writes are safe",
+            cause)
+        : String.valueOf(cause.getMessage());
   }
 
   /** Marks the node as failed, and fails all calls. */
@@ -408,6 +447,7 @@ final class NodeLifecycle {
     boolean starting = startCalled && stage == Stage.STARTING;
     boolean tookPart = takesPart();
     stage = Stage.STOPPED;
+    vitals.unwatch(onLostTask);
     Rejected rejected = refuse();
     calls.closeAll(rejected);
     if (tookPart) {

@@ -128,6 +128,11 @@ public abstract class DelegatingGroupStorage implements GroupStorage {
   }
 
   @Override
+  public void failureHandler(Consumer<Throwable> handler) {
+    delegate.failureHandler(handler);
+  }
+
+  @Override
   public Future<Void> close() {
     return delegate.close();
   }

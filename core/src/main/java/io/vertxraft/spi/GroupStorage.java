@@ -212,6 +212,14 @@ public interface GroupStorage {
    */
   void roomHandler(Consumer<Room> handler);
 
+  /**
+   * Sets the handler that is called on the group's context once the storage has failed permanently,
+   * so that a member learns of it without a write. By default it is never called.
+   *
+   * @param handler replaces the previous handler; must not throw
+   */
+  default void failureHandler(Consumer<Throwable> handler) {}
+
   /** Finishes pending changes and releases the group. Idempotent. */
   Future<Void> close();
 }

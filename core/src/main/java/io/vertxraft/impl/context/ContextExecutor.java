@@ -15,12 +15,19 @@ public final class ContextExecutor implements VertxExecutor {
   private static final Logger LOG = Logs.of(ContextExecutor.class);
 
   private final Context context;
+  private final Runnable onEnded;
 
   /** Tasks that came after the end; null while none of them runs. Guarded by this. */
   private Queue<Runnable> late;
 
   public ContextExecutor(Context context) {
+    this(context, () -> {});
+  }
+
+  /** Creates an executor that calls {@code onEnded} before each task that its context rejects. */
+  public ContextExecutor(Context context, Runnable onEnded) {
     this.context = context;
+    this.onEnded = onEnded;
   }
 
   public Context context() {
@@ -32,6 +39,7 @@ public final class ContextExecutor implements VertxExecutor {
     try {
       context.runOnContext(ignored -> task.run());
     } catch (RejectedExecutionException e) {
+      onEnded.run();
       runHere(task);
     }
   }

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.context;
 
+import io.vertxraft.impl.process.Vitals;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 
@@ -10,25 +11,36 @@ import java.util.concurrent.Executor;
  */
 public final class CallContext implements Executor {
   private final Executor context;
+  private final Vitals vitals;
 
   /** Calls that arrived while another one was awaiting a future. Confined to the context. */
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
 
   private boolean calling;
 
-  public CallContext(Executor context) {
+  /** Creates a context that records in {@code vitals} if a task runs out of memory. */
+  public CallContext(Executor context, Vitals vitals) {
+    this.vitals = vitals;
     this.context = context;
   }
 
   /** Runs a task that is not a state machine call, even while a call is awaiting a future. */
   @Override
   public void execute(Runnable task) {
-    context.execute(task);
+    context.execute(
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException | Error e) {
+            vitals.failIfOutOfMemory(e);
+            throw e;
+          }
+        });
   }
 
   /** Runs a state machine call after all earlier calls have returned. */
   public void call(Runnable call) {
-    context.execute(() -> run(call));
+    execute(() -> run(call));
   }
 
   private void run(Runnable call) {

@@ -3,6 +3,8 @@ package io.vertxraft.runtime.context;
 import io.vertx.core.Context;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
+import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.HeldTasks;
@@ -10,6 +12,7 @@ import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.impl.process.FullCollections;
 import io.vertxraft.impl.process.ProcessWatch;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.Executor;
@@ -21,6 +24,7 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   private final Vertx vertx;
   private final ContextExecutor context;
   private final HeldTasks held;
+  private final Vitals vitals = new Vitals();
   private final SleepDetector clockGap =
       new SleepDetector(System::nanoTime, System::currentTimeMillis);
 
@@ -32,9 +36,27 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   public VertxScheduler(Vertx vertx, Context context) {
     this.vertx = vertx;
-    this.context = new ContextExecutor(context);
+    this.context = new ContextExecutor(context, this::eventLoopEnded);
     this.held = new HeldTasks(this.context);
     this.pausingClock = PausingClock.join(vertx, context);
+  }
+
+  /**
+   * Returns the record of a task on a scheduler that has run out of memory, which Vert.x would only
+   * log, or of the end of its event loop. Its watchers run on the scheduler. Other schedulers
+   * record nothing.
+   */
+  public static Vitals vitalsOf(RaftScheduler scheduler) {
+    return scheduler instanceof VertxScheduler real ? real.vitals : new Vitals();
+  }
+
+  /** Netty ends an event loop after an error outside a task. No timer fires from then on. */
+  private void eventLoopEnded() {
+    if (!((VertxInternal) vertx).closeFuture().isClosed()) {
+      vitals.fail(
+          VertxException.noStackTrace(
+              "an event loop has ended: see the log for the cause, and restart the process"));
+    }
   }
 
   /** Returns the member's context. */
@@ -74,12 +96,33 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   @Override
   public void execute(Runnable task) {
-    held.execute(task);
+    try {
+      held.execute(() -> run(task));
+    } catch (OutOfMemoryError e) {
+      vitals.fail(e);
+      throw e;
+    }
+  }
+
+  private void run(Runnable task) {
+    vitals.inform();
+    try {
+      task.run();
+    } catch (RuntimeException | Error e) {
+      vitals.failIfOutOfMemory(e);
+      vitals.inform();
+      throw e;
+    }
   }
 
   @Override
   public boolean executeAfterTurn(Runnable task) {
-    return held.executeAfterTurn(task);
+    try {
+      return held.executeAfterTurn(() -> run(task));
+    } catch (OutOfMemoryError e) {
+      vitals.fail(e);
+      throw e;
+    }
   }
 
   @Override
@@ -99,7 +142,7 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   private Timer realTimer(long delayNanos, Runnable task) {
     long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(delayNanos + 999_999));
-    long id = Contexts.outsideRequest(() -> vertx.setTimer(millis, ignored -> task.run()));
+    long id = Contexts.outsideRequest(() -> vertx.setTimer(millis, ignored -> run(task)));
     return () -> vertx.cancelTimer(id);
   }
 

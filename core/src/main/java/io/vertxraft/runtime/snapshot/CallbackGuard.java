@@ -2,6 +2,7 @@ package io.vertxraft.runtime.snapshot;
 
 import io.vertx.core.Promise;
 import io.vertxraft.impl.context.ReportingContext;
+import io.vertxraft.impl.process.OutOfMemory;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -57,7 +58,11 @@ final class CallbackGuard implements Executor {
             task.run();
           } catch (RuntimeException | Error e) {
             fail(e);
-            throw e;
+            // A save that has run out of memory is repeated later. Rethrowing would fail the
+            // member, and all members save at about the same time.
+            if (OutOfMemory.in(e) == null) {
+              throw e;
+            }
           }
         });
   }

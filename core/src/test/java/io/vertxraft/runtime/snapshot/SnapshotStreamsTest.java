@@ -12,9 +12,11 @@ import io.vertx.core.streams.WriteStream;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.SnapshotWriter;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.runtime.MemorySnapshots.Fault;
 import io.vertxraft.runtime.MemorySnapshots.Step;
 import io.vertxraft.runtime.SnapshotFixture;
+import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.spi.SnapshotFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -232,6 +234,22 @@ class SnapshotStreamsTest {
     assertThat(underWay.isComplete()).as("whatever the disk does").isTrue();
     assertThat(writer.file("other").write(Buffer.buffer("y")).cause())
         .hasMessageContaining("saveTimeoutMs");
+  }
+
+  @Test
+  void aHandlerThatRunsOutOfMemoryFailsOnlyItsSave() {
+    List<Throwable> failures = new ArrayList<>();
+    OutOfMemoryError exhausted = new OutOfMemoryError("Java heap space");
+    Vitals vitals = new Vitals();
+    CallbackGuard guard = new CallbackGuard(new CallContext(Runnable::run, vitals), failures::add);
+
+    guard.execute(
+        () -> {
+          throw exhausted;
+        });
+
+    assertThat(failures).containsExactly(exhausted);
+    assertThat(vitals.failure()).isNull();
   }
 
   // --- reading ----------------------------------------------------------------------------------

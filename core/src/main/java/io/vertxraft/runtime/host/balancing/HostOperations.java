@@ -198,13 +198,11 @@ public final class HostOperations {
         .forEach(
             cohort ->
                 counts.merge(cohort.firstEntry().getValue().state(), cohort.size(), Integer::sum));
-    boolean hasFailed = parts.catalog().stalledNanos() == Long.MAX_VALUE;
+    String failure = failure();
     return new HostStatus(
         parts.nodeId(),
-        hasFailed ? NodeState.FAILED : state,
-        hasFailed
-            ? "the storage has failed: see the log, repair the disk and restart the node"
-            : null,
+        failure == null ? state : NodeState.FAILED,
+        failure,
         counts,
         parts.liveness().leaders(),
         parts.liveness().wakeUps(),
@@ -222,6 +220,21 @@ public final class HostOperations {
             .describe(ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room())),
         parts.nodeFactory().traffic().describe(now),
         registry.status(gaps.current()));
+  }
+
+  /** Returns why the host needs a restart, or null. */
+  private String failure() {
+    Throwable lost = parts.nodeFactory().lostTask();
+    if (lost != null) {
+      return lost instanceof OutOfMemoryError
+          ? "a task of the host has ended with "
+              + lost
+              + ": restart the process with more memory (-Xmx)"
+          : lost.getMessage();
+    }
+    return parts.catalog().stalledNanos() == Long.MAX_VALUE
+        ? "the storage has failed: see the log, repair the disk and restart the node"
+        : null;
   }
 
   private Map<String, String> currentAttributes() {

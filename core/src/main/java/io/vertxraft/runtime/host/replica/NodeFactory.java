@@ -10,13 +10,16 @@ import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.Supervision;
+import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.runtime.host.link.HostContexts;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.ReplicaSupervision;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Creates the nodes of a host's replicas on its shared contexts. Confined to the host's context.
@@ -46,6 +49,15 @@ public final class NodeFactory {
   /** Returns the storage in which the nodes open their groups. */
   public RaftStorage storage() {
     return storage;
+  }
+
+  /** Returns why a shared context has lost a task, or null. */
+  public Throwable lostTask() {
+    return Stream.concat(Stream.of(contexts.host()), contexts.loops().stream())
+        .map(scheduler -> VertxScheduler.vitalsOf(scheduler).failure())
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the limits that the nodes share. */
