@@ -130,7 +130,12 @@ final class Committer implements WriterThread.Sink {
     if (opened == null) {
       return false;
     }
-    opened.checkDiskSpace();
+    try {
+      opened.checkDiskSpace();
+    } catch (OutOfMemoryError losesNothing) {
+      // A handler may be filling the heap, which its own error frees again.
+      return false;
+    }
     if (shortage == null) {
       reportDiskSpace();
     } else {

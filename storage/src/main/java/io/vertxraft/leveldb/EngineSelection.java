@@ -1,6 +1,8 @@
 package io.vertxraft.leveldb;
 
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.leveldb.impl.directory.DiskQuota;
+import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.NativeLibrary;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
 import io.vertxraft.spi.StorageException;
@@ -23,6 +25,17 @@ final class EngineSelection {
   static StorageSettings resolve(Path directory, LevelDbOptions options) throws IOException {
     return resolve(
         directory, options, System.getProperty("os.name"), System.getProperty("os.arch"));
+  }
+
+  /** Resolves the option for a member, whose quota may be too full for the native engine. */
+  static StorageSettings resolve(Path directory, LevelDbOptions options, DiskQuota quota)
+      throws IOException {
+    if (options.getEngine() == StorageEngine.AUTO
+        && quota.usableBytes() < DiskSpaceGuard.floorBytes(options.settings())) {
+      String reason = "the native LevelDB library would crash on reaching " + quota.describe();
+      return javaEngine(directory, options, reason);
+    }
+    return resolve(directory, options);
   }
 
   /** Resolves the option as on the given operating system and CPU architecture. */

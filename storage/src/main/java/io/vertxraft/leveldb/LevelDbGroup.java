@@ -100,6 +100,8 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   private StorageException refusal;
 
   private Consumer<Room> roomHandler = room -> {};
+  private Consumer<Throwable> failureHandler = cause -> {};
+  private final Consumer<Throwable> failureWatcher = this::reportFailure;
   private Future<Void> closed;
 
   /** The last entry that is in the database. Written by the writer thread. */
@@ -578,6 +580,24 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
     roomHandler = handler;
   }
 
+  @Override
+  public void failureHandler(Consumer<Throwable> handler) {
+    failureHandler = handler;
+    if (closed == null) {
+      storage.vitals().watch(failureWatcher);
+    }
+  }
+
+  private void reportFailure(Throwable cause) {
+    StorageException failure = StorageErrors.ofTask(storage.home(), cause);
+    onContext(
+        () -> {
+          if (closed == null) {
+            failureHandler.accept(failure);
+          }
+        });
+  }
+
   /** Notifies the group that disk space has become low or has recovered. Thread-safe. */
   void reportDiskSpace(Room room) {
     onContext(
@@ -591,6 +611,7 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   @Override
   public Future<Void> close() {
     if (closed == null) {
+      storage.vitals().unwatch(failureWatcher);
       closed = storage.closeGroup(this, snapshots);
     }
     return closed;

@@ -35,6 +35,9 @@ public class LevelDbOptions {
   /** Runs of at least this size stay in the journal, where each read costs a system call. */
   static final int LONG_RUN_BYTES = 1024;
 
+  /** The smallest quota that holds a journal, LevelDB and a reserve. */
+  private static final long QUOTA_BYTES_MIN = 128L * 1024 * 1024;
+
   private static final OptionTable TABLE = OptionTable.of(LevelDbOptions.class);
 
   private static final OptionReader READER = OptionReader.of(LevelDbOptions.class);
@@ -57,6 +60,9 @@ public class LevelDbOptions {
   @NumericOption(max = Long.MAX_VALUE / 2)
   private long freeSpaceBytesMin = DEFAULT_FREE_SPACE_BYTES_MIN;
 
+  @NumericOption(max = Long.MAX_VALUE / 2)
+  private long quotaBytes;
+
   private String nativeLibraryDirectory;
   private boolean directIo = true;
   private int journalSegmentBytes = Journal.SEGMENT_BYTES;
@@ -76,6 +82,7 @@ public class LevelDbOptions {
     batchBytesMax = other.batchBytesMax;
     batchWritesMax = other.batchWritesMax;
     freeSpaceBytesMin = other.freeSpaceBytesMin;
+    quotaBytes = other.quotaBytes;
     nativeLibraryDirectory = other.nativeLibraryDirectory;
     directIo = other.directIo;
     journalSegmentBytes = other.journalSegmentBytes;
@@ -94,6 +101,7 @@ public class LevelDbOptions {
     batchBytesMax = json.getInteger("batchBytesMax", batchBytesMax);
     batchWritesMax = json.getInteger("batchWritesMax", batchWritesMax);
     freeSpaceBytesMin = json.getLong("freeSpaceBytesMin", freeSpaceBytesMin);
+    quotaBytes = json.getLong("quotaBytes", quotaBytes);
     nativeLibraryDirectory = json.getString("nativeLibraryDirectory");
     directIo = json.getBoolean("directIo", directIo);
   }
@@ -115,6 +123,7 @@ public class LevelDbOptions {
         .put("batchBytesMax", batchBytesMax)
         .put("batchWritesMax", batchWritesMax)
         .put("freeSpaceBytesMin", freeSpaceBytesMin)
+        .put("quotaBytes", quotaBytes)
         .put("directIo", directIo);
   }
 
@@ -138,6 +147,10 @@ public class LevelDbOptions {
       throw new IllegalArgumentException("engine is null: use AUTO, NATIVE or JAVA");
     }
     TABLE.validate(this);
+    if (quotaBytes != 0 && quotaBytes < QUOTA_BYTES_MIN) {
+      throw new IllegalArgumentException(
+          "quotaBytes is " + quotaBytes + ": use at least " + QUOTA_BYTES_MIN + ", or 0 for none");
+    }
     return this;
   }
 
@@ -238,6 +251,23 @@ public class LevelDbOptions {
   }
 
   /**
+   * Returns the size in bytes that the directory may have, for a quota that its file system does
+   * not report as free space. The disk budget then keeps the files below it, and appends stop when
+   * less than {@link #getFreeSpaceBytesMin()}, or half of a smaller quota, remains. With the
+   * default, 0, a member learns such a quota only from a failed write. Any other value is at least
+   * 128 MiB.
+   */
+  public long getQuotaBytes() {
+    return quotaBytes;
+  }
+
+  /** Sets {@link #getQuotaBytes()}. */
+  public LevelDbOptions setQuotaBytes(long quotaBytes) {
+    this.quotaBytes = quotaBytes;
+    return this;
+  }
+
+  /**
    * Returns the directory into which the native library is unpacked. It must not be mounted noexec.
    * The default, null, selects the subdirectory {@code native} of {@link #getDirectory()}. If the
    * library cannot be loaded from there, the temporary directory and {@code ~/.hawtjni} are tried.
@@ -276,6 +306,7 @@ public class LevelDbOptions {
         writeBufferBytes,
         cacheBytes,
         freeSpaceBytesMin,
+        quotaBytes,
         nativeLibraryDirectory,
         journalSegmentBytes,
         (long) JournalSegment.RECENT * journalSegmentBytes,

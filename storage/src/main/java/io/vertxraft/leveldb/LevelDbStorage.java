@@ -8,8 +8,10 @@ import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.SharedResource;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.options.ConfiguredPath;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.leveldb.impl.directory.CommitMarks;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
+import io.vertxraft.leveldb.impl.directory.DiskQuota;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
@@ -74,6 +76,8 @@ public final class LevelDbStorage implements RaftStorage {
   private final LevelDbOptions options;
   private final FreeSpace freeSpace;
   private final Path home;
+  private final DiskQuota quota;
+  private final Vitals vitals = new Vitals();
   private final Committer committer;
   private final WriterThread writer;
   private final ExecutorService reader;
@@ -93,6 +97,7 @@ public final class LevelDbStorage implements RaftStorage {
   private volatile boolean closing;
 
   private volatile Room room = Room.UNLIMITED;
+  private volatile long reserveBytes = Long.MAX_VALUE;
 
   /** A format that the directory has durably. It may have a later one. */
   private volatile int durableFormat;
@@ -106,11 +111,12 @@ public final class LevelDbStorage implements RaftStorage {
     this.snapshotFiles = snapshotFiles;
     this.home =
         ConfiguredPath.parse("directory", options.getDirectory()).toAbsolutePath().normalize();
+    this.quota = new DiskQuota(home, options.settings(), freeSpace, System::nanoTime);
     this.committer = new Committer(new WriterHost(), options);
-    this.writer = new WriterThread("raft-log-writer " + home, options, committer);
-    this.reader = Threads.single("raft-log-reader " + home);
+    this.writer = new WriterThread("raft-log-writer " + home, options, committer, vitals);
+    this.reader = Threads.vital("raft-log-reader " + home, vitals);
     this.compactor = Threads.single("raft-log-compactor " + home);
-    this.snapshotThread = new SnapshotThread("raft-snapshots " + home);
+    this.snapshotThread = new SnapshotThread("raft-snapshots " + home, vitals);
     this.events = new EventFiles(home, () -> room.low());
     this.commitMarks = new CommitMarks(home);
     this.deletions = new Deletions(this, snapshotFiles);
@@ -190,11 +196,14 @@ public final class LevelDbStorage implements RaftStorage {
   private void openDirectory(String clusterId, String nodeId) {
     if (opened == null) {
       ConfiguredPath.resolveUrl("directory", options.getDirectory());
-      DiskSpaceGuard guard = new DiskSpaceGuard(home, options.settings(), freeSpace, snapshotSizes);
-      opened = OpenStorage.open(home, options, guard, events, clusterId, nodeId, () -> closing);
+      DiskSpaceGuard guard =
+          new DiskSpaceGuard(home, options.settings(), freeSpace, quota, snapshotSizes);
+      opened =
+          OpenStorage.open(home, options, guard, events, vitals, clusterId, nodeId, () -> closing);
       durableFormat = opened.directory().formatVersion();
       opened.checkDiskSpace();
       room = opened.room();
+      reserveBytes = opened.reserveBytes();
     }
     opened.directory().requireOwner(clusterId, nodeId);
   }
@@ -249,14 +258,19 @@ public final class LevelDbStorage implements RaftStorage {
 
   /** Implements {@link GroupCatalog#stalledNanos}. */
   long stalledNanos() {
-    return Math.max(writer.busyNanos(), committer.blockedNanos());
+    return vitals.failure() != null
+        ? Long.MAX_VALUE
+        : Math.max(writer.busyNanos(), committer.blockedNanos());
+  }
+
+  /** Returns the record of a permanent failure, whose watchers run on the writer thread. */
+  Vitals vitals() {
+    return vitals;
   }
 
   /** Implements {@link GroupCatalog#reserveBytes}. */
   long reserveBytes() {
-    return committer.blockedNanos() > 0
-        ? 0
-        : Math.max(0, room.usableBytes() - DiskSpaceGuard.floorBytes(options.settings()));
+    return committer.blockedNanos() > 0 ? 0 : reserveBytes;
   }
 
   boolean isClosing() {
@@ -270,7 +284,7 @@ public final class LevelDbStorage implements RaftStorage {
         new SnapshotPaths(home, identity.groupId()),
         identity.clusterId(),
         snapshotThread,
-        new SnapshotSpaceGuard(home, options.settings(), freeSpace, this::room),
+        new SnapshotSpaceGuard(home, options.settings(), freeSpace, quota, this::room),
         bytes -> snapshotSizes.put(identity.groupId(), bytes),
         manifest -> raiseFormat(RequiredFormat.of(manifest), context),
         context);
@@ -335,6 +349,7 @@ public final class LevelDbStorage implements RaftStorage {
     public void report(Room now) {
       boolean changed = room.low() != now.low();
       room = now;
+      reserveBytes = opened.reserveBytes();
       if (hasHalved(now) || changed) {
         handles.forEach(group -> group.reportDiskSpace(now));
       }

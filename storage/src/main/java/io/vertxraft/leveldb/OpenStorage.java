@@ -1,6 +1,7 @@
 package io.vertxraft.leveldb;
 
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.leveldb.impl.directory.Closer;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DirectoryAccess;
@@ -44,11 +45,16 @@ final class OpenStorage implements AutoCloseable {
   private final Watermark watermark;
   private final DiskSpaceGuard room;
   private final GroupTable groups;
+  private final Vitals vitals;
+
+  /** Describes the failure of {@link #vitals}; null until it is needed. */
   private StorageException failure;
+
   private boolean diskSpaceUnknown;
 
   private OpenStorage(
-      DataDirectory directory, DatabaseRecovery.Opened opened, DiskSpaceGuard room) {
+      DataDirectory directory, DatabaseRecovery.Opened opened, DiskSpaceGuard room, Vitals vitals) {
+    this.vitals = vitals;
     this.directory = directory;
     this.store = opened.store();
     this.watermark = opened.watermark();
@@ -68,12 +74,15 @@ final class OpenStorage implements AutoCloseable {
       LevelDbOptions options,
       DiskSpaceGuard room,
       EventFiles events,
+      Vitals vitals,
       String clusterId,
       String nodeId,
       BooleanSupplier cancelled) {
     Closer closer = new Closer();
     try {
       DataDirectory directory = closer.register(DataDirectory.open(home, clusterId, nodeId));
+      room.quota().open();
+      closer.register(room.quota());
       int formatOfSnapshots = FormatScan.run(home);
       room.requireLargeEnough();
       SegmentFiles.trimSpares(Journal.in(directory.database()));
@@ -81,7 +90,7 @@ final class OpenStorage implements AutoCloseable {
       if (full != null) {
         throw full;
       }
-      StorageSettings settings = EngineSelection.resolve(home, options);
+      StorageSettings settings = EngineSelection.resolve(home, options, room.quota());
       DatabaseRecovery.Opened opened =
           opened(closer, home, () -> new DatabaseRecovery(directory, settings, room, cancelled));
       // Covers a new or rebuilt database in a directory that cannot itself be restricted.
@@ -93,7 +102,7 @@ final class OpenStorage implements AutoCloseable {
           directory.raiseFormat(RequiredFormat.of(group.found.configurations()));
         }
       }
-      OpenStorage storage = new OpenStorage(directory, opened, room);
+      OpenStorage storage = new OpenStorage(directory, opened, room, vitals);
       storage.groups.start(events);
       return storage;
     } catch (Throwable e) {
@@ -133,14 +142,14 @@ final class OpenStorage implements AutoCloseable {
    * @return null on success; otherwise a failure or a shortage, as for {@link #commit}
    */
   StorageException flush() {
-    if (failure != null) {
-      return failure;
+    if (hasFailed()) {
+      return failure();
     }
     try {
       groups.flush();
       return null;
     } catch (ShortageException e) {
-      return ShortageException.toStorageException(directory.home(), e);
+      return noted(e);
     } catch (IOException | RuntimeException | Error e) {
       return fail(e);
     }
@@ -165,8 +174,8 @@ final class OpenStorage implements AutoCloseable {
    *     Otherwise the shortage: nothing was written, and the call can be retried
    */
   StorageException commit(Map<LevelDbGroup, List<WriteJob>> jobs) {
-    if (failure != null) {
-      return failure;
+    if (hasFailed()) {
+      return failure();
     }
     long bytes = 0;
     boolean removes = false;
@@ -198,7 +207,7 @@ final class OpenStorage implements AutoCloseable {
       }
       return null;
     } catch (ShortageException e) {
-      return ShortageException.toStorageException(directory.home(), e);
+      return noted(e);
     } catch (IOException | RuntimeException | Error e) {
       return fail(e);
     }
@@ -276,10 +285,10 @@ final class OpenStorage implements AutoCloseable {
    * while the writer is idle. After a failure, later writes are refused as after a failed fsync.
    *
    * @param idle whether no writes are queued
-   * @return whether there is more to delete
+   * @return whether there is more to do
    */
   boolean maintain(boolean idle) {
-    if (failure != null) {
+    if (hasFailed()) {
       return false;
     }
     try {
@@ -296,8 +305,10 @@ final class OpenStorage implements AutoCloseable {
       } else {
         store.settleIfDue();
       }
-      return groups.trimSome() || store.reclaimSparse();
+      boolean hasMore = groups.trimSome() || store.reclaimSparse();
+      return room.maintainQuota() || hasMore;
     } catch (ShortageException e) {
+      room.quota().writeFailed(e);
       LOG.log(System.Logger.Level.DEBUG, "maintenance is postponed", e);
     } catch (IOException | RuntimeException | Error e) {
       fail(e);
@@ -343,19 +354,36 @@ final class OpenStorage implements AutoCloseable {
     return room.last();
   }
 
+  /** See {@link DiskSpaceGuard#reserveBytes}. */
+  long reserveBytes() {
+    return room.reserveBytes();
+  }
+
+  /** Learns a quota from a shortage, and returns the error for callers. */
+  private StorageException noted(ShortageException shortage) {
+    room.quota().writeFailed(shortage);
+    checkDiskSpace();
+    return ShortageException.toStorageException(directory.home(), shortage);
+  }
+
   /** Returns whether the storage has failed permanently and acknowledges nothing any more. */
   boolean hasFailed() {
-    return failure != null;
+    return vitals.failure() != null;
   }
 
   /** Returns the cause of the permanent failure, or null. */
   StorageException failure() {
+    if (failure == null && hasFailed()) {
+      failure = StorageErrors.ofTask(directory.home(), vitals.failure());
+    }
     return failure;
   }
 
   /** Marks the storage as permanently failed. */
   StorageException fail(Throwable cause) {
     failure = StorageErrors.whileOpen(directory.home(), "A write", cause);
+    vitals.fail(failure);
+    room.quota().writeFailed(cause);
     String text = failure.getMessage() + " (no later write is accepted)";
     SafeLog.log(LOG, System.Logger.Level.ERROR, text, null);
     return failure;
@@ -384,9 +412,9 @@ final class OpenStorage implements AutoCloseable {
     } catch (StorageException e) {
       throw e;
     } catch (ShortageException e) {
-      throw ShortageException.toStorageException(directory.home(), e);
+      throw noted(e);
     } catch (IOException | RuntimeException | Error e) {
-      throw failure == null ? fail(e) : failure;
+      throw hasFailed() ? failure() : fail(e);
     }
   }
 
@@ -401,8 +429,9 @@ final class OpenStorage implements AutoCloseable {
     try (directory;
         watermark) {
       LOG.log(System.Logger.Level.DEBUG, "closing {0}", directory.home());
+      room.quota().close();
       checkDiskSpace();
-      if (failure == null && !room.isBelowFloor()) {
+      if (!hasFailed() && !room.isBelowFloor()) {
         store.closeSettled();
       } else {
         // The next start replays the journal into the database.

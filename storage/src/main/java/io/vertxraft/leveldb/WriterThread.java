@@ -1,7 +1,7 @@
 package io.vertxraft.leveldb;
 
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.leveldb.impl.directory.SafeLog;
+import io.vertxraft.impl.process.Vitals;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +15,9 @@ import java.util.function.BooleanSupplier;
 /**
  * The single writer thread. Writes that arrive during an fsync form the next batch, so group commit
  * needs no timer. Other tasks run in queue order between the writes.
+ *
+ * <p>No error ends the thread. One that may have cut a task short fails the storage's {@link
+ * Vitals}, and the thread continues, to refuse the remaining jobs and to close the storage.
  */
 final class WriterThread {
   /** An element of the queue: a {@link WriteJob}, a {@link Step} or a {@link Task}. */
@@ -69,6 +72,9 @@ final class WriterThread {
   private static final int STEPS_MAX = 1024;
 
   private final Sink sink;
+  private final BooleanSupplier idle;
+  private final Vitals vitals;
+  private final String failureText;
   private final int batchBytesMax;
   private final int batchWritesMax;
   private final Thread thread;
@@ -82,6 +88,9 @@ final class WriterThread {
   /** The steps that precede {@link #batch}. Confined to the thread. */
   private final List<Step> steps = new ArrayList<>();
 
+  /** The task that follows {@link #batch}, or null. Confined to the thread. */
+  private Task task;
+
   /** When the thread began its current turn; valid while {@link #busy}. */
   private volatile long busySince;
 
@@ -94,8 +103,11 @@ final class WriterThread {
   private boolean started;
   private boolean closed;
 
-  WriterThread(String name, LevelDbOptions options, Sink sink) {
+  WriterThread(String name, LevelDbOptions options, Sink sink, Vitals vitals) {
     this.sink = sink;
+    this.idle = sink::idle;
+    this.vitals = vitals;
+    this.failureText = "a task of " + name + " failed";
     this.batchBytesMax = options.getBatchBytesMax();
     this.batchWritesMax = options.getBatchWritesMax();
     this.thread = new Thread(this::run, name);
@@ -169,23 +181,24 @@ final class WriterThread {
       try {
         more = takeTurn();
       } catch (Throwable e) {
-        // Out of memory. Queued jobs are served when memory is available again.
+        vitals.fail(e);
         report(e);
       }
+      vitals.inform();
     }
   }
 
   /** Runs one iteration. Returns false when the writer is closed and its queue is empty. */
   private boolean takeTurn() {
     busy = false;
-    if (!awaitJobs(patienceNanos)) {
+    if (task == null && !awaitJobs(patienceNanos)) {
       return false;
     }
     busySince = System.nanoTime();
     busy = true;
-    Task task = take();
+    task = task == null ? take() : task;
     if (batch.isEmpty() && steps.isEmpty() && task == null) {
-      patienceNanos = guarded(sink::idle) ? 0 : IDLE_NANOS;
+      patienceNanos = guarded(idle) ? 0 : IDLE_NANOS;
       return true;
     }
     if (!steps.isEmpty()) {
@@ -196,7 +209,9 @@ final class WriterThread {
     boolean more = !batch.isEmpty() && guarded(this::commit);
     batch.clear();
     if (task != null) {
-      runGuarded(task.body());
+      Runnable body = task.body();
+      task = null;
+      runGuarded(body);
     }
     patienceNanos = more ? 0 : LULL_NANOS;
     return true;
@@ -233,8 +248,13 @@ final class WriterThread {
   }
 
   private void report(Throwable failure) {
-    String text = "a task of " + thread.getName() + " failed";
-    SafeLog.log(LOG, System.Logger.Level.ERROR, text, failure);
+    vitals.failIfOutOfMemory(failure);
+    try {
+      LOG.log(System.Logger.Level.ERROR, failureText, failure);
+    } catch (Throwable e) {
+      // Not SafeLog, because loading that class can fail too.
+      vitals.failIfOutOfMemory(e);
+    }
   }
 
   /**
@@ -252,6 +272,8 @@ final class WriterThread {
     } catch (InterruptedException e) {
       // This thread is private and is never stopped by an interrupt.
       LOG.log(System.Logger.Level.DEBUG, "interrupted", e);
+      return true;
+    } catch (OutOfMemoryError losesNothing) {
       return true;
     } finally {
       lock.unlock();

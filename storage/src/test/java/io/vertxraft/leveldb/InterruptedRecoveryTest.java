@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
@@ -225,8 +226,10 @@ class InterruptedRecoveryTest {
                         killed,
                         options(killed).settings(),
                         FreeSpace.ofFileSystem(),
+                        TestLog.noQuota(killed),
                         new SnapshotSizes()),
                     new EventFiles(killed, () -> false),
+                    new Vitals(),
                     "c",
                     "n1",
                     () -> true))

@@ -25,9 +25,10 @@ class LevelDbOptionsTest {
             .setBatchBytesMax(3_000)
             .setBatchWritesMax(4)
             .setFreeSpaceBytesMin(5)
+            .setQuotaBytes(6_000_000_000L)
             .setNativeLibraryDirectory("/lib");
     JsonObject json = options.toJson();
-    assertThat(json.size()).isEqualTo(9);
+    assertThat(json.size()).isEqualTo(10);
     assertThat(new LevelDbOptions(new JsonObject().put("engine", "java")).getEngine())
         .isEqualTo(StorageEngine.JAVA);
     assertThat(new LevelDbOptions(json).toJson()).isEqualTo(json);

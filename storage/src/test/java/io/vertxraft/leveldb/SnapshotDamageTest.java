@@ -342,6 +342,7 @@ class SnapshotDamageTest {
             directory,
             TestLog.options(directory).settings(),
             home -> Long.MAX_VALUE,
+            TestLog.noQuota(directory),
             () -> new Room(true, 1, "1 byte is free"));
     room.requireNotLow(head(30).withoutState());
     StorageException failure = refusal(() -> room.requireNotLow(head(30)));

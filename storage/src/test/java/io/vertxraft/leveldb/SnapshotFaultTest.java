@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.leveldb.ModelDisk.Aftermath;
 import io.vertxraft.leveldb.ModelDisk.Fault;
 import io.vertxraft.leveldb.impl.snapshot.GroupSnapshots;
@@ -96,7 +97,7 @@ class SnapshotFaultTest {
 
   /** A life of the storage on a disk. */
   private static final class Life implements AutoCloseable {
-    final SnapshotThread thread = new SnapshotThread("snapshots of a test");
+    final SnapshotThread thread = new SnapshotThread("snapshots of a test", new Vitals());
     final GroupSnapshots snapshots;
 
     Life(ModelDisk disk) throws Exception {
@@ -108,7 +109,11 @@ class SnapshotFaultTest {
               "c",
               thread,
               new SnapshotSpaceGuard(
-                  HOME, options.settings(), home -> Long.MAX_VALUE, () -> Room.UNLIMITED),
+                  HOME,
+                  options.settings(),
+                  home -> Long.MAX_VALUE,
+                  TestLog.noQuota(HOME),
+                  () -> Room.UNLIMITED),
               bytes -> {},
               manifest -> Future.succeededFuture(),
               Runnable::run);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
@@ -42,7 +43,7 @@ class SnapshotThreadTest {
 
   @TempDir Path directory;
 
-  private final SnapshotThread thread = new SnapshotThread("snapshots of a test");
+  private final SnapshotThread thread = new SnapshotThread("snapshots of a test", new Vitals());
   private final CountDownLatch stuck = new CountDownLatch(1);
   private final List<String> done = Collections.synchronizedList(new ArrayList<>());
 

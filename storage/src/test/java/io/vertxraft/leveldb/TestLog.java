@@ -1,6 +1,7 @@
 package io.vertxraft.leveldb;
 
 import io.vertx.core.Future;
+import io.vertxraft.leveldb.impl.directory.DiskQuota;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -35,6 +36,12 @@ final class TestLog {
 
   static LevelDbOptions options(Path directory) {
     return new LevelDbOptions().setDirectory(directory.toString()).setEngine(ENGINE);
+  }
+
+  /** Returns a quota that limits nothing. */
+  static DiskQuota noQuota(Path directory) {
+    return new DiskQuota(
+        directory, options(directory).settings(), home -> Long.MAX_VALUE, System::nanoTime);
   }
 
   /** Returns each engine for half of the numbers, unless {@link #ENGINE_PROPERTY} selects one. */

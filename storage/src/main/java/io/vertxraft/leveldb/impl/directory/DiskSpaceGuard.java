@@ -21,6 +21,10 @@ import java.nio.file.Path;
  * most the twelve files at which it stops writers plus one (thirteen write buffers), together with
  * the overlapping part of level 1 or a compaction of a deeper level (64 MiB).
  *
+ * <p>A {@link DiskQuota} makes the space low and drives the budget as the free space does. The
+ * floor does not apply to it, because a directory that has filled its quota must still start and
+ * compact.
+ *
  * <p>Another program that consumes more than the floor between two checks can still cause a crash.
  * Use a dedicated file system, or quotas for other programs.
  */
@@ -39,23 +43,42 @@ public final class DiskSpaceGuard {
   private final Path home;
   private final SnapshotSizes snapshots;
   private final FreeSpace freeSpace;
+  private final DiskQuota quota;
   private final long floorBytes;
   private final long lowBytes;
   private final long journalBytes;
   private Room room = Room.UNLIMITED;
 
+  /** The free space and the capacity that the file system has last reported. */
+  private long reportedBytes = Long.MAX_VALUE;
+
+  private long reportedTotalBytes = -1;
+
   public DiskSpaceGuard(
-      Path home, StorageSettings settings, FreeSpace freeSpace, SnapshotSizes snapshots) {
+      Path home,
+      StorageSettings settings,
+      FreeSpace freeSpace,
+      DiskQuota quota,
+      SnapshotSizes snapshots) {
+    this.quota = quota;
     this.snapshots = snapshots;
     this.home = home;
     this.freeSpace = freeSpace;
     this.floorBytes = floorBytes(settings);
-    this.lowBytes = Math.max(settings.freeSpaceBytesMin(), floorBytes + RESERVE_BYTES);
+    this.lowBytes = lowBytes(settings);
     this.journalBytes = settings.journalBytes();
   }
 
   public static long floorBytes(StorageSettings settings) {
     return (long) FLOOR_WRITE_BUFFERS * settings.writeBufferBytes() + FLOOR_BYTES;
+  }
+
+  static long lowBytes(StorageSettings settings) {
+    return Math.max(settings.freeSpaceBytesMin(), snapshotFloorBytes(settings));
+  }
+
+  public DiskQuota quota() {
+    return quota;
   }
 
   /** Returns the space that snapshots must leave free: the floor plus the reserve. */
@@ -79,26 +102,39 @@ public final class DiskSpaceGuard {
     }
   }
 
-  /** Measures the free space. A low state ends only at one eighth above the threshold. */
+  /**
+   * Measures the free space, on the file system or within the quota, whichever is nearer to being
+   * low. A low state ends only at one eighth above the threshold.
+   */
   public Room look() throws IOException {
-    long usable = freeSpace.usableBytes(home);
-    boolean low = usable < (room.low() ? resumeBytes() : lowBytes);
+    long reported = freeSpace.usableBytes(home);
     // The size rarely changes, so it is not measured again before every write.
-    boolean isKnown = room.totalBytes() >= usable && usable <= room.usableBytes();
-    long total = isKnown ? room.totalBytes() : freeSpace.totalBytes(home);
+    if (reportedTotalBytes < reported || reported > reportedBytes) {
+      reportedTotalBytes = freeSpace.totalBytes(home);
+    }
+    reportedBytes = reported;
+    long limit = quota.limitBytes();
+    long withinQuota = quota.usableBytes();
+    // Under a small quota, the usual threshold would never allow an entry.
+    long lowOfQuota = Math.min(lowBytes, limit / 2);
+    boolean isQuota = limit != DiskQuota.NONE && withinQuota - lowOfQuota < reported - lowBytes;
+    long usable = isQuota ? withinQuota : reported;
+    long threshold = isQuota ? lowOfQuota : lowBytes;
+    long total = isQuota ? limit : reportedTotalBytes;
+    boolean low = usable < (room.low() ? resumeBytes(threshold) : threshold);
     room =
         new Room(
             low,
             usable,
-            low ? lowReason(usable) : "",
+            low ? lowReason(usable, threshold, isQuota) : "",
             total == Long.MAX_VALUE ? -1 : total,
-            lowBytes,
-            DiskBudget.of(usable, lowBytes, snapshots.largestBytes(), snapshots.groups()));
+            threshold,
+            DiskBudget.of(usable, threshold, snapshots.largestBytes(), snapshots.groups()));
     return room;
   }
 
-  private long resumeBytes() {
-    return lowBytes + lowBytes / 8;
+  private static long resumeBytes(long threshold) {
+    return threshold + threshold / 8;
   }
 
   /** Returns the last measurement. */
@@ -113,7 +149,18 @@ public final class DiskSpaceGuard {
 
   /** Returns whether the last measurement was below the floor. */
   public boolean isBelowFloor() {
-    return room.usableBytes() < floorBytes;
+    return reportedBytes < floorBytes;
+  }
+
+  /** Returns how much could still be written at the last measurement, even if space was low. */
+  public long reserveBytes() {
+    return Math.max(
+        0, Math.min(reportedBytes - floorBytes, room.usableBytes() - DiskQuota.FLOOR_BYTES));
+  }
+
+  /** Runs {@link DiskQuota#maintain} with the last measurement. */
+  public boolean maintainQuota() {
+    return quota.maintain(reportedBytes, room.low());
   }
 
   /**
@@ -136,17 +183,19 @@ public final class DiskSpaceGuard {
     }
   }
 
-  private String lowReason(long usable) {
+  private String lowReason(long usable, long threshold, boolean isQuota) {
     long stateBytes = snapshots.totalBytes();
     return format(
-        "storage directory '%s' has %d bytes free on disk, and accepts no entries since less than"
+        "storage directory '%s' has %d bytes free %s, and accepts no entries since less than"
             + " %d were free (freeSpaceBytesMin). It resumes automatically once %d more are free."
             + " If its own compaction does not achieve that, free some space or enlarge the"
-            + " volume%s",
+            + " %s%s",
         home,
         usable,
-        lowBytes,
-        resumeBytes() - usable,
+        isQuota ? "within " + quota.describe() : "on disk",
+        threshold,
+        resumeBytes(threshold) - usable,
+        isQuota ? "quota" : "volume",
         stateBytes == 0
             ? ""
             : format(
@@ -160,7 +209,8 @@ public final class DiskSpaceGuard {
    * @return the error if they must not be written, else null
    */
   public StorageException refusal(long bytes) throws IOException {
-    long usable = look().usableBytes();
+    Room unused = look();
+    long usable = reportedBytes;
     if (usable >= floorBytes + bytes) {
       return null;
     }

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
@@ -152,6 +153,11 @@ public final class StorageErrors {
         : failure;
   }
 
+  /** Returns the error for the first permanent failure on any thread of an open storage. */
+  public static StorageException ofTask(Path directory, Throwable cause) {
+    return whileOpen(directory, "A task", cause);
+  }
+
   /**
    * Returns whether the disk failed to read or write a sector. An unreadable sector counts as
    * corruption: checksums identify the lost data, and the group replaces it. Missing permissions,
@@ -169,6 +175,9 @@ public final class StorageErrors {
   private static String remedy(Path directory, Throwable cause) {
     if (isFull(cause)) {
       return "Free some space";
+    }
+    if (OutOfMemory.in(cause) != null) {
+      return "Give the process more memory (-Xmx)";
     }
     if (isDenied(cause)) {
       return format(

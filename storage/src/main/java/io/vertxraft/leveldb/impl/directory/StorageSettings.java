@@ -7,6 +7,7 @@ package io.vertxraft.leveldb.impl.directory;
  * @param writeBufferBytes the size of LevelDB's memtable
  * @param cacheBytes the size of LevelDB's block cache
  * @param freeSpaceBytesMin the free disk space that appends require
+ * @param quotaBytes the size that the directory may have; 0 if none is stated
  * @param nativeLibraryDirectory where the native library is unpacked; null for the default
  * @param journalSegmentBytes the size of a journal segment
  * @param journalBytes the typical size of the journal
@@ -20,6 +21,7 @@ public record StorageSettings(
     int writeBufferBytes,
     int cacheBytes,
     long freeSpaceBytesMin,
+    long quotaBytes,
     String nativeLibraryDirectory,
     int journalSegmentBytes,
     long journalBytes,

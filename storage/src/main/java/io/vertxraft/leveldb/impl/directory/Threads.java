@@ -2,6 +2,8 @@ package io.vertxraft.leveldb.impl.directory;
 
 import io.vertx.core.Future;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.process.OutOfMemory;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;
@@ -19,12 +21,22 @@ public final class Threads {
 
   private Threads() {}
 
-  /** Returns an executor with one daemon thread. */
+  /** Returns an executor with one daemon thread, whose tasks report their own failures. */
   public static ExecutorService single(String name) {
+    return single(name, null);
+  }
+
+  /** Returns an executor with one daemon thread, which fails {@code vitals} if a task throws. */
+  public static ExecutorService vital(String name, Vitals vitals) {
+    return single(name, (thread, failure) -> vitals.fail(failure));
+  }
+
+  private static ExecutorService single(String name, Thread.UncaughtExceptionHandler onDeath) {
     return Executors.newSingleThreadExecutor(
         task -> {
           Thread thread = new Thread(task, name);
           thread.setDaemon(true);
+          thread.setUncaughtExceptionHandler(onDeath);
           return thread;
         });
   }
@@ -32,10 +44,11 @@ public final class Threads {
   /**
    * Runs a task on a context, unless the context has been stopped.
    *
-   * <p>Never throws, so that a failing context, or a listener that it runs inline, cannot prevent
-   * the caller from serving other groups.
+   * <p>A failing context, or a listener that it runs inline, cannot prevent the caller from serving
+   * other groups.
    *
    * @return false if the task will never run
+   * @throws OutOfMemoryError if that has lost the task, for which its group would wait forever
    */
   public static boolean post(Executor context, Runnable task) {
     AtomicBoolean decided = new AtomicBoolean();
@@ -49,10 +62,14 @@ public final class Threads {
       return true;
     } catch (Throwable e) {
       boolean refused = decided.compareAndSet(false, true);
+      if (refused) {
+        OutOfMemory.rethrowFrom(e);
+      }
       if (refused && e instanceof RejectedExecutionException) {
         LOG.log(System.Logger.Level.DEBUG, "a stopped context takes no more completions", e);
       } else {
-        LOG.log(System.Logger.Level.ERROR, "the context of a group, or a listener, failed", e);
+        SafeLog.log(
+            LOG, System.Logger.Level.ERROR, "the context of a group, or a listener, failed", e);
       }
       return !refused;
     }

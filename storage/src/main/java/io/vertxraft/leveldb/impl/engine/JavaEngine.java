@@ -51,7 +51,7 @@ public final class JavaEngine implements Engine {
   private List<MemTable> memTables;
 
   private volatile long sequence;
-  private volatile IOException failure;
+  private volatile Throwable failure;
   private volatile boolean closing;
 
   private JavaEngine(Path directory, int writeBufferBytes, TableSet tables) {
@@ -253,7 +253,9 @@ public final class JavaEngine implements Engine {
       IOException cause = failure == null ? ShortageException.of(e) : e;
       throw cause instanceof ShortageException ? cause : fail(cause);
     } catch (RuntimeException | Error e) {
-      throw fail(new IOException(e.toString(), e));
+      // Recorded before anything is allocated, because the tables may be half changed.
+      fail(e);
+      throw new IOException(e.toString(), e);
     } finally {
       try {
         if (changed) {
@@ -271,7 +273,7 @@ public final class JavaEngine implements Engine {
     }
   }
 
-  private synchronized IOException fail(IOException cause) {
+  private synchronized <T extends Throwable> T fail(T cause) {
     failure = failure == null ? cause : failure;
     return cause;
   }

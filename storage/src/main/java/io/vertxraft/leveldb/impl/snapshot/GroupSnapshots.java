@@ -295,7 +295,10 @@ public final class GroupSnapshots implements SnapshotStorage {
       return Future.failedFuture(closedFailure());
     }
     return lane.submit(
-        work, context, cause -> SnapshotErrors.of(what, paths.group(), cause), this::closedFailure);
+        work,
+        context,
+        cause -> SnapshotErrors.of(what, paths.group(), room.noted(cause)),
+        this::closedFailure);
   }
 
   /** Returns whether this storage is closed. Call on the context. */

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.snapshot;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.leveldb.impl.directory.DiskQuota;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 public final class SnapshotSpaceGuard {
   private final Path home;
   private final FreeSpace freeSpace;
+  private final DiskQuota quota;
   private final long floorBytes;
   private final Supplier<Room> logRoom;
 
@@ -25,7 +27,12 @@ public final class SnapshotSpaceGuard {
    * @param logRoom supplies the last measurement made for the log
    */
   public SnapshotSpaceGuard(
-      Path home, StorageSettings settings, FreeSpace freeSpace, Supplier<Room> logRoom) {
+      Path home,
+      StorageSettings settings,
+      FreeSpace freeSpace,
+      DiskQuota quota,
+      Supplier<Room> logRoom) {
+    this.quota = quota;
     this.home = home;
     this.freeSpace = freeSpace;
     this.floorBytes = DiskSpaceGuard.snapshotFloorBytes(settings);
@@ -58,5 +65,19 @@ public final class SnapshotSpaceGuard {
               "%d bytes are free on disk, too few for %d more: %d are reserved for the log",
               usable, bytes, floorBytes));
     }
+    long withinQuota = quota.usableBytes();
+    if (withinQuota - DiskQuota.FLOOR_BYTES < bytes) {
+      throw SnapshotErrors.full(
+          home.resolve(SnapshotPaths.ROOT),
+          format(
+              "%d bytes are free within %s, too few for %d more: %d are reserved for the log",
+              withinQuota, quota.describe(), bytes, DiskQuota.FLOOR_BYTES));
+    }
+  }
+
+  /** Learns a quota from the failure of a task, and returns that failure. */
+  Throwable noted(Throwable failure) {
+    quota.writeFailed(failure);
+    return failure;
   }
 }

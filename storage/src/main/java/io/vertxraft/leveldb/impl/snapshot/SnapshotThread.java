@@ -3,6 +3,7 @@ package io.vertxraft.leveldb.impl.snapshot;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.leveldb.impl.directory.Threads;
 import java.io.Closeable;
 import java.io.IOException;
@@ -26,6 +27,7 @@ public final class SnapshotThread {
   private static final System.Logger LOG = Logs.of(SnapshotThread.class);
 
   private final Thread thread;
+  private final Vitals vitals;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition arrived = lock.newCondition();
   private final ArrayDeque<Lane> ready = new ArrayDeque<>();
@@ -39,7 +41,9 @@ public final class SnapshotThread {
   /** Set when closing has timed out. The directory may have another owner by now. */
   private volatile boolean abandoned;
 
-  public SnapshotThread(String name) {
+  /** Creates a thread that fails {@code vitals} if it loses a task, and then continues. */
+  public SnapshotThread(String name, Vitals vitals) {
+    this.vitals = vitals;
     thread = new Thread(this::run, name);
     thread.setDaemon(true);
   }
@@ -177,11 +181,16 @@ public final class SnapshotThread {
   }
 
   private void run() {
-    for (Lane lane = next(); lane != null && !abandoned; lane = next()) {
+    while (true) {
       try {
+        Lane lane = next();
+        if (lane == null || abandoned) {
+          break;
+        }
         lane.turn();
       } catch (Throwable e) {
-        LOG.log(System.Logger.Level.ERROR, "a task of " + thread.getName() + " failed", e);
+        // The groups log it.
+        vitals.fail(e);
       }
     }
     for (Closeable resource : new ArrayList<>(open)) {
