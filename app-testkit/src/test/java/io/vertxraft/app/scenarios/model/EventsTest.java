@@ -174,21 +174,61 @@ class EventsTest {
   }
 
   @Test
-  void aGapFailsTheStreamInsteadOfBeingSkipped() throws Exception {
-    Received live = new Received(cluster.client().events());
+  void writesThatEmitMoreThanIsRetainedCostNoCurrentReaderItsEvents() throws Exception {
+    int count = RETAINED_BYTES / 64;
+    Received local = new Received(cluster.leader().events(0));
+    Received remote = new Received(cluster.client().events(0));
+
+    cluster.client().applyEach(List.of(new Burst(count), new Burst(count))).await();
     cluster.client().apply(new Add("a", 1)).await();
-    long received = live.event().revision();
 
-    cluster.client().apply(new Burst(RETAINED_BYTES / 64)).await();
+    for (Received events : List.of(local, remote, new Received(cluster.client().events(0)))) {
+      assertThat(events.values(count)).isEqualTo(added(0, count));
+      assertThat(events.values(count)).isEqualTo(added(0, count));
+      assertThat(events.values(1)).containsExactly(new Added("a", 1));
+    }
+  }
 
-    for (Received events : List.of(live, new Received(cluster.client().events(received)))) {
-      assertThat(events.next())
-          .isInstanceOfSatisfying(
-              EventsLostException.class,
-              lost -> {
-                assertThat(lost.afterRevision()).isEqualTo(received);
-                assertThat(lost.lostRevision()).isGreaterThan(received);
-              });
+  @Test
+  void theEventsOfOneWriteArriveInPartsAsTheReaderFetchesThem() throws Exception {
+    int count = 70_000;
+    ReadStream<Event<Object>> stream = cluster.client().events(0).pause().fetch(count - 1);
+    Received events = new Received(stream);
+
+    cluster.client().apply(new Burst(count)).await();
+
+    assertThat(events.values(count - 1)).isEqualTo(added(0, count - 1));
+    cluster.client().read(new Total("a")).await();
+    assertThat(events.isEmpty()).isTrue();
+    stream.fetch(1);
+    assertThat(events.values(1)).isEqualTo(added(count - 1, count));
+  }
+
+  @Test
+  void aGapFailsTheStreamInsteadOfBeingSkipped() throws Exception {
+    ReadStream<Event<Object>> stream = cluster.client().events().pause().fetch(1);
+    Received slow = new Received(stream);
+    cluster.client().apply(new Add("a", 1)).await();
+    long received = slow.event().revision();
+
+    int count = RETAINED_BYTES / 64;
+    for (int i = 0; i < 8; i++) {
+      cluster.client().apply(new Burst(count)).await();
+    }
+    stream.resume();
+
+    for (Received events : List.of(slow, new Received(cluster.client().events(received)))) {
+      // A paused stream has read a few pages ahead.
+      long last = received;
+      Object next = events.next();
+      for (int i = 0; next instanceof Event<?> event; i++, next = events.next()) {
+        assertThat(event.value()).isEqualTo(new Added("burst", i % count));
+        last = event.revision();
+      }
+      assertThat(next).isInstanceOf(EventsLostException.class);
+      EventsLostException lost = (EventsLostException) next;
+      assertThat(lost.afterRevision()).isEqualTo(last);
+      assertThat(lost.lostRevision()).isGreaterThan(last);
     }
   }
 

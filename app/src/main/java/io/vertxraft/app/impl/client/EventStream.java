@@ -43,7 +43,7 @@ final class EventStream<E> implements ReadStream<Event<E>> {
   private boolean started;
   private ReadStream<WatchUpdate> watch;
 
-  /** The demand until there is a watch. */
+  /** The events that the reader has requested and not received. */
   private long demand = Long.MAX_VALUE;
 
   /**
@@ -121,6 +121,8 @@ final class EventStream<E> implements ReadStream<Event<E>> {
       fail(
           new EventsLostException(
               revision, EventQuery.Position.parse(update.data()).lostRevision()));
+    } else if (update.isEvent() && update.data().length() == 0) {
+      continueEntry();
     } else if (update.isEvent()) {
       Event<E> event;
       try {
@@ -130,9 +132,29 @@ final class EventStream<E> implements ReadStream<Event<E>> {
         return;
       }
       revision = event.revision();
+      consumeDemand();
       current.handle(event);
     } else {
-      fetch(1);
+      restoreDemand();
+    }
+  }
+
+  /** Asks for the rest of a log entry's events; see {@link EventQuery#inParts}. */
+  private synchronized void continueEntry() {
+    watch.endHandler(null).handler(null);
+    open(revision);
+  }
+
+  private synchronized void consumeDemand() {
+    if (demand > 0 && demand != Long.MAX_VALUE) {
+      demand--;
+    }
+  }
+
+  /** Replaces the demand that an update without an event has taken from the watch. */
+  private synchronized void restoreDemand() {
+    if (demand > 0) {
+      watch.fetch(1);
     }
   }
 

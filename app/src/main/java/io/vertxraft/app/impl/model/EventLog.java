@@ -8,11 +8,17 @@ import io.vertxraft.app.Event;
 import io.vertxraft.app.EventCodecException;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
  * The newest events. Unlike a {@link io.vertxraft.ChangeBuffer} it is part of snapshots, so that a
  * reader can resume on a member that has just restarted.
+ *
+ * <p>Readers can fetch events only between batches of entries, and one batch may emit more than is
+ * retained. A member therefore also serves <em>surplus</em> events, which precede the retained
+ * ones: a batch stays whole until the retained events no longer include any of it, and a further
+ * batch emits. The surplus differs between members, and is not part of snapshots.
  */
 public final class EventLog {
   /** The approximate memory of an event beyond its payload. */
@@ -30,37 +36,77 @@ public final class EventLog {
 
   private final long bytesMax;
 
-  /** The entries from {@link #first} on are retained. */
+  /** The surplus begins at {@link #firstServed}, and the retained entries at {@link #first}. */
   private final List<Entry> entries = new ArrayList<>();
 
+  /** The positions of the first event of each batch. */
+  private BitSet batchStarts = new BitSet();
+
+  private boolean isBatchNew;
+  private int firstServed;
   private int first;
+  private long surplusBytes;
+  private long surplusBytesMax;
   private long bytes;
   private Lost lost;
+  private Lost gone;
 
   EventLog(long bytesMax, Lost lost) {
     this.bytesMax = bytesMax;
     this.lost = lost;
+    this.gone = lost;
+  }
+
+  /**
+   * Begins a batch, and sets how much heap the surplus may take unless it is of the newest entry.
+   */
+  void beginBatch(long newSurplusBytesMax) {
+    isBatchNew = true;
+    surplusBytesMax = newSurplusBytesMax;
   }
 
   void add(Entry entry) {
+    if (isBatchNew) {
+      isBatchNew = false;
+      for (int keptFrom = batchStarts.previousSetBit(first); firstServed < keptFrom; ) {
+        dropOldest();
+      }
+      batchStarts.set(entries.size());
+    }
     entries.add(entry);
     bytes += entry.bytes();
     while (bytes > bytesMax && first < entries.size() - 1) {
-      Entry dropped = entries.set(first++, null);
-      bytes -= dropped.bytes();
-      lost = new Lost(dropped.revision(), dropped.index());
+      Entry surplus = entries.get(first++);
+      bytes -= surplus.bytes();
+      surplusBytes += surplus.bytes();
+      lost = new Lost(surplus.revision(), surplus.index());
     }
-    if (first > entries.size() / 2) {
-      entries.subList(0, first).clear();
-      first = 0;
+    while (surplusBytes > surplusBytesMax && entries.get(firstServed).index() != entry.index()) {
+      dropOldest();
     }
+    if (firstServed > entries.size() / 2) {
+      batchStarts = batchStarts.get(firstServed, entries.size());
+      entries.subList(0, firstServed).clear();
+      first -= firstServed;
+      firstServed = 0;
+    }
+  }
+
+  private void dropOldest() {
+    Entry dropped = entries.set(firstServed++, null);
+    surplusBytes -= dropped.bytes();
+    gone = new Lost(dropped.revision(), dropped.index());
   }
 
   void dropAll(Lost upTo) {
     entries.clear();
+    batchStarts.clear();
+    firstServed = 0;
     first = 0;
+    surplusBytes = 0;
     bytes = 0;
     lost = upTo;
+    gone = upTo;
   }
 
   List<Entry> retained() {
@@ -77,13 +123,22 @@ public final class EventLog {
     return bytes;
   }
 
+  /** Returns the newest event that is not retained, which is the same on all members. */
   Lost lost() {
     return lost;
   }
 
-  /** Returns the matching events of whole log indexes; see {@code StateMachine.changes}. */
+  /** Returns the newest event that this member cannot serve. */
+  Lost gone() {
+    return gone;
+  }
+
+  /**
+   * Returns the matching events of whole log indexes, unless the query {@linkplain
+   * EventQuery#inParts accepts parts}; see {@code StateMachine.changes}.
+   */
   Changes changes(EventQuery query, long fromIndex, int pageBytesMax) {
-    if (lost.revision() > query.afterRevision() && lost.index() >= fromIndex) {
+    if (gone.revision() > query.afterRevision() && gone.index() >= fromIndex) {
       return Changes.GONE;
     }
     List<Change> page = new ArrayList<>();
@@ -93,10 +148,15 @@ public final class EventLog {
       if (!query.tags().contains(entry.tag())) {
         continue;
       }
-      pageBytes += entry.bytes();
+      pageBytes += entry.bytes() + entry.tag().length();
       if (pageBytes > pageBytesMax
           && !page.isEmpty()
           && page.get(page.size() - 1).index() != entry.index()) {
+        return Changes.partial(page);
+      }
+      // A part costs its reader a new watch, so only a large entry is split.
+      if (pageBytes > 2L * pageBytesMax && !page.isEmpty() && query.acceptsParts()) {
+        page.add(new Change(entry.index(), Buffer.buffer(0)));
         return Changes.partial(page);
       }
       Buffer frame = new Frame(0, entry.tag(), Buffer.buffer(entry.payload())).toBuffer();
@@ -107,7 +167,7 @@ public final class EventLog {
 
   /** Returns the position of the first entry after the revision and from the index on. */
   private int start(long afterRevision, long fromIndex) {
-    int low = first;
+    int low = firstServed;
     int high = entries.size();
     while (low < high) {
       int middle = (low + high) >>> 1;

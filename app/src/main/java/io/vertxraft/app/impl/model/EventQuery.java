@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -9,6 +10,9 @@ import java.util.List;
  */
 public record EventQuery(long afterRevision, List<String> tags) {
   static final String TAG = "$events";
+
+  /** Stands among the tags, where a member of an earlier release ignores it. */
+  private static final String IN_PARTS = "$parts";
 
   /**
    * Where a member's events are.
@@ -25,6 +29,20 @@ public record EventQuery(long afterRevision, List<String> tags) {
     Buffer toBuffer() {
       return Buffer.buffer().appendLong(revision).appendLong(lostRevision);
     }
+  }
+
+  /**
+   * Returns a query whose reader accepts a part of the events of one log entry. An event without
+   * data follows that part, upon which the reader must ask again after its last revision.
+   */
+  public static EventQuery inParts(long afterRevision, List<String> tags) {
+    List<String> marked = new ArrayList<>(tags);
+    marked.add(IN_PARTS);
+    return new EventQuery(afterRevision, marked);
+  }
+
+  boolean acceptsParts() {
+    return tags.contains(IN_PARTS);
   }
 
   static EventQuery parse(Frame frame) {

@@ -125,7 +125,10 @@ public final class ModelStateMachine<S>
     return this;
   }
 
-  /** Sets how many bytes of replaced rows its snapshots and long queries may keep. */
+  /**
+   * Sets how many bytes of replaced rows its snapshots and long queries may keep, and how many of
+   * surplus events.
+   */
   public ModelStateMachine<S> retaining(long bytesMax) {
     retainedBytesMax = bytesMax;
     use(replica);
@@ -224,6 +227,7 @@ public final class ModelStateMachine<S>
   }
 
   private Future<List<Buffer>> applyNow(List<Command> batch) {
+    replica.events().beginBatch(retainedBytesMax);
     return applyRest(batch, new ArrayList<>(batch.size()));
   }
 
