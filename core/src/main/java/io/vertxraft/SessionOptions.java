@@ -59,6 +59,8 @@ public class SessionOptions {
   @NumericOption(min = 1, max = 1_000)
   private int inFlightMax = DEFAULT_IN_FLIGHT_MAX;
 
+  @NumericOption private long bytesInFlightMax;
+
   /** Creates default options. */
   public SessionOptions() {}
 
@@ -192,6 +194,21 @@ public class SessionOptions {
   /** Sets the {@linkplain #getInFlightMax() limit on calls in flight}. */
   public SessionOptions setInFlightMax(int inFlightMax) {
     this.inFlightMax = inFlightMax;
+    return this;
+  }
+
+  /**
+   * Returns the bytes of pending calls from which the session rejects more as overloaded. The
+   * default, 0, means a twelfth of the maximum heap. All sessions of one member, host or remote
+   * client share twice this limit, and each may take half of what the others leave.
+   */
+  public long getBytesInFlightMax() {
+    return bytesInFlightMax;
+  }
+
+  /** Sets the {@linkplain #getBytesInFlightMax() limit on the bytes of pending calls}. */
+  public SessionOptions setBytesInFlightMax(long bytesInFlightMax) {
+    this.bytesInFlightMax = bytesInFlightMax;
     return this;
   }
 

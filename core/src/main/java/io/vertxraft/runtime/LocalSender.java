@@ -3,6 +3,7 @@ package io.vertxraft.runtime;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.NodeState;
+import io.vertxraft.impl.client.PendingBytes;
 import io.vertxraft.impl.client.RequestSender;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.spi.ClientRequest;
@@ -12,8 +13,11 @@ import java.util.function.Supplier;
 final class LocalSender implements RequestSender {
   private final ClientRequests requests;
   private final Supplier<GroupMember> member;
+  private final int commandBytesMax;
+  private final PendingBytes pendingBytes = new PendingBytes();
 
-  LocalSender(ClientRequests requests, Supplier<GroupMember> member) {
+  LocalSender(ClientRequests requests, Supplier<GroupMember> member, int commandBytesMax) {
+    this.commandBytesMax = commandBytesMax;
     this.requests = requests;
     this.member = member;
   }
@@ -23,6 +27,16 @@ final class LocalSender implements RequestSender {
     // No connection can be lost here, so only the node's own timeout limits a read.
     boolean isRead = request.kind() == ClientRequest.Kind.READ;
     return requests.execute(isRead ? request.within(Integer.MAX_VALUE) : request);
+  }
+
+  @Override
+  public PendingBytes pendingBytes() {
+    return pendingBytes;
+  }
+
+  @Override
+  public int commandBytesMax() {
+    return commandBytesMax;
   }
 
   @Override

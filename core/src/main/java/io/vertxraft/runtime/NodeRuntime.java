@@ -88,6 +88,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   private final NodeCalls calls;
   private final NodeLifecycle life;
   private final ClientRequests clientRequests;
+  private final LocalSender sender;
   private final LeaderTasks leaderTasks;
   private final ReplicaControl control;
 
@@ -165,6 +166,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
         .proposals()
         .validator(Objects.requireNonNull(stateMachine.commandValidator(), "commandValidator"));
     this.clientRequests = new ClientRequests(this.options, scheduler, calls);
+    this.sender = new LocalSender(clientRequests, this::member, this.options.getCommandBytesMax());
     this.leaderTasks = new LeaderTasks(this.options, scheduler, calls.readiness());
     this.control = new ReplicaControl(scheduler, life);
   }
@@ -310,18 +312,17 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
     SessionOptions valid = new SessionOptions(sessionOptions).validate();
     return onContext(
         scheduler,
-        () ->
-            ClientSession.open(scheduler, localSender(), valid, calls.questions())
-                .map(this::adopt));
+        () -> ClientSession.open(scheduler, sender, valid, calls.questions()).map(this::adopt));
   }
 
-  private LocalSender localSender() {
-    return new LocalSender(clientRequests, this::member);
+  /** Returns {@link RaftOptions#getCommandBytesMax} without copying the options. */
+  public int commandBytesMax() {
+    return sender.commandBytesMax();
   }
 
   @Override
   public RaftClient client(SessionOptions sessionOptions) {
-    NetworkClient client = new NetworkClient(scheduler, sessionOptions, localSender(), this::adopt);
+    NetworkClient client = new NetworkClient(scheduler, sessionOptions, sender, this::adopt);
     scheduler.execute(() -> calls.add(client));
     if (scheduler instanceof VertxScheduler) {
       CloseHook.addToCallingVerticle(

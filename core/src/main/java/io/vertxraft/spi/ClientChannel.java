@@ -22,6 +22,14 @@ public interface ClientChannel {
   Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs);
 
   /**
+   * Returns a size beyond which the channel rejects every request, so that a caller can stop
+   * encoding one. May be called on any thread.
+   */
+  default int requestBytesMax() {
+    return Integer.MAX_VALUE;
+  }
+
+  /**
    * Returns whether the channel needs the addresses of the current members. If so, the client keeps
    * a {@link ClientRequest.Kind#MEMBERS} request in flight and calls {@link #updateMembers}.
    */

@@ -23,6 +23,11 @@ public interface HostChannel {
    */
   Future<ClientReply> send(String nodeId, String groupId, ClientRequest request, long timeoutMs);
 
+  /** Like {@link ClientChannel#requestBytesMax}, for the commands of a group. */
+  default int requestBytesMax(String groupId) {
+    return Integer.MAX_VALUE;
+  }
+
   /**
    * Returns whether the channel needs the addresses of the current nodes. If so, the client
    * requests them periodically and calls {@link #updateNodes}.

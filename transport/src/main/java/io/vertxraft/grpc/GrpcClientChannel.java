@@ -145,6 +145,16 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
   }
 
   @Override
+  public int requestBytesMax() {
+    return options.getMessageBytesMax();
+  }
+
+  @Override
+  public int requestBytesMax(String groupId) {
+    return requestBytesMax();
+  }
+
+  @Override
   public boolean discoversMembers() {
     return options.isDiscoverMembers();
   }

@@ -16,6 +16,7 @@ import io.vertxraft.spi.ClientRequest;
  */
 final class ClientRouter implements RequestSender {
   private final ClientChannel channel;
+  private final PendingBytes pendingBytes = new PendingBytes();
   private Runnable memberUnavailable = () -> {};
   private String leaderId;
 
@@ -26,6 +27,16 @@ final class ClientRouter implements RequestSender {
 
   ClientRouter(ClientChannel channel) {
     this.channel = channel;
+  }
+
+  @Override
+  public PendingBytes pendingBytes() {
+    return pendingBytes;
+  }
+
+  @Override
+  public int commandBytesMax() {
+    return channel.requestBytesMax();
   }
 
   /** Sets what runs when a member answers that it cannot serve a request. */

@@ -1,7 +1,5 @@
 package io.vertxraft.impl.client;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -46,6 +44,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   private final TreeSet<Long> breaks = new TreeSet<>();
 
   private final CallBudget budget;
+  private final QueryBudget queries;
 
   /** Admitted calls that are waiting to be assigned a sequence number. */
   private final ConcurrentLinkedQueue<SessionCall> queued = new ConcurrentLinkedQueue<>();
@@ -56,7 +55,6 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   private final Promise<Void> closed = Promise.promise();
   private final SessionDeadline life;
   private final KeepAlives keepAlives;
-  private final Runnable releaseBudget;
   private long nextSequence = 1;
   private boolean closing;
   private boolean retriesClose = true;
@@ -85,8 +83,9 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     this.retries = retries;
     this.id = id;
     this.intake = new BatchTrigger(scheduler, this::drain);
-    this.budget = new CallBudget(options.getInFlightMax());
-    this.releaseBudget = budget::release;
+    PendingBytes shared = link.pendingBytes();
+    this.budget = CallBudget.ofCommands(options, shared);
+    this.queries = new QueryBudget(scheduler, options, shared);
     this.life = new SessionDeadline(scheduler, options, opening);
     this.keepAlives =
         new KeepAlives(
@@ -369,9 +368,17 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     return new Row(each);
   }
 
+  /** Starts an ordered series whose commands the session's client has admitted. */
+  InOrder admittedInOrder(ApplyOptions each) {
+    Row row = new Row(each);
+    return command ->
+        submit(Submission.of(scheduler, options, false, command, each), () -> {}, row);
+  }
+
   @Override
   public Future<Buffer> read(Consistency consistency, Buffer query) {
-    return ask(ClientRequest.read(consistency.toString(), 0, query));
+    ClientRequest request = ClientRequest.read(consistency.toString(), 0, query);
+    return queries.read(query, () -> ask(request));
   }
 
   @Override
@@ -393,18 +400,11 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     if (refused != null) {
       return CallerFutures.failed(scheduler, refused);
     }
-    if (!budget.tryAcquire()) {
-      return CallerFutures.failed(
-          scheduler,
-          new Rejected(
-              Rejected.Reason.OVERLOADED,
-              format(
-                  "session %d has %d pending calls (inFlightMax=%d); retry with backoff",
-                  id, budget.calls(), options.getInFlightMax()),
-              null));
-    }
-    return enqueue(
-        new SessionCall(Submission.of(scheduler, options, several, body, how), releaseBudget, row));
+    Submission submission = Submission.of(scheduler, options, several, body, how);
+    int bytes = body.length();
+    return budget.tryAcquire(bytes)
+        ? submit(submission, () -> budget.release(bytes), row)
+        : CallerFutures.failed(scheduler, budget.overloaded("session " + id));
   }
 
   /**
@@ -413,15 +413,16 @@ public final class ClientSession implements RaftSession, BoundedCommands {
    * @param release runs when the call ends
    */
   Future<Buffer> submit(Submission submission, Runnable release) {
+    return submit(submission, release, null);
+  }
+
+  private Future<Buffer> submit(Submission submission, Runnable release, Row row) {
     Rejected refused = refusal;
     if (refused != null) {
       release.run();
       return CallerFutures.failed(scheduler, refused);
     }
-    return enqueue(new SessionCall(submission, release, null));
-  }
-
-  private Future<Buffer> enqueue(SessionCall call) {
+    SessionCall call = new SessionCall(submission, release, row);
     queued.add(call);
     intake.trigger();
     return call.promise.future();

@@ -15,6 +15,7 @@ import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateUpdate;
 import io.vertxraft.WatchUpdate;
+import io.vertxraft.impl.calls.CallLimits;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.reads.GatedReads;
 import io.vertxraft.impl.reads.ReadGate;
@@ -29,7 +30,7 @@ import java.util.function.Function;
  * The client of one group of a {@link HostClient}. It has no state: each call uses the group's
  * current link, and each stream or session keeps the link on which it was opened. Thread-safe.
  */
-public final class GroupClient implements RaftClient, BoundedCommands, GatedReads {
+public final class GroupClient implements RaftClient, BoundedCommands, GatedReads, CallLimits {
   private static final long ROOM_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final RaftScheduler scheduler;
@@ -99,6 +100,16 @@ public final class GroupClient implements RaftClient, BoundedCommands, GatedRead
   @Override
   public Future<Buffer> read(Consistency consistency, Buffer query, long timeoutMs) {
     return byId(client -> client.read(consistency, query, timeoutMs));
+  }
+
+  @Override
+  public int commandBytesMax() {
+    return owner.commandBytesMax(groupId);
+  }
+
+  @Override
+  public Runnable hold(long bytes) {
+    return owner.heldCommands.hold(bytes);
   }
 
   @Override

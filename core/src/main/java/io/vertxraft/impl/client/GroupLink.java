@@ -51,6 +51,11 @@ final class GroupLink implements RequestSender {
   }
 
   @Override
+  public PendingBytes pendingBytes() {
+    return owner.pendingBytes;
+  }
+
+  @Override
   public Future<Buffer> execute(ClientRequest request) {
     return execute(request, null);
   }

@@ -30,6 +30,12 @@ public final class HostClient implements RaftHostClient {
 
   static final String CLOSED = "the client is closed";
 
+  /** Shared by all groups. Thread-safe. */
+  final PendingBytes pendingBytes;
+
+  /** See {@link GroupClient#hold}. Thread-safe. */
+  final CallBudget heldCommands;
+
   private final RaftScheduler scheduler;
   private final SessionOptions options;
   private final HostChannel channel;
@@ -58,22 +64,26 @@ public final class HostClient implements RaftHostClient {
    * @throws IllegalArgumentException if an option is invalid
    */
   public HostClient(RaftScheduler scheduler, SessionOptions options, HostChannel channel) {
-    this(scheduler, options, channel, groupId -> null);
+    this(scheduler, options, channel, groupId -> null, new PendingBytes());
   }
 
   /**
    * Creates the client of a host in this process.
    *
    * @param gates returns the gate of a group's local replica, or null; thread-safe
+   * @param pendingBytes shared by all clients of the host
    */
   public HostClient(
       RaftScheduler scheduler,
       SessionOptions options,
       HostChannel channel,
-      Function<String, ReadGate> gates) {
+      Function<String, ReadGate> gates,
+      PendingBytes pendingBytes) {
+    this.pendingBytes = pendingBytes;
     this.gates = gates;
     this.scheduler = scheduler;
     this.options = new SessionOptions(options).validate();
+    this.heldCommands = CallBudget.ofBytes(this.options, pendingBytes);
     this.channel = Objects.requireNonNull(channel, "channel");
     this.discovery = new NodeDiscovery(scheduler, channel);
     scheduler.execute(discovery::start);
@@ -87,6 +97,10 @@ public final class HostClient implements RaftHostClient {
 
   long timeoutMs() {
     return options.getApplyTimeoutMs();
+  }
+
+  int commandBytesMax(String groupId) {
+    return channel.requestBytesMax(groupId);
   }
 
   /** See {@link GatedReads#gate}; may be called on any thread. */

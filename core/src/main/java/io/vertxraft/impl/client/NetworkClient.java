@@ -1,7 +1,5 @@
 package io.vertxraft.impl.client;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,6 +11,7 @@ import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.impl.calls.CallLimits;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.RequestTrace;
@@ -33,7 +32,8 @@ import java.util.function.Supplier;
 /**
  * A client that uses a {@link ClientChannel} or a local member. Confined to the client's context.
  */
-public final class NetworkClient implements RaftClient, BoundedCommands, FeedClient, GatedReads {
+public final class NetworkClient
+    implements RaftClient, BoundedCommands, FeedClient, GatedReads, CallLimits {
   private static final String CLOSED = "the client is closed";
   private static final ApplyOptions ANY = new ApplyOptions();
 
@@ -49,6 +49,8 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
 
   private final Retries retries;
   private final CallBudget budget;
+  private final CallBudget heldCommands;
+  private final QueryBudget queries;
   private final OpenQuestions questions = new OpenQuestions();
   private final Set<ClientSession> sessions = new LinkedHashSet<>();
 
@@ -59,8 +61,6 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
   private final Set<Future<?>> awaited = new LinkedHashSet<>();
 
   private final Promise<Void> ended = Promise.promise();
-
-  private final Runnable releaseBudget;
 
   /** The number of commands that are on their way to the own session through the context. */
   private final AtomicInteger detours = new AtomicInteger();
@@ -112,8 +112,20 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
     this.link = link;
     this.opened = opened;
     this.retries = new Retries(scheduler, link, this.options, questions);
-    this.budget = new CallBudget(this.options.getInFlightMax());
-    this.releaseBudget = budget::release;
+    PendingBytes shared = link.pendingBytes();
+    this.budget = CallBudget.ofCommands(this.options, shared);
+    this.heldCommands = CallBudget.ofBytes(this.options, shared);
+    this.queries = new QueryBudget(scheduler, this.options, shared);
+  }
+
+  @Override
+  public int commandBytesMax() {
+    return link.commandBytesMax();
+  }
+
+  @Override
+  public Runnable hold(long bytes) {
+    return heldCommands.hold(bytes);
   }
 
   @Override
@@ -155,7 +167,8 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
 
   @Override
   public Future<Buffer> read(Consistency consistency, Buffer query, long timeoutMs) {
-    return ask(ClientRequest.read(consistency.toString(), 0, query), timeoutMs);
+    ClientRequest request = ClientRequest.read(consistency.toString(), 0, query);
+    return queries.read(query, () -> ask(request, timeoutMs));
   }
 
   @Override
@@ -250,6 +263,7 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
       public Future<Buffer> apply(Buffer command) {
         RequestTrace trace = RequestTrace.capture(scheduler);
         return withRoom(
+            command.length(),
             () -> {
               // A session is retired only between calls, so the series can continue in another.
               if (row == null || (rowSession != null && rowSession.isRetired())) {
@@ -259,7 +273,7 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
                         .map(
                             session -> {
                               rowSession = session;
-                              return session.inOrder(each);
+                              return session.admittedInOrder(each);
                             });
               }
               return row.compose(commands -> trace.run(() -> commands.apply(command)));
@@ -275,31 +289,33 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
 
   /** Submits a call in the client's own session, which is opened on demand and after expiry. */
   private Future<Buffer> submit(Submission submission) {
-    if (!budget.tryAcquire()) {
+    int bytes = submission.body().length();
+    if (!budget.tryAcquire(bytes)) {
       return overloaded();
     }
+    Runnable release = () -> budget.release(bytes);
     ClientSession session = ownOpened;
     // A direct call saves a task, but must not overtake one that is waiting for the session.
     boolean isDirect = session != null && session.isOpen() && detours.get() == 0 && !closeCalled;
     Future<Buffer> reply =
-        isDirect ? session.submit(submission, releaseBudget) : submitOnContext(submission);
+        isDirect ? session.submit(submission, release) : submitOnContext(submission, release);
     return reply.recover(
         cause -> {
           if (cause instanceof Rejected rejected
               && rejected.reason() == Rejected.Reason.SESSION_EXPIRED) {
             // Definitely not applied, so it is safe to retry in a new session.
-            budget.acquire();
-            return submitOnContext(submission);
+            budget.acquire(bytes);
+            return submitOnContext(submission, release);
           }
           return Future.failedFuture(cause);
         });
   }
 
-  private Future<Buffer> submitOnContext(Submission submission) {
+  private Future<Buffer> submitOnContext(Submission submission, Runnable release) {
     RequestTrace trace = RequestTrace.capture(scheduler);
     detours.incrementAndGet();
     return onContext(
-        releaseBudget,
+        release,
         () ->
             ownSession(submission.deadline())
                 .transform(
@@ -313,19 +329,12 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
                     }));
   }
 
-  private <T> Future<T> withRoom(Supplier<Future<T>> call) {
-    return budget.tryAcquire() ? onContext(releaseBudget, call) : overloaded();
+  private <T> Future<T> withRoom(int bytes, Supplier<Future<T>> call) {
+    return budget.tryAcquire(bytes) ? onContext(() -> budget.release(bytes), call) : overloaded();
   }
 
   private <T> Future<T> overloaded() {
-    return CallerFutures.failed(
-        scheduler,
-        new Rejected(
-            Rejected.Reason.OVERLOADED,
-            format(
-                "the client has %d pending calls (inFlightMax=%d); retry with backoff",
-                budget.calls(), options.getInFlightMax()),
-            null));
+    return CallerFutures.failed(scheduler, budget.overloaded("the client"));
   }
 
   private Future<ClientSession> ownSession() {

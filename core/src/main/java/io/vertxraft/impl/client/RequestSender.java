@@ -29,6 +29,21 @@ public interface RequestSender {
     return false;
   }
 
+  /**
+   * Returns what the clients and sessions of this sender share; by default nothing. May be called
+   * on any thread.
+   */
+  default PendingBytes pendingBytes() {
+    return new PendingBytes();
+  }
+
+  /**
+   * See {@link io.vertxraft.impl.calls.CallLimits#commandBytesMax}; may be called on any thread.
+   */
+  default int commandBytesMax() {
+    return Integer.MAX_VALUE;
+  }
+
   /** See {@link GatedReads#gate}; may be called on any thread. */
   default ReadGate gate() {
     return null;

@@ -118,7 +118,22 @@ public final class HostRuntime
     this.contexts = contexts;
     this.scheduler = contexts.host();
     this.access =
-        new HostAccess(this.options, scheduler, replicas, this::serve, this::countFailure);
+        new HostAccess(
+            this.options,
+            scheduler,
+            replicas,
+            this::serve,
+            this::countFailure,
+            this::relayedBytesMax);
+  }
+
+  private int relayedBytesMax() {
+    HostParts parts = parts();
+    return parts == null
+        ? Integer.MAX_VALUE
+        : Math.max(
+            options.getGroupDefaults().getCommandBytesMax(),
+            parts.calls().bytesMax(parts.nodeId()));
   }
 
   /** Returns the host's components, or null before it has started; for observers. */

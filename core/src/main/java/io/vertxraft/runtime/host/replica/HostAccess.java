@@ -10,6 +10,7 @@ import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.impl.client.HostClient;
+import io.vertxraft.impl.client.PendingBytes;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.protocol.MembershipEntry;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 
 /** Gives the application on a host access to all groups, even before the start. Thread-safe. */
 public final class HostAccess {
@@ -47,6 +49,8 @@ public final class HostAccess {
   /** Carries the calls that no local replica serves. */
   private final HostClient detour;
 
+  private final PendingBytes pendingBytes = new PendingBytes();
+  private final IntSupplier relayedBytesMax;
   private final Runnable failed;
   private boolean isClosed;
 
@@ -55,13 +59,16 @@ public final class HostAccess {
    *
    * @param router implements {@link io.vertxraft.RaftHost#serve}
    * @param failed counts a call that a local replica has failed
+   * @param relayedBytesMax returns the size limit of a command for a group without a local replica
    */
   public HostAccess(
       RaftHostOptions options,
       RaftScheduler scheduler,
       ReplicaTable replicas,
       BiFunction<String, ClientRequest, Future<ClientReply>> router,
-      Runnable failed) {
+      Runnable failed,
+      IntSupplier relayedBytesMax) {
+    this.relayedBytesMax = relayedBytesMax;
     this.failed = failed;
     this.nodeId = options.getNodeId();
     this.scheduler = scheduler;
@@ -133,7 +140,7 @@ public final class HostAccess {
   }
 
   private HostClient open(SessionOptions options) {
-    HostClient client = new HostClient(scheduler, options, new Channel(), this::gate);
+    HostClient client = new HostClient(scheduler, options, new Channel(), this::gate, pendingBytes);
     scheduler.execute(
         () -> {
           clients.add(client);
@@ -173,6 +180,13 @@ public final class HostAccess {
                 }
               });
       return reply.future();
+    }
+
+    /** A group may override the limit, which only its replicas know. */
+    @Override
+    public int requestBytesMax(String groupId) {
+      NodeRuntime node = servingNode(replicas.get(groupId), nodeId);
+      return node == null ? relayedBytesMax.getAsInt() : node.commandBytesMax();
     }
 
     @Override

@@ -1,0 +1,2 @@
+/** What a client tells the modules that encode its calls. Not API. */
+package io.vertxraft.impl.calls;
