@@ -18,10 +18,11 @@ public final class HttpFailures {
 
   /**
    * Responds with {@code {"error": code, "message": text}}. The status is 409 for the {@linkplain
-   * StateIndex#DUPLICATE duplicate} of an index, 422 for another refusal, 413 or 400 for a call
-   * that is too large or invalid, 404 or 410 for a group that is unknown or destroyed, 503 for
-   * other rejections, which are safe to retry, and 500 if the outcome is unknown or the handler has
-   * {@linkplain WriteHandler#FAILED failed}. Other failures go to the next handler.
+   * StateIndex#DUPLICATE duplicate} of an index, 422 for another refusal or for data that a row or
+   * log entry cannot hold, 413 for a call that is too large, 400 for one that is invalid or cannot
+   * be encoded, 404 or 410 for a group that is unknown or destroyed, 507 if the state is full, 503
+   * for other rejections, which are safe to retry, and 500 if the outcome is unknown or the handler
+   * has {@linkplain WriteHandler#FAILED failed}. Other failures go to the next handler.
    */
   public static void respond(RoutingContext context) {
     HttpOutcome outcome = HttpOutcome.of(context.failure());

@@ -21,7 +21,8 @@ public interface WriteHandler<S, W, R> {
   /**
    * Changes the state. In a transactional or {@linkplain RaftModel#managed managed} model, an
    * exception undoes the call, fails it with the kind {@link #FAILED} and raises an alarm. So does
-   * an {@link Error} in a transactional one. Otherwise anything but a refusal stops the member.
+   * an {@link Error} in a transactional one. Otherwise anything but a refusal stops the member. A
+   * call whose data a row or log entry cannot hold fails with the same kind, but raises no alarm.
    *
    * @return the reply, which is encoded at once and so may refer to the state
    * @throws CommandRefusedException to fail only this call. Its timers and events are discarded,

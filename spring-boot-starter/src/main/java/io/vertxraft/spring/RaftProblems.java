@@ -3,6 +3,7 @@ package io.vertxraft.spring;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
 import io.vertxraft.app.impl.member.HttpOutcome;
+import io.vertxraft.app.impl.model.UnencodableCall;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -24,6 +25,11 @@ final class RaftProblems {
   @ExceptionHandler(CommandRefusedException.class)
   ProblemDetail refused(Exception thrown, CommandRefusedException refusal) throws Exception {
     return of(thrown, refusal);
+  }
+
+  @ExceptionHandler(UnencodableCall.class)
+  ProblemDetail unencodable(Exception thrown, UnencodableCall failure) throws Exception {
+    return of(thrown, failure);
   }
 
   @ExceptionHandler(UnknownOutcome.class)

@@ -7,7 +7,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.impl.model.UnencodableCall;
 import io.vertxraft.spring.Applications.Accounts;
 import io.vertxraft.spring.Applications.Bank;
 import io.vertxraft.spring.Applications.Deposit;
@@ -80,6 +82,16 @@ class RaftWebTest {
           HttpStatus.CONFLICT, "own", new CommandRefusedException("KIND", "why"));
     }
 
+    @GetMapping("/full")
+    Future<Long> full() {
+      return Future.failedFuture(new Rejected(Rejected.Reason.STATE_FULL, "full", null));
+    }
+
+    @GetMapping("/unencodable")
+    Future<Long> unencodable() {
+      return Future.failedFuture(new UnencodableCall("too deep", new IllegalArgumentException()));
+    }
+
     @GetMapping("/never")
     CompletionStage<Long> never() {
       return new CompletableFuture<>();
@@ -100,6 +112,8 @@ class RaftWebTest {
 
     assertThat(call(context, "/deposit/5").body()).isEqualTo("5");
     assertProblem(call(context, "/deposit/-1"), 422, "NEGATIVE");
+    assertProblem(call(context, "/full"), 507, "STATE_FULL");
+    assertProblem(call(context, "/unencodable"), 400, "INVALID_COMMAND");
     assertThat(call(context, "/own").statusCode()).isEqualTo(409);
     assertThat(call(context, "/actuator/health/readiness").statusCode()).isEqualTo(200);
     assertThat(context.getBean(MeterRegistry.class).get("raft.term").gauge().value())

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.DatabindCodec;
@@ -27,6 +28,16 @@ import java.util.function.Supplier;
  * @param <T> the values
  */
 public final class JsonMapping<T> {
+  /** Produces the bytes of a value. */
+  @FunctionalInterface
+  public interface Output {
+    /** Writes a value with a writer that {@code mapper} has created. */
+    byte[] write(ObjectMapper mapper, ObjectWriter writer, Object value) throws IOException;
+  }
+
+  private static final Output UNLIMITED =
+      (mapper, writer, value) -> writer.writeValueAsBytes(value);
+
   private final Supplier<Mappers> mappers;
   private final JavaType type;
 
@@ -72,12 +83,18 @@ public final class JsonMapping<T> {
    * @throws IOException if Jackson cannot serialize the value
    */
   public Buffer encode(T value) throws IOException {
+    return encode(value, UNLIMITED);
+  }
+
+  /** Like {@link #encode(Object)}, through an output that may have limits. */
+  public Buffer encode(T value, Output output) throws IOException {
     Mappers current = mappers.get();
     try {
-      return checked(current, value, writeRedacted(current.extended(), value));
+      return checked(current, value, writeRedacted(current.extended(), value, output));
     } catch (IOException | RuntimeException first) {
       try {
-        return checked(current, value, current.original().writeValueAsBytes(value));
+        ObjectMapper original = current.original();
+        return checked(current, value, output.write(original, original.writer(), value));
       } catch (IOException | RuntimeException second) {
         throw first;
       }
@@ -92,19 +109,19 @@ public final class JsonMapping<T> {
     return failure.getMessage() != null && failure.getMessage().startsWith("$");
   }
 
-  private byte[] writeRedacted(ObjectMapper mapper, T value) throws IOException {
+  private byte[] writeRedacted(ObjectMapper mapper, T value, Output output) throws IOException {
     try {
-      return write(mapper, value);
+      return output.write(mapper, writer(mapper), value);
     } catch (IOException e) {
       throw isReplicated(e) ? e : Redaction.of(e, type.getRawClass());
     }
   }
 
   /** The declared type is used only where it carries information that the value's class lacks. */
-  private byte[] write(ObjectMapper mapper, T value) throws IOException {
+  private ObjectWriter writer(ObjectMapper mapper) {
     return type.hasGenericTypes() || type.isArrayType() || SealedTypes.isAbstractSealed(type)
-        ? mapper.writerFor(type).writeValueAsBytes(value)
-        : mapper.writeValueAsBytes(value);
+        ? mapper.writerFor(type)
+        : mapper.writer();
   }
 
   private Buffer checked(Mappers current, T value, byte[] json) throws IOException {
@@ -205,6 +222,7 @@ public final class JsonMapping<T> {
             || value instanceof Collection
             || type.isArrayType();
     return !obviouslyNot
-        && firstToken(mapper, Buffer.buffer(write(mapper, value))) == JsonToken.START_OBJECT;
+        && firstToken(mapper, Buffer.buffer(writer(mapper).writeValueAsBytes(value)))
+            == JsonToken.START_OBJECT;
   }
 }

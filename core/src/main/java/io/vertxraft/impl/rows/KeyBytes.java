@@ -186,7 +186,7 @@ public final class KeyBytes {
   }
 
   private static IllegalArgumentException tooLong() {
-    return new IllegalArgumentException(
+    return new InvalidData(
         format("the key has more than %d bytes: use an id or a hash as the key", BYTES_MAX));
   }
 

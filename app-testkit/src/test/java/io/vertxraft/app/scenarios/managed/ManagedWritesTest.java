@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
@@ -163,12 +164,18 @@ class ManagedWritesTest {
     model.write(state -> state.chain().set(chain(100)));
     assertThat(model.test.restart().state().chain().get()).isEqualTo(chain(100));
 
-    assertFails(state -> state.texts().put("k".repeat(4_095), ""), "more than 4096 bytes");
-    assertFails(state -> state.texts().put("k", "\u00e9".repeat(512 * 1024)), "1048576 bytes");
-    assertFails(
+    assertRefused(state -> state.texts().put("k".repeat(4_095), ""), "more than 4096 bytes");
+    assertRefused(state -> state.texts().put("k", "\u00e9".repeat(512 * 1024)), "1048576 bytes");
+    assertRefused(
         state -> state.users().put("k", new User("", null, Collections.nCopies(1 << 30, "role"))),
         "split it into several rows");
-    assertFails(state -> state.chain().set(chain(101)), "more than 100 levels");
+    assertRefused(state -> state.chain().set(chain(101)), "more than 100 levels");
+  }
+
+  private void assertRefused(Consumer<State> handler, String words) {
+    assertThatThrownBy(() -> model.write(handler))
+        .isInstanceOf(CommandRefusedException.class)
+        .hasMessageContaining(words);
   }
 
   private static Link chain(int length) {

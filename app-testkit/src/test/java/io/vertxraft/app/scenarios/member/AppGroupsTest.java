@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
@@ -98,6 +99,22 @@ class AppGroupsTest {
     assertThat(shops.group("g7").read(new Total("k")).await()).isEqualTo(7);
     assertThat(RxAppClient.of(shops.group("g3")).rxApply(new Add("k", 1)).blockingGet())
         .isEqualTo(4);
+  }
+
+  @Test
+  void theEncodingOfAWriteStopsAtTheLimitOfItsGroup() throws Exception {
+    RaftHost host = start(1, new LocalNetwork().transport());
+    AppGroups shops = AppGroups.of(vertx, Shop.MODEL, host);
+    create(host, "default");
+    GroupOptions small =
+        new GroupOptions().setReplicas("n1").setOverrides(JsonObject.of("commandBytesMax", 8_192));
+    host.createGroup("small", small).await();
+    shops.group("small").apply(new Add("k", 1)).await();
+    Add large = new Add("k".repeat(10_000), 1);
+
+    assertThat(shops.group("default").apply(large).await()).isEqualTo(1);
+    assertThatThrownBy(() -> shops.group("small").apply(large).await())
+        .hasMessageContaining("exceeds 8192 bytes");
   }
 
   @Test

@@ -195,13 +195,6 @@ class EvaluationTest {
             "NoClassDefFoundError",
                 (s, w, ctx) -> {
                   throw new NoClassDefFoundError("Missing");
-                },
-            "exceed the 4096 bytes", (s, w, ctx) -> "x".repeat(ENTRY_BYTES),
-            "change fewer rows",
-                (s, w, ctx) -> {
-                  for (long key = 0; ; key++) {
-                    put(s, key, "endless");
-                  }
                 });
     faults.forEach(
         (message, fault) -> {
@@ -221,6 +214,28 @@ class EvaluationTest {
     evaluate((s, w, ctx) -> "rows: " + s.texts().size());
     assertThat(commit()).isEqualTo("rows: 0");
     assertThat(follower.wakeAtMs()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void effectsBeyondALogEntryAreRefusedWithoutAnAlarm() {
+    WriteHandler<State, Run, String> largeReply =
+        (s, w, ctx) -> put(s, 1, "undone") + "x".repeat(ENTRY_BYTES);
+    WriteHandler<State, Run, String> endless =
+        (s, w, ctx) -> {
+          for (long key = 0; ; key++) {
+            put(s, key, "endless");
+          }
+        };
+    for (WriteHandler<State, Run, String> handler : List.of(largeReply, endless)) {
+      evaluate(handler);
+
+      assertThatThrownBy(this::commit)
+          .isInstanceOf(CommandRefusedException.class)
+          .hasMessageContainingAll("write 'run'", "exceed the 4096 bytes", "change fewer rows");
+    }
+    assertThat(leader.handlerFailure()).isNull();
+    evaluate((s, w, ctx) -> "rows: " + s.texts().size());
+    assertThat(commit()).isEqualTo("rows: 0");
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RemoteApp;
 import io.vertxraft.app.Revised;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.json.WriteLimits;
 import io.vertxraft.app.impl.model.EventLog;
 import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
@@ -27,6 +28,7 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
+import io.vertxraft.impl.calls.CallLimits;
 import io.vertxraft.impl.context.Blocking;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
@@ -49,6 +51,10 @@ public final class ModelClient implements RemoteApp {
   private final Model<?> model;
   private final RaftClient client;
   private final RaftCommands writer;
+
+  /** Null for an application's own implementation of a client. */
+  private final CallLimits limits;
+
   private final Supplier<Future<Void>> closer;
   private final Subscriptions.OfGroup subscriptions;
 
@@ -74,6 +80,7 @@ public final class ModelClient implements RemoteApp {
     this.model = model;
     this.client = client;
     this.writer = writer;
+    this.limits = client instanceof CallLimits known ? known : null;
     this.closer = closer;
     this.subscriptions = subscriptions;
   }
@@ -89,12 +96,12 @@ public final class ModelClient implements RemoteApp {
     Buffer command;
     try {
       registered = model.registered(Kind.WRITE, write);
-      command = Frame.of(registered, write).toBuffer();
+      command = encode(registered, write, 0);
     } catch (RuntimeException e) {
       return failed(e);
     }
     return CallbackThreads.forCaller(
-        afterSubscriptions(options, rest -> writer.apply(command, rest))
+        afterSubscriptions(options, command.length(), rest -> writer.apply(command, rest))
             .compose(
                 reply -> decoded(reply, () -> Replies.<R>decode(registered, reply)),
                 ModelClient::refused));
@@ -113,18 +120,43 @@ public final class ModelClient implements RemoteApp {
     }
     List<Registered<?>> types = new ArrayList<>(writes.size());
     List<Buffer> commands = new ArrayList<>(writes.size());
+    long bytes = 0;
     try {
       for (Write<?> write : writes) {
         Registered<?> registered = model.registered(Kind.WRITE, write);
         types.add(registered);
-        commands.add(Frame.of(registered, write).toBuffer());
+        Buffer command = encode(registered, write, bytes);
+        commands.add(command);
+        bytes += command.length();
       }
     } catch (RuntimeException e) {
       return failed(e);
     }
     return CallbackThreads.forCaller(
-        afterSubscriptions(options, rest -> writer.applyAll(commands, rest))
+        afterSubscriptions(options, bytes, rest -> writer.applyAll(commands, rest))
             .map(replies -> results(types, replies)));
+  }
+
+  /** Encodes a write that follows {@code usedBytes} of others in its log entry. */
+  private Buffer encode(Registered<?> registered, Write<?> write, long usedBytes) {
+    int bytesMax = limits == null ? Integer.MAX_VALUE : limits.commandBytesMax();
+    long room = bytesMax - usedBytes;
+    try {
+      Frame frame = Frame.of(registered, write, (int) room);
+      // An application's codec has no limit.
+      if (frame.payload().length() <= room) {
+        return frame.toBuffer();
+      }
+    } catch (WriteLimits.TooLarge rejectedBelow) {
+      // Nothing has been sent.
+    }
+    throw new Rejected(
+        Rejected.Reason.TOO_LARGE,
+        format(
+            "%s%s exceeds %d bytes (commandBytesMax, or a remote client's messageBytesMax): send"
+                + " less in one call, or raise the limit",
+            registered, usedBytes == 0 ? "" : ", with the writes before it,", bytesMax),
+        null);
   }
 
   private static <R> List<AsyncResult<R>> results(List<Registered<?>> types, List<Buffer> replies) {
@@ -146,13 +178,21 @@ public final class ModelClient implements RemoteApp {
   }
 
   private <T> Future<T> afterSubscriptions(
-      ApplyOptions options, Function<ApplyOptions, Future<T>> call) {
+      ApplyOptions options, long bytes, Function<ApplyOptions, Future<T>> call) {
     Future<?> pending = subscriptions.pending();
     if (pending == null) {
       return call.apply(options);
     }
     ApplyOptions copy = new ApplyOptions(options);
     Promise<Void> subscribed = Promise.promise();
+    if (limits != null) {
+      try {
+        Runnable release = limits.hold(bytes);
+        subscribed.future().onComplete(done -> release.run());
+      } catch (Rejected overloaded) {
+        return failed(overloaded);
+      }
+    }
     pending.onComplete(done -> subscribed.tryComplete());
     if (copy.getTimeoutMs() > 0) {
       String message =
@@ -258,7 +298,7 @@ public final class ModelClient implements RemoteApp {
         new EventStream<>(
             task -> context.runOnContext(now -> task.run()),
             start,
-            after -> client.watch(new EventQuery(after, tags).toBuffer(), 1),
+            after -> client.watch(EventQuery.inParts(after, tags).toBuffer(), 1),
             data -> EventLog.decode(model, type, data));
     return Vertx.currentContext() == null
         ? new RelayedStream<>(events, CallbackThreads.inOrder(vertx))

@@ -9,6 +9,7 @@ import io.vertxraft.app.impl.rows.Table;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.KeyType;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.rows.InvalidData;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -144,8 +145,8 @@ public record IndexDefinition(
       Object[] ofKey = Arrays.copyOfRange(leading, columns.size(), leading.length);
       return join(out.toArray(), keyType.wholeOrPrefix(ofKey));
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          format("invalid value for the index %s by %s: %s", name, by, e.getMessage()), e);
+      throw InvalidData.reworded(
+          e, format("invalid value for the index %s by %s: %s", name, by, e.getMessage()), e);
     }
   }
 

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.impl.rows.InvalidData;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ public record IndexTree(
             terms.add(term);
             length[0] += term.length + key.length;
             if (isChecked && length[0] > ROW_BYTES_MAX) {
-              throw new IllegalArgumentException(
+              throw new InvalidData(
                   format(
                       "the entries of a row in the index %s have more than %d bytes: limit the"
                           + " size of the collection in %s",

@@ -172,8 +172,9 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   private <T> void sortByText(List<T> items, JsonGenerator target, ItemWriter<T> writer)
       throws IOException {
     List<Keyed<T>> keyed = new ArrayList<>(items.size());
+    StringWriter text = WriteLimits.sortingText(target);
     for (T item : items) {
-      StringWriter text = new StringWriter();
+      text.getBuffer().setLength(0);
       try (JsonGenerator out =
           (use == Use.LEGACY_INPUT ? LEGACY_TEXT : TEXT).createGenerator(text)) {
         writer.write(item, out.setCodec(target.getCodec()));

@@ -50,6 +50,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** The JSON mappers of a model. Immutable and thread-safe. */
@@ -82,6 +83,8 @@ public final class JsonFormat {
 
   /** The mappings that few models need, or that need not delay the first one. */
   private final Map<String, JsonMapping<Object>> others = new ConcurrentHashMap<>();
+
+  private final WriteLimits limits = new WriteLimits();
 
   private ObjectReader sortingReader;
 
@@ -259,6 +262,12 @@ public final class JsonFormat {
     return Codec.of(
         plain::encode,
         bytes -> SortedInputs.hasMarks(bytes) ? sorting.apply(bytes) : plain.decode(bytes));
+  }
+
+  /** Returns the encoder of a caller's write, given a size limit; see {@link WriteLimits}. */
+  public IntFunction<Codec.Step<Object, Buffer>> limitedEncoder(JavaType type) {
+    JsonMapping<Object> checked = inputs.forType(type);
+    return bytesMax -> value -> checked.encode(value, limits.output(bytesMax));
   }
 
   /** Removes values and map keys from the failures of a decoder. */

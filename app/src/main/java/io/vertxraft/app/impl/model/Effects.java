@@ -4,8 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.CommandRefusedException;
-import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.impl.bytes.Varints;
 import java.nio.ByteBuffer;
@@ -79,8 +77,7 @@ final class Effects {
   /** Passes the operations to a sink, and returns the reply. */
   static Buffer read(ByteBuffer command, Sink sink) {
     if (command.get() == TOO_LARGE) {
-      String message = tooLarge(command.getInt()) + "; the call has no effect";
-      return new CommandRefusedException(WriteHandler.FAILED, message).toReply();
+      return DataRefusals.of(tooLarge(command.getInt())).toReply();
     }
     return new Effects(command).read(sink);
   }

@@ -12,6 +12,15 @@ import java.util.Arrays;
 
 /** Encodes the {@link Effects} of one call, and ends a call that exceeds their limit. */
 final class EffectsWriter implements RowChanges {
+  /** Ends a call whose effects exceed their limit. */
+  static final class Full extends Thrown.Aborted {
+    private static final long serialVersionUID = 1L;
+
+    Full(int entryBytesMax) {
+      super(Effects.tooLarge(entryBytesMax));
+    }
+  }
+
   private final String tag;
   private final long bytesMax;
   private final int entryBytesMax;
@@ -100,7 +109,7 @@ final class EffectsWriter implements RowChanges {
     isFull |= length > bytesMax;
     if (isFull) {
       length = 0;
-      throw new Thrown.Aborted(Effects.tooLarge(entryBytesMax));
+      throw new Full(entryBytesMax);
     }
   }
 

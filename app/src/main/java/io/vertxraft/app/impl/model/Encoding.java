@@ -11,6 +11,7 @@ import io.vertxraft.app.impl.json.SortedInputs;
 import io.vertxraft.app.impl.json.StoredJson;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -20,6 +21,7 @@ import java.util.function.UnaryOperator;
  * @param codec for the newest format version
  * @param unmarked for a group without {@link ModelCapability#SORTED_INPUTS}
  * @param legacy for a group without {@link ModelCapability#ORDERED_VALUES}
+ * @param limited returns {@code codec} for a caller's write of at most so many bytes
  * @param losses the fields that a write or query loses on its way to the handler
  * @param stored null unless the value is the JSON of a transactional model's write or query
  * @param isLarge whether encoding a value takes too long for an event loop
@@ -28,12 +30,14 @@ public record Encoding(
     Codec<Object> codec,
     Codec<Object> unmarked,
     Codec<Object> legacy,
+    IntFunction<Codec<Object>> limited,
     Description description,
     Losses losses,
     StoredJson stored,
     Predicate<Object> isLarge) {
   static Encoding of(Codec<Object> own) {
-    return new Encoding(own, own, own, Description.OPAQUE, Losses.NONE, null, value -> false);
+    return new Encoding(
+        own, own, own, bytesMax -> own, Description.OPAQUE, Losses.NONE, null, value -> false);
   }
 
   /** Returns JSON that obeys all annotations, also those of the classes in rows. */
@@ -45,10 +49,12 @@ public record Encoding(
         Codec.of(
             value -> SortedInputs.withoutMarks(codec.encode(value)),
             bytes -> codec.decode(SortedInputs.withoutMarks(bytes)));
+    IntFunction<Codec.Step<Object, Buffer>> encoder = isInput ? json.limitedEncoder(type) : null;
     return new Encoding(
         codec,
         isInput ? unmarked : codec,
         json.legacyCodec(type, isInput, what),
+        bytesMax -> isInput ? Codec.of(encoder.apply(bytesMax), codec::decode) : codec,
         json.describe(type),
         isInput ? json.lossesOf(type, inRows) : Losses.NONE,
         null,
@@ -63,6 +69,7 @@ public record Encoding(
         codec.apply(json.codec),
         codec.apply(json.unmarked),
         json.legacy,
+        bytesMax -> codec.apply(json.limited.apply(bytesMax)),
         json.description,
         json.losses,
         isInput ? stored : null,
@@ -79,7 +86,14 @@ public record Encoding(
   /** Returns the encoding of an {@code Optional} of this type. */
   Encoding optional() {
     return new Encoding(
-        optional(codec), optional(unmarked), optional(legacy), description, losses, null, isLarge);
+        optional(codec),
+        optional(unmarked),
+        optional(legacy),
+        bytesMax -> optional(codec),
+        description,
+        losses,
+        null,
+        isLarge);
   }
 
   /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */

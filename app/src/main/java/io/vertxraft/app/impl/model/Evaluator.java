@@ -236,11 +236,18 @@ final class Evaluator<S> {
     CommandRefusedException refusal =
         outcome.cause() instanceof CommandRefusedException refused
             ? refused
-            : report(outcome, at, "the call has no effect");
+            : refusalOfFailure(outcome, at);
     byte[] effects =
         new EffectsWriter(tag, bytesMax, at.entryBytesMax())
             .finish(fork.revisions(), refusal.toReply());
     return pending(effects == null ? Effects.ofTooLarge(at.entryBytesMax()) : effects);
+  }
+
+  private CommandRefusedException refusalOfFailure(Outcome outcome, Moment at) {
+    Throwable cause =
+        outcome.cause() == null ? new EffectsWriter.Full(at.entryBytesMax()) : outcome.cause();
+    CommandRefusedException invalid = DataRefusals.of(subject(), cause);
+    return invalid != null ? invalid : report(outcome, at, "the call has no effect");
   }
 
   private Object handle(Registered<S> write, Buffer payload, Moment at, HandlerCall call) {

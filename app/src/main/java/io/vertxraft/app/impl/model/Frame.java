@@ -25,9 +25,18 @@ public record Frame(int since, String tag, Buffer payload, String ignored) {
     this(since, tag, payload, null);
   }
 
-  /** Returns the frame of a value. */
+  /** Returns the frame of a caller's write or query. */
   public static Frame of(Registered<?> registered, Object value) {
-    Buffer payload = registered.encode(value);
+    return of(registered, value, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Like {@link #of(Registered, Object)}, with a limit on the JSON of a write.
+   *
+   * @throws io.vertxraft.app.impl.json.WriteLimits.TooLarge as soon as it is exceeded
+   */
+  public static Frame of(Registered<?> registered, Object value, int bytesMax) {
+    Buffer payload = registered.encodeCall(value, bytesMax);
     Encoding encoding = registered.encoding();
     String ignored =
         encoding.stored() == null

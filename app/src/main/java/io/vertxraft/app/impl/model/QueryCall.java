@@ -11,6 +11,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.ReadBudget;
 import io.vertxraft.impl.process.OutOfMemory;
+import io.vertxraft.impl.rows.InvalidData;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.Thrown;
 import java.util.Collection;
@@ -104,7 +105,7 @@ final class QueryCall<S> {
       Frame frame = Frame.parse(query);
       if (frame.tag().equals(EventQuery.TAG)) {
         return Reply.encoded(
-            new EventQuery.Position(revision, replica.events().lost().revision()).toBuffer());
+            new EventQuery.Position(revision, replica.events().gone().revision()).toBuffer());
       }
       registered = replica.model().tagged(Kind.QUERY, frame.tag());
       decoded = registered.decode(frame.payload());
@@ -136,6 +137,8 @@ final class QueryCall<S> {
           ModelCapability.FORMAT_VERSION);
     } catch (CommandRefusedException refused) {
       return Reply.encoded(refused.toReply());
+    } catch (InvalidData e) {
+      return Reply.encoded(DataRefusals.of(registered, e).toReply());
     } catch (Exception e) {
       OutOfMemory.rethrowFrom(e);
       String message =

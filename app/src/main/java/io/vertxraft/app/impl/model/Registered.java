@@ -3,10 +3,12 @@ package io.vertxraft.app.impl.model;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Codec;
 import io.vertxraft.CodecException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.WriteLimits;
 import io.vertxraft.impl.process.OutOfMemory;
 import java.util.Locale;
 import java.util.Objects;
@@ -67,6 +69,25 @@ public record Registered<S>(
   }
 
   /**
+   * Encodes a caller's write or query. Only a write has limits.
+   *
+   * @throws UnencodableCall naming the class and the property
+   * @throws WriteLimits.TooLarge as soon as the JSON of a write exceeds {@code bytesMax}
+   */
+  Buffer encodeCall(Object value, int bytesMax) {
+    Codec<Object> codec =
+        kind == Kind.WRITE ? encoding.limited().apply(bytesMax) : encoding.codec();
+    try {
+      return Objects.requireNonNull(codec.encode(value), "the codec returned null");
+    } catch (WriteLimits.TooLarge e) {
+      throw e;
+    } catch (Exception e) {
+      OutOfMemory.rethrowFrom(e);
+      throw new UnencodableCall(problem("encoded", e), e);
+    }
+  }
+
+  /**
    * Decodes a value of this class.
    *
    * @throws CodecException naming the class and the property
@@ -85,10 +106,11 @@ public record Registered<S>(
 
   private CodecException failure(String verb, Exception cause) {
     OutOfMemory.rethrowFrom(cause);
-    return new CodecException(
-        format("%s (%s) cannot be %s: %s", this, type.getName(), verb, JsonFormat.reason(cause)),
-        false,
-        cause);
+    return new CodecException(problem(verb, cause), false, cause);
+  }
+
+  private String problem(String verb, Exception cause) {
+    return format("%s (%s) cannot be %s: %s", this, type.getName(), verb, JsonFormat.reason(cause));
   }
 
   @Override

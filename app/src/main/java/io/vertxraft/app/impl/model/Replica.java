@@ -134,8 +134,12 @@ final class Replica<S> {
         rows.rollBack();
         rows.requireReadable();
       }
+      boolean hasCaller = rows != null && write != null && !call.isTimer();
+      CommandRefusedException invalid = hasCaller ? DataRefusals.of(subject, e) : null;
       if (e instanceof CommandRefusedException) {
         return e;
+      } else if (invalid != null) {
+        return invalid;
       } else if (rows != null && e instanceof Exception undone) {
         return failures.add(subject.toString(), call.index(), call.timeMs(), undone);
       }

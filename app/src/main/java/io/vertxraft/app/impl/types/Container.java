@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.types;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.impl.process.OutOfMemory;
+import io.vertxraft.impl.rows.InvalidData;
 import java.util.Arrays;
 import java.util.List;
 
@@ -18,8 +19,8 @@ public record Container(String name, KeyType keyType, ValueType valueType) {
     try {
       return keyType == null ? NO_KEY : keyType.encode(key);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          format("invalid key for %s: %s", name, e.getMessage()), e.getCause());
+      throw InvalidData.reworded(
+          e, format("invalid key for %s: %s", name, e.getMessage()), e.getCause());
     }
   }
 
@@ -40,8 +41,7 @@ public record Container(String name, KeyType keyType, ValueType valueType) {
       return bytes;
     } catch (RuntimeException e) {
       OutOfMemory.rethrowFrom(e);
-      throw new IllegalArgumentException(
-          format("cannot store a row in %s: %s", name, reason(e)), e);
+      throw InvalidData.reworded(e, format("cannot store a row in %s: %s", name, reason(e)), e);
     }
   }
 
@@ -75,6 +75,8 @@ public record Container(String name, KeyType keyType, ValueType valueType) {
   }
 
   public static String reason(RuntimeException e) {
-    return e.getClass() == IllegalArgumentException.class ? e.getMessage() : e.toString();
+    return e.getClass() == IllegalArgumentException.class || e instanceof InvalidData
+        ? e.getMessage()
+        : e.toString();
   }
 }

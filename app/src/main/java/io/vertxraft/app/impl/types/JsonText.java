@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.vertxraft.impl.rows.InvalidData;
 import io.vertxraft.impl.rows.RowFiles;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -80,7 +81,7 @@ public final class JsonText {
   /** Begins an object or an array. */
   public JsonText open(String bracket) {
     if (++depth > DEPTH_MAX) {
-      throw new IllegalArgumentException(
+      throw new InvalidData(
           format(
               "the value has more than %d levels: store its parts as rows that refer to each other"
                   + " by id",
@@ -114,7 +115,7 @@ public final class JsonText {
 
   static void requireFits(long length) {
     if (length > RowFiles.VALUE_BYTES_MAX) {
-      throw new IllegalArgumentException(
+      throw new InvalidData(
           format(
               "the value has more than %d bytes: split it into several rows, for example with a"
                   + " position in the key",

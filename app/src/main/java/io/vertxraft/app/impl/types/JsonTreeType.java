@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.rows.InvalidData;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public record JsonTreeType(Class<?> type) implements ValueType {
   }
 
   private IllegalArgumentException refusal(String content, String remedy) {
-    return new IllegalArgumentException(
+    return new InvalidData(
         format("a %s holds %s, which JSON cannot preserve: %s", kind(), content, remedy));
   }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
+import io.vertxraft.impl.rows.InvalidData;
 import io.vertxraft.impl.text.Text;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -139,7 +140,7 @@ public record Scalar(
 
   private static String languageTag(Locale locale) {
     if (!Locale.forLanguageTag(locale.toLanguageTag()).equals(locale)) {
-      throw new IllegalArgumentException("a locale is ill-formed: use Locale.forLanguageTag");
+      throw new InvalidData("a locale is ill-formed: use Locale.forLanguageTag");
     }
     return locale.toLanguageTag();
   }
