@@ -76,6 +76,11 @@ public final class Contexts {
     return ((ContextInternal) vertx.getOrCreateContext()).executeBlockingInternal(task);
   }
 
+  /** Returns whether Vert.x has begun to close. */
+  public static boolean isClosing(Vertx vertx) {
+    return ((VertxInternal) vertx).closeFuture().isClosed();
+  }
+
   /** Finds a file as Vert.x does, which also searches the class path. Blocks. */
   public static Path file(Vertx vertx, String path) {
     return ((VertxInternal) vertx).fileResolver().resolve(path).toPath();

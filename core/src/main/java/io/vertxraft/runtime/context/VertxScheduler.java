@@ -4,7 +4,6 @@ import io.vertx.core.Context;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
-import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.HeldTasks;
@@ -52,7 +51,7 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   /** Netty ends an event loop after an error outside a task. No timer fires from then on. */
   private void eventLoopEnded() {
-    if (!((VertxInternal) vertx).closeFuture().isClosed()) {
+    if (!Contexts.isClosing(vertx)) {
       vitals.fail(
           VertxException.noStackTrace(
               "an event loop has ended: see the log for the cause, and restart the process"));
