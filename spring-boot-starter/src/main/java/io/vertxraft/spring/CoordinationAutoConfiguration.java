@@ -1,12 +1,16 @@
 package io.vertxraft.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.RaftNode;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationMode;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
+import io.vertxraft.metrics.RaftHealth;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -103,6 +107,22 @@ public final class CoordinationAutoConfiguration {
     @Bean
     HealthCheck coordinationReadiness(Coordination node) {
       return new HealthCheck("coordination", CoordinationMonitoring.readiness(node));
+    }
+
+    /** A node is alive while its voter starts, and if it has none. */
+    @Bean
+    HealthCheck.Liveness coordinationLiveness(Coordination node) {
+      Future<RaftNode> voter = node.voter();
+      return new HealthCheck.Liveness(
+          new HealthCheck(
+              "coordination",
+              result -> {
+                if (voter.result() == null) {
+                  result.complete(Status.OK(new JsonObject()));
+                } else {
+                  RaftHealth.liveness(voter.result()).handle(result);
+                }
+              }));
     }
 
     @Bean

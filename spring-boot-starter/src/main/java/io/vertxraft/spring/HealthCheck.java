@@ -16,6 +16,9 @@ import org.springframework.context.ApplicationContext;
 
 /** One part of a health indicator. Beans of this type count for readiness. */
 record HealthCheck(String name, Handler<Promise<Status>> procedure) {
+  /** Beans of this type count for liveness. */
+  record Liveness(HealthCheck check) {}
+
   /** That of a health check in Vert.x. */
   private static final long TIMEOUT_MS = 1_000;
 
@@ -32,9 +35,10 @@ record HealthCheck(String name, Handler<Promise<Status>> procedure) {
     return runAll(checks, details);
   }
 
-  /** Like {@link #isReady}, but returns whether no member needs a restart. */
+  /** Like {@link #isReady}, but returns whether no member or voter needs a restart. */
   static boolean isAlive(ApplicationContext context, Map<String, Object> details) {
     List<HealthCheck> checks = new ArrayList<>();
+    context.getBeansOfType(Liveness.class).values().forEach(each -> checks.add(each.check()));
     for (String name : context.getBeanNamesForType(RaftApp.class)) {
       RaftApp<?> app = context.getBean(name, RaftApp.class);
       try {

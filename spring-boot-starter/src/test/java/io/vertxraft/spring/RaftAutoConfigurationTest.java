@@ -12,6 +12,7 @@ import io.vertxraft.coordination.Coordination;
 import io.vertxraft.spring.Applications.Accounts;
 import io.vertxraft.spring.Applications.Bank;
 import io.vertxraft.spring.Applications.Deposit;
+import io.vertxraft.tools.harness.Await;
 import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -185,6 +186,26 @@ class RaftAutoConfigurationTest {
 
     assertThat(HealthCheck.isReady(context, details)).isTrue();
     assertThat(details).containsOnlyKeys("coordination");
+    assertThat(HealthCheck.isAlive(context, details)).isTrue();
+  }
+
+  @Test
+  void aVoterThatNeedsARestartIsNotAlive() {
+    ApplicationContext context =
+        applications.start(
+            Applications.Empty.class,
+            "--raft.temporary=false",
+            "--raft.coordination.node-id=v1",
+            "--raft.coordination.bootstrap=auto",
+            "--raft.coordination.members=v1=127.0.0.1:" + FreePorts.next(),
+            "--raft.coordination.data=" + directory);
+    Coordination node = context.getBean(Coordination.class);
+    node.whenReady().await();
+    Await.until("a live voter", () -> HealthCheck.isAlive(context, new HashMap<>()));
+
+    node.voter().await().close().await();
+
+    Await.until("a dead voter", () -> !HealthCheck.isAlive(context, new HashMap<>()));
   }
 
   @Import(Bank.class)
