@@ -137,6 +137,12 @@ public class RaftAlarm {
    */
   public static final String STATE_LIMIT = "STATE_LIMIT";
 
+  /**
+   * On this leader, writes or timers have waited for two seconds, or writes are rejected because
+   * they would wait too long. The text has their numbers.
+   */
+  public static final String BACKLOG = "BACKLOG";
+
   private String code;
   private String peerId;
   private String text;

@@ -163,11 +163,28 @@ public abstract sealed class RaftException extends VertxException {
     }
 
     private final Reason reason;
+    private final long backlogMs;
 
     /** Creates the exception. */
     public Rejected(Reason reason, String message, String leaderId) {
       super(message, leaderId, null);
       this.reason = reason;
+      this.backlogMs = 0;
+    }
+
+    /** Creates an {@link Reason#OVERLOADED} rejection with a positive {@link #backlogMs()}. */
+    public Rejected(String message, long backlogMs) {
+      super(message, null, null);
+      this.reason = Reason.OVERLOADED;
+      this.backlogMs = backlogMs;
+    }
+
+    /**
+     * Returns the milliseconds of work that the leader had queued, if that is why it has rejected
+     * the command; otherwise 0. Clients and sessions do not retry such a rejection.
+     */
+    public long backlogMs() {
+      return backlogMs;
     }
 
     /** Returns the reason for the rejection. */

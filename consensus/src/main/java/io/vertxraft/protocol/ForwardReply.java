@@ -11,7 +11,8 @@ import static io.vertxraft.impl.text.Text.format;
  * @param message human-readable detail; empty if applied
  * @param leaderId the leader known to the replying member, or null
  * @param term the term of the command's entry; 0 if it is not known
- * @param index the index of the command's entry; 0 if it is not known
+ * @param index the index of the command's entry; 0 if it is not known. For a rejection because of
+ *     the leader's backlog, its length in milliseconds
  * @param reply the state machine's reply if applied, else empty
  */
 public record ForwardReply(

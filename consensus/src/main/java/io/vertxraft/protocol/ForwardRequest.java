@@ -10,9 +10,23 @@ import static io.vertxraft.impl.text.Text.format;
  *     request is not appended in a later term
  * @param type the entry type: a command or an envelope
  * @param command the entry's payload
+ * @param callTimeoutMs how much longer the caller waits, including its retries; 0 if that is not
+ *     known. For a session's command, it also permits the reply of an earlier attempt
+ * @param overflows whether the caller's client has just rejected calls for lack of capacity
  */
-public record ForwardRequest(long requestId, long term, EntryType type, byte[] command)
+public record ForwardRequest(
+    long requestId,
+    long term,
+    EntryType type,
+    byte[] command,
+    long callTimeoutMs,
+    boolean overflows)
     implements PeerRpc {
+  /** Creates a request that does not state its caller's timeout. */
+  public ForwardRequest(long requestId, long term, EntryType type, byte[] command) {
+    this(requestId, term, type, command, 0, false);
+  }
+
   /** Creates a request for a plain command. */
   public ForwardRequest(long requestId, long term, byte[] command) {
     this(requestId, term, EntryType.COMMAND, command);

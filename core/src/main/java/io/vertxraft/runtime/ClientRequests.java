@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.Envelope;
@@ -70,7 +71,9 @@ final class ClientRequests {
         case RESOLVE -> reads.offer(new Read.Place(request.sequence(), request.acknowledged()));
         case FEED, WATCH -> CallerFutures.bind(scheduler, feeds.serve(request));
         case MEMBERS -> CallerFutures.bind(scheduler, memberPolls.serve(request));
-        default -> proposals.offer(entry(request), request.timeoutMs(), request.term());
+        default ->
+            proposals.offer(
+                entry(request), request.timeoutMs(), request.term(), CallTerms.of(request));
       };
     } catch (RaftException e) {
       return CallerFutures.failed(scheduler, e);

@@ -12,6 +12,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.impl.peer.PeerList;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.CorruptEntryException;
@@ -290,7 +291,8 @@ final class MessageReceiver {
             Rejections.notLeader(parts.options().getNodeId(), parts.core().leaderId()));
       }
       byte[] entry = encoder.passedOn(request.type(), request.command());
-      return proposals.passedOn(entry, request.term());
+      return proposals.passedOn(
+          from, entry, request.term(), new CallTerms(request.callTimeoutMs(), request.overflows()));
     } catch (RaftException | CorruptEntryException e) {
       return Future.failedFuture(e);
     }

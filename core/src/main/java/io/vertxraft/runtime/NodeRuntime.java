@@ -58,6 +58,7 @@ import io.vertxraft.runtime.apply.ChangeFeed;
 import io.vertxraft.runtime.apply.LogRecords;
 import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.apply.StuckEntry;
+import io.vertxraft.runtime.command.BacklogReport;
 import io.vertxraft.runtime.command.CommandStreamImpl;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.HostServices;
@@ -191,6 +192,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   public String notice() {
     ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);
     return observed == null ? null : observed.notice();
+  }
+
+  /** Returns the backlog that this leader reports, or null; may be called on any thread. */
+  public BacklogReport backlog() {
+    return calls.proposals().backlog();
   }
 
   private static void requireValidVersion(StateMachine stateMachine) {

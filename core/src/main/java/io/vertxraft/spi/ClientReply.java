@@ -14,7 +14,8 @@ import java.util.Set;
  * @param leaderId the leader known to the member, or null
  * @param term the term of the command's entry, if known for an {@link Outcome#UNKNOWN} outcome;
  *     otherwise 0
- * @param index the index of that entry; otherwise 0
+ * @param index the index of that entry. For a rejection, {@link
+ *     io.vertxraft.RaftException.Rejected#backlogMs}; otherwise 0
  * @param body the result; empty on failure
  * @param group the random identity of the member's group; 0 if unknown
  */

@@ -12,8 +12,9 @@ import io.vertx.core.buffer.Buffer;
  * @param sequence the command's sequence number in the session; for {@link Kind#OPEN_SESSION}, the
  *     session timeout
  * @param acknowledged the client has the replies for all sequence numbers below this one
- * @param consistency the level of a read, in the text form of {@link io.vertxraft.Consistency};
- *     otherwise empty
+ * @param consistency the level of a read, in the text form of {@link io.vertxraft.Consistency}. For
+ *     a session's command, the milliseconds that remain for all its attempts as a decimal number,
+ *     which permits the reply of an earlier attempt; otherwise empty
  * @param timeoutMs the timeout in milliseconds; 0 for the member's default
  * @param body the command, the commands or the query
  * @param after the sequence number of the command that must precede this one in the log. If it is

@@ -276,6 +276,7 @@ final class Catalogue {
           RaftAlarm.INDEX_DUPLICATES,
           RaftAlarm.STATE_DIVERGED,
           RaftAlarm.STATE_LIMIT,
+          RaftAlarm.BACKLOG,
           RaftAlarm.WITNESS_LOG);
 
   /** The published latency quantiles, by tag value. */

@@ -16,6 +16,7 @@ import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,6 +32,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
    */
   private static final int SEQUENCES_MAX = 1_000;
 
+  private static final long OVERFLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final ApplyOptions ANY = new ApplyOptions();
 
   private final RaftScheduler scheduler;
@@ -59,6 +61,14 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   private boolean closing;
   private boolean retriesClose = true;
   private boolean retired;
+
+  /** The latest rejection for the leader's backlog, and its call's sequence number or 0. */
+  private Rejected shed;
+
+  private long shedSequence;
+
+  /** When a call was last rejected without reaching the leader; null if none was. */
+  private volatile Long overflowedAt;
 
   /** The value of {@link #nextSequence} at the latest call of {@link #wasUsed}. */
   private long checkedSequence;
@@ -118,7 +128,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     /** Whether the call is waiting for its first attempt or a retry. */
     private boolean parked;
 
-    /** The sending of the latest attempt, which is the only one that can be answered. */
+    /** The sending of the first attempt, whose reply any later one may get. */
     private SessionDeadline.Sending sending;
 
     SessionCall(Submission submission, Runnable release, Row row) {
@@ -130,11 +140,19 @@ public final class ClientSession implements RaftSession, BoundedCommands {
 
     @Override
     ClientRequest request(long timeoutMs) {
-      sending = life.sending();
-      return ClientRequest.commands(
-              submission.several(), id, sequence, acknowledged(), timeoutMs, submission.body())
-          .behind(after)
-          .inTerm(submission.term());
+      sending = sending == null ? life.sending() : sending;
+      long leftMs = TimeUnit.NANOSECONDS.toMillis(deadline - scheduler.nanoTime());
+      CallTerms terms = new CallTerms(Math.max(timeoutMs, leftMs), overflows());
+      return terms.addTo(
+          ClientRequest.commands(
+                  submission.several(), id, sequence, acknowledged(), timeoutMs, submission.body())
+              .behind(after)
+              .inTerm(submission.term()));
+    }
+
+    @Override
+    boolean waitsOutBacklog() {
+      return row != null || submission.isStreamed();
     }
 
     @Override
@@ -156,6 +174,10 @@ public final class ClientSession implements RaftSession, BoundedCommands {
       open.remove(sequence);
       if (cause == null) {
         life.answered(sending);
+      }
+      if (cause instanceof Rejected rejected && rejected.backlogMs() > 0) {
+        shed = rejected;
+        shedSequence = sequence;
       }
       if (row != null) {
         row.ended(this, cause);
@@ -402,9 +424,11 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     }
     Submission submission = Submission.of(scheduler, options, several, body, how);
     int bytes = body.length();
-    return budget.tryAcquire(bytes)
-        ? submit(submission, () -> budget.release(bytes), row)
-        : CallerFutures.failed(scheduler, budget.overloaded("session " + id));
+    if (!budget.tryAcquire(bytes)) {
+      overflowed(row != null || submission.isStreamed());
+      return CallerFutures.failed(scheduler, budget.overloaded("session " + id));
+    }
+    return submit(submission, () -> budget.release(bytes), row);
   }
 
   /**
@@ -457,7 +481,37 @@ public final class ClientSession implements RaftSession, BoundedCommands {
         }
       }
     }
+    if (shedSequence > acknowledged() && nextSequence >= acknowledged() + SEQUENCES_MAX) {
+      rejectQueued();
+    }
     closeIfDone();
+  }
+
+  /**
+   * Rejected calls have used the window up, behind one that waits in the leader's backlog. Calls
+   * that waited here would reach the leader in one burst, with little of their time left.
+   */
+  private void rejectQueued() {
+    for (Iterator<SessionCall> calls = queued.iterator(); calls.hasNext(); ) {
+      SessionCall call = calls.next();
+      if (!call.waitsOutBacklog()) {
+        calls.remove();
+        overflowed(false);
+        refuse(call, shed);
+      }
+    }
+  }
+
+  /** Notes that a call has found no capacity; may be called on any thread. */
+  void overflowed(boolean isStreamed) {
+    if (!isStreamed) {
+      overflowedAt = scheduler.nanoTime();
+    }
+  }
+
+  private boolean overflows() {
+    Long at = overflowedAt;
+    return at != null && scheduler.nanoTime() - at < OVERFLOW_NANOS;
   }
 
   private void refuse(SessionCall call, Rejected why) {

@@ -290,11 +290,14 @@ public final class NetworkClient
   /** Submits a call in the client's own session, which is opened on demand and after expiry. */
   private Future<Buffer> submit(Submission submission) {
     int bytes = submission.body().length();
+    ClientSession session = ownOpened;
     if (!budget.tryAcquire(bytes)) {
+      if (session != null) {
+        session.overflowed(submission.isStreamed());
+      }
       return overloaded();
     }
     Runnable release = () -> budget.release(bytes);
-    ClientSession session = ownOpened;
     // A direct call saves a task, but must not overtake one that is waiting for the session.
     boolean isDirect = session != null && session.isOpen() && detours.get() == 0 && !closeCalled;
     Future<Buffer> reply =

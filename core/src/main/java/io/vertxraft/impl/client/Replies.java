@@ -37,7 +37,13 @@ public final class Replies {
     if (cause instanceof Rejected rejected) {
       String leader = rejected.leaderId() == null ? leaderId : rejected.leaderId();
       return new ClientReply(
-          Outcome.REJECTED, rejected.reasonName(), message, leader, 0, 0, NO_BYTES);
+          Outcome.REJECTED,
+          rejected.reasonName(),
+          message,
+          leader,
+          0,
+          rejected.backlogMs(),
+          NO_BYTES);
     }
     if (cause instanceof Unknown unknown) {
       return new ClientReply(
@@ -59,6 +65,9 @@ public final class Replies {
 
   /** Converts a reply that is not {@link Outcome#OK} to the caller's exception. */
   static RaftException failureOf(ClientReply reply) {
+    if (reply.outcome() == Outcome.REJECTED && reply.index() > 0) {
+      return new Rejected(reply.message(), reply.index());
+    }
     return reply.outcome() == Outcome.REJECTED
         ? new Rejected(
             named(Rejected.Reason.values(), reply.reason(), Rejected.Reason.NOT_LEADER),

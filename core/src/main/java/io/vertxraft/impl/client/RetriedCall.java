@@ -43,6 +43,11 @@ abstract class RetriedCall {
   /** Returns whether an unanswered attempt may have changed the state. */
   abstract boolean changesState();
 
+  /** Returns whether the call is retried although the leader has rejected it for its backlog. */
+  boolean waitsOutBacklog() {
+    return false;
+  }
+
   /** Returns the failure of a call that has run out of time without any effect. */
   Rejected timeoutFailure() {
     return lastRefusal != null

@@ -127,7 +127,9 @@ final class Retries {
         }
       }
       default -> {
-        if (link.hasLeftGroup()) {
+        // Retries would prolong the overload, and hide it from the caller.
+        boolean isShed = rejected.backlogMs() > 0 && call.maybe == null && !call.waitsOutBacklog();
+        if (isShed || link.hasLeftGroup()) {
           giveUp(call);
         } else {
           retry(call);

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tracks how long a session certainly lives, and reports its state.
  *
- * <p>Every attempt that succeeds has its own log entry, which renews the session even if it is a
- * duplicate. The leader stamps that entry after the attempt was sent, and log time never runs
- * faster than a leader's clock. A reply therefore proves the sending time of its own attempt.
+ * <p>A successful call has a log entry that renews the session, but it may be that of any of its
+ * attempts. The leader stamps that entry after the attempt was sent, and log time never runs faster
+ * than a leader's clock. A reply therefore proves the sending time of the first attempt.
  *
  * <p>Confined to the client's context, except for {@link #remainingMs} and {@link #state}.
  */

@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
  * @param several whether the body holds {@link JoinedBuffers}
  * @param term the expected term, or 0 for any
  * @param deadline the time at which the call fails
+ * @param isStreamed see {@link StreamedOptions}
  */
-record Submission(boolean several, Buffer body, long term, long deadline) {
+record Submission(boolean several, Buffer body, long term, long deadline, boolean isStreamed) {
   static Submission of(
       RaftScheduler scheduler,
       SessionOptions options,
@@ -22,6 +23,7 @@ record Submission(boolean several, Buffer body, long term, long deadline) {
       ApplyOptions how) {
     long allowedMs = how.getTimeoutMs() == 0 ? options.getApplyTimeoutMs() : how.getTimeoutMs();
     long deadline = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(allowedMs);
-    return new Submission(several, body, how.getExpectedTerm(), deadline);
+    return new Submission(
+        several, body, how.getExpectedTerm(), deadline, how instanceof StreamedOptions);
   }
 }

@@ -44,6 +44,12 @@ public record Observation(
   /** The status attribute with advice that consoles show like a warning, and no check reads. */
   public static final String NOTICE = "raft.notice";
 
+  /** The status attribute of a leader with the alarm {@code BACKLOG}, which names the work. */
+  public static final String BACKLOG = "raft.backlog";
+
+  /** The status attribute of such a leader if it has applied no write for seconds. */
+  public static final String STALLED = "raft.stalled";
+
   /** Returns the observation of a report that has just arrived. */
   public static Observation of(RaftStatus status) {
     return new Observation(status.getNodeId(), status, 0, true, -1);

@@ -314,7 +314,19 @@ public final class QuorumVerdict {
 
   /** Returns whether writes can commit. */
   public Writes writes() {
-    return isOutside() ? Writes.UNKNOWN : summary.writes();
+    Writes writes = isOutside() ? Writes.UNKNOWN : summary.writes();
+    return writes == Writes.AVAILABLE && ofLeader(Observation.STALLED).isPresent()
+        ? Writes.UNAVAILABLE
+        : writes;
+  }
+
+  /** Returns the work behind which writes wait although a quorum would commit them. */
+  public Optional<String> backlog() {
+    return summary.writes() == Writes.AVAILABLE ? ofLeader(Observation.BACKLOG) : Optional.empty();
+  }
+
+  private Optional<String> ofLeader(String attribute) {
+    return leader().map(status -> status.getAttributes().get(attribute));
   }
 
   /** Returns whether the group is in read-only mode, according to the leader or the observer. */

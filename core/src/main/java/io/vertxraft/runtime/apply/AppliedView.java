@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.apply;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.command.AppliedState;
 
@@ -44,6 +45,11 @@ public record AppliedView(Applier applier) implements AppliedState {
   public boolean isSettled(long sessionId, long sequence) {
     // A session's id is the index of the entry that opened it, so it is unknown until then.
     return sessionId > 0 && sessionId <= index() && applier.sessions().knows(sessionId, sequence);
+  }
+
+  @Override
+  public Buffer replyTo(long sessionId, long sequence) {
+    return applier.sessions().replyTo(sessionId, sequence);
   }
 
   @Override

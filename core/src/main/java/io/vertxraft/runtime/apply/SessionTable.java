@@ -230,6 +230,13 @@ public final class SessionTable {
         || session.slots.containsKey(sequence);
   }
 
+  /** Returns a copy of the reply to a settled command, or null if none is cached. */
+  Buffer replyTo(long sessionId, long sequence) {
+    Session session = sessions.get(sessionId);
+    Slot slot = session == null ? null : session.slots.get(sequence);
+    return slot == null || slot.reply == null ? null : slot.reply.copy();
+  }
+
   /**
    * Returns whether a session command is certain to find a slot when it is applied. A command that
    * is refused then could be overtaken by its successor, so the leader rejects it before the log.

@@ -54,6 +54,10 @@ public final class AppendPolicy {
     this.applied = applied;
   }
 
+  AppliedState applied() {
+    return applied;
+  }
+
   /** Returns whether this leader cannot yet decide on an entry of the given kind. */
   boolean isUndecided(Envelope.Kind kind) {
     return switch (kind) {

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.command;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.protocol.Envelope;
 
 /** The applied state, as far as the leader's decisions depend on it. */
@@ -27,6 +28,9 @@ public interface AppliedState {
 
   /** Returns whether appending a session's command cannot apply it, because its fate is settled. */
   boolean isSettled(long sessionId, long sequence);
+
+  /** Returns a copy of the reply to an applied command, or null if none is cached. */
+  Buffer replyTo(long sessionId, long sequence);
 
   /** Returns whether the session table will have a slot for a command at the given log index. */
   boolean hasSlotFor(Envelope command, long index);

@@ -18,6 +18,7 @@ import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.client.BoundedCommands;
+import io.vertxraft.impl.client.StreamedOptions;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.DrainSignal;
 import io.vertxraft.runtime.context.ReadStreamHandlers;
@@ -53,7 +54,7 @@ abstract class CommandStreamBase<C, R, S> {
     /** See {@link CommandStream#over}. */
     static Target of(RaftCommands commands, CommandStreamOptions options) {
       Objects.requireNonNull(commands, "commands");
-      ApplyOptions each = new ApplyOptions().setExpectedTerm(options.getExpectedTerm());
+      ApplyOptions each = new StreamedOptions().setExpectedTerm(options.getExpectedTerm());
       if (commands instanceof BoundedCommands bounded) {
         return new Target(
             options.isOrdered()

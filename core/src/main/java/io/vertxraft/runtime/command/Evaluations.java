@@ -49,8 +49,6 @@ public final class Evaluations {
   private static final Logger LOG = Logs.of(Evaluations.class);
   private static final long NO_CHAIN = -1;
 
-  private record CommandId(long sessionId, long sequence) {}
-
   /** An appended entry of the chain; {@code id} is null without a session. */
   private record ChainEntry(long index, CommandId id) {}
 
@@ -70,8 +68,7 @@ public final class Evaluations {
       this.proposal = proposal;
       this.entry = entry;
       this.command = command;
-      boolean hasSession = command != null && command.sessionId() != 0;
-      this.id = hasSession ? new CommandId(command.sessionId(), command.sequence()) : null;
+      this.id = proposal.id;
     }
   }
 

@@ -28,8 +28,9 @@ public final class ForwardReplies {
     if (cause instanceof RaftException failure) {
       reason = failure.reasonName();
       leaderId = failure.leaderId();
-      if (failure instanceof RaftException.Rejected) {
+      if (failure instanceof RaftException.Rejected rejected) {
         outcome = ForwardReply.Outcome.REJECTED;
+        index = rejected.backlogMs();
       } else if (failure instanceof RaftException.Unknown unknown) {
         outcome = ForwardReply.Outcome.UNKNOWN;
         term = unknown.term();
@@ -50,6 +51,9 @@ public final class ForwardReplies {
   /** Converts a peer's failure reply to the exception for the local caller. */
   public static RaftException failureOf(String peer, ForwardReply reply) {
     String message = peer + ": " + reply.message();
+    if (reply.outcome() == ForwardReply.Outcome.REJECTED && reply.index() > 0) {
+      return new RaftException.Rejected(message, reply.index());
+    }
     return switch (reply.outcome()) {
       case REJECTED ->
           new RaftException.Rejected(

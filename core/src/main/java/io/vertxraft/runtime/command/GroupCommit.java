@@ -71,7 +71,7 @@ public final class GroupCommit {
             && (writesInFlight == 0 || bytes >= BYTES_MAX)
             && (hasUrgent
                 || (Math.min(bytes, RESUME_BYTES) <= freeBytes
-                    && (waiting.get(0).isDone() || !mustWait.test(waiting.get(0)))));
+                    && (waiting.get(0).isDropped() || !mustWait.test(waiting.get(0)))));
     if (!isDue) {
       return List.of();
     }
@@ -94,7 +94,7 @@ public final class GroupCommit {
     waiting = new ArrayList<>();
     bytes = 0;
     hasUrgent = false;
-    batch.removeIf(Proposal::isDone);
+    batch.removeIf(Proposal::isDropped);
     return batch;
   }
 

@@ -14,9 +14,10 @@ import io.vertxraft.StageStatus;
 import io.vertxraft.consensus.Choice;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
+import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.impl.context.BatchTrigger;
 import io.vertxraft.impl.context.CallerFutures;
-import io.vertxraft.protocol.Envelope;
+import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
 import io.vertxraft.runtime.context.Deadlines;
@@ -57,7 +58,7 @@ public final class PendingProposals {
   private final HostShare hostShare;
 
   private final HostTraffic traffic;
-  private final BacklogPace pace;
+  private final Backlog backlog;
   private final Proposal.Conditions usual;
   private final CallQueue<Proposal> queue = new CallQueue<>();
   private final BatchTrigger intake;
@@ -109,10 +110,10 @@ public final class PendingProposals {
     this.deadlines =
         new Deadlines<>(
             scheduler, () -> budget.count() + keepAlives.count(), this::expired, this::flush);
+    long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs());
+    this.backlog = new Backlog(timeoutNanos);
     this.usual =
-        new Proposal.Conditions(
-            TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs()), 0, false);
-    this.pace = new BacklogPace(usual.allowedNanos());
+        new Proposal.Conditions(timeoutNanos, 0, false, CallTerms.UNKNOWN, backlog.local());
     this.refusal =
         new Rejected(Rejected.Reason.NOT_LEADER, options.getNodeId() + " has not started", null);
   }
@@ -153,31 +154,31 @@ public final class PendingProposals {
    * @param term see {@link Proposal.Conditions#requiredTerm}
    */
   public Future<Buffer> offer(byte[] entry, long timeoutMs, long term) {
-    if (timeoutMs == 0 && term == 0) {
+    return offer(entry, timeoutMs, term, CallTerms.UNKNOWN);
+  }
+
+  /** Submits one attempt of a call; may be called on any thread. */
+  public Future<Buffer> offer(byte[] entry, long timeoutMs, long term, CallTerms call) {
+    if (timeoutMs == 0 && term == 0 && call.timeoutMs() == 0) {
       return offer(entry, usual);
     }
     long allowed =
         timeoutMs == 0
             ? usual.allowedNanos()
             : Math.max(1, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
-    return offer(entry, new Proposal.Conditions(allowed, term, false));
+    return offer(entry, new Proposal.Conditions(allowed, term, false, call, usual.source()));
   }
 
   /** Submits an entry that another member has forwarded to the leader of {@code term}. */
-  public Future<Buffer> passedOn(byte[] entry, long term) {
-    return offer(entry, new Proposal.Conditions(usual.allowedNanos(), term, true));
+  public Future<Buffer> passedOn(String from, byte[] entry, long term, CallTerms call) {
+    return offer(
+        entry, new Proposal.Conditions(usual.allowedNanos(), term, true, call, backlog.of(from)));
   }
 
   private Future<Buffer> offer(byte[] entry, Proposal.Conditions conditions) {
     RaftException refused = refusal;
     if (refused != null) {
       return CallerFutures.failed(scheduler, refused);
-    }
-    // Load from other clients must not expire a session.
-    boolean isKeepAlive = Envelope.isKeepAlive(entry);
-    if (!isKeepAlive && pace.refuses(budget.count(), conditions.allowedNanos())) {
-      probe.reached(Mark.OVERLOADED);
-      return CallerFutures.failed(scheduler, backlogged());
     }
     int requiredVersion;
     try {
@@ -186,6 +187,19 @@ public final class PendingProposals {
     } catch (Rejected invalid) {
       return Future.failedFuture(invalid);
     }
+    long now = scheduler.nanoTime();
+    Proposal proposal =
+        new Proposal(entry, scheduler.callerContext(), now, conditions, requiredVersion);
+    // A stream needs its rejection now. A session's command may be a retry, which only admit()
+    // knows.
+    boolean isDecidedNow = proposal.commands > 0 && proposal.id == null;
+    Rejected late = isDecidedNow ? backlog.refusal(conditions, proposal.commands, now) : null;
+    if (late != null) {
+      probe.reached(Mark.OVERLOADED);
+      return CallerFutures.failed(scheduler, late);
+    }
+    // Load from other clients must not expire a session.
+    boolean isKeepAlive = proposal.isKeepAlive;
     if (!(isKeepAlive ? keepAlives : budget).tryAcquire(entry.length)) {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, overloaded());
@@ -195,9 +209,9 @@ public final class PendingProposals {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, hostShare.overloaded());
     }
-    long now = scheduler.nanoTime();
-    Proposal proposal =
-        new Proposal(entry, scheduler.callerContext(), now, conditions, requiredVersion);
+    if (isDecidedNow) {
+      backlog.enter(proposal);
+    }
     if (queue.add(proposal)) {
       intakeSince = now;
     }
@@ -214,18 +228,6 @@ public final class PendingProposals {
             options.getProposalsInFlightMax(),
             budget.bytes(),
             options.getProposalBytesInFlightMax()),
-        null);
-  }
-
-  private RaftException backlogged() {
-    int count = budget.count();
-    return new Rejected(
-        Rejected.Reason.OVERLOADED,
-        "too many pending commands: "
-            + count
-            + " commands need "
-            + TimeUnit.NANOSECONDS.toMillis(pace.nanosFor(count))
-            + " ms at the current throughput, more than half of applyTimeoutMs; retry with backoff",
         null);
   }
 
@@ -275,6 +277,72 @@ public final class PendingProposals {
       proposal.term = term;
       appended.add(proposal);
     }
+  }
+
+  /**
+   * Returns whether this leader must append a proposal that it sees for the first time. Otherwise
+   * the proposal is rejected or answered, or it has joined an earlier attempt.
+   */
+  boolean admit(Proposal proposal, AppliedState applied) {
+    if (proposal.commands == 0) {
+      return true;
+    }
+    long now = scheduler.nanoTime();
+    if (proposal.id != null) {
+      if (proposal.isResumable() && backlog.isLate(now) && joins(proposal, applied)) {
+        return false;
+      }
+      if (applied.isSettled(proposal.id.sessionId(), proposal.id.sequence())) {
+        // It costs the state machine nothing.
+        return true;
+      }
+      Rejected late = backlog.refusal(proposal.conditions, proposal.commands, now);
+      if (late != null) {
+        probe.reached(Mark.OVERLOADED);
+        fail(proposal, late);
+        return false;
+      }
+      backlog.enter(proposal);
+    }
+    backlog.take(proposal, now);
+    return true;
+  }
+
+  /** Gives a retry the outcome of its earlier attempt. Behind the backlog it would time out too. */
+  private boolean joins(Proposal retry, AppliedState applied) {
+    Proposal earlier = backlog.earlierAttempt(retry);
+    if (earlier != null) {
+      byte[] unused = retry.takeEncoded();
+      watch(retry);
+      retry.retry = earlier.retry == null || earlier.retry.isDone() ? null : earlier.retry;
+      earlier.retry = retry;
+      return true;
+    }
+    Buffer reply = applied.replyTo(retry.id.sessionId(), retry.id.sequence());
+    if (reply != null) {
+      succeed(retry, reply);
+    }
+    return reply != null;
+  }
+
+  /** Records that a proposal is forwarded, so that it is no part of this member's backlog. */
+  void forwarded(Proposal proposal) {
+    watch(proposal);
+    boolean wasTaken = proposal.isTaken;
+    backlog.left(proposal);
+    if (wasTaken) {
+      backlog.flush(scheduler.nanoTime());
+    }
+  }
+
+  /** Learns that this member leads; see {@link Backlog#lead}. */
+  void lead(TimedState.Timers timers, long logTimeMs) {
+    backlog.lead(timers, logTimeMs, scheduler.nanoTime());
+  }
+
+  /** Returns the backlog that this leader reports, or null; may be called on any thread. */
+  public BacklogReport backlog() {
+    return backlog.report(scheduler.nanoTime());
   }
 
   /** Starts enforcing a proposal's deadline. */
@@ -355,6 +423,12 @@ public final class PendingProposals {
         fail(proposal, leadershipLost(proposal, leaderId));
       }
     }
+    for (Proposal proposal : backlog.lingering()) {
+      if (proposal.index == 0 || proposal.index > commitIndex) {
+        fail(proposal, leadershipLost(proposal, leaderId));
+      }
+    }
+    backlog.follow();
     flush();
   }
 
@@ -395,6 +469,8 @@ public final class PendingProposals {
     appended.forEach(this::release);
     appended.clear();
     deadlines.snapshot().forEach(proposal -> fail(proposal, cause.apply(proposal)));
+    backlog.lingering().forEach(proposal -> fail(proposal, cause.apply(proposal)));
+    backlog.follow();
     drain();
     flush();
     deadlines.stop();
@@ -405,22 +481,39 @@ public final class PendingProposals {
 
   public void succeed(Proposal proposal, Buffer reply) {
     if (proposal.finish(reply, null)) {
-      releaseUnlessAppended(proposal);
       completions.add(proposal);
       answered = proposal;
       writes += proposal.isCheck || proposal.isKeepAlive || proposal.conditions.passedOn() ? 0 : 1;
     }
+    Proposal retry = end(proposal);
+    if (retry != null) {
+      succeed(retry, reply.copy());
+    }
   }
 
   public void fail(Proposal proposal, Throwable cause) {
+    for (Proposal next = proposal; next != null; next = end(next)) {
+      report(next, cause);
+    }
+  }
+
+  private void report(Proposal proposal, Throwable cause) {
     if (proposal.finish(null, cause)) {
       if (!proposal.isCheck) {
         unknownCount += cause instanceof Unknown ? 1 : 0;
         rejectedCount += cause instanceof Rejected ? 1 : 0;
       }
-      releaseUnlessAppended(proposal);
       completions.add(proposal);
     }
+  }
+
+  /** Ends a proposal whose outcome is reported, and returns the retry that shares it, or null. */
+  private Proposal end(Proposal proposal) {
+    proposal.lingers = false;
+    releaseUnlessAppended(proposal);
+    Proposal retry = proposal.retry;
+    proposal.retry = null;
+    return retry;
   }
 
   /** An appended proposal uses capacity until it is applied or lost, even after a timeout. */
@@ -435,10 +528,10 @@ public final class PendingProposals {
    */
   private void release(Proposal proposal) {
     if (proposal.released) {
-      // It has expired while it was evaluated, and was appended afterwards.
       return;
     }
     proposal.released = true;
+    backlog.left(proposal);
     if (proposal.isKeepAlive) {
       keepAlives.release(1, proposal.bytes);
     } else {
@@ -450,8 +543,7 @@ public final class PendingProposals {
   /** Frees capacity and completes the callers' futures; called once per batch of outcomes. */
   public void flush() {
     if (releasedCount > 0) {
-      long now = scheduler.nanoTime();
-      pace.left(releasedCount, oldestNanos(now), now);
+      backlog.flush(scheduler.nanoTime());
       budget.release(releasedCount, releasedBytes);
       releasedCount = 0;
       releasedBytes = 0;
@@ -495,15 +587,23 @@ public final class PendingProposals {
 
   private void expired(Proposal proposal) {
     probe.reached(Mark.DEADLINE_PASSED);
-    // Its capacity is freed, but a queue may still hold it.
-    byte[] unused = proposal.takeEncoded();
-    fail(
-        proposal,
+    Unknown timeout =
         proposal.unknown(
             Unknown.Reason.DEADLINE,
             format(
                 "no outcome within %d ms; the command may still be applied",
                 TimeUnit.NANOSECONDS.toMillis(proposal.conditions.allowedNanos())),
-            null));
+            null);
+    long now = scheduler.nanoTime();
+    boolean awaitsRetry =
+        proposal.isResumable() && proposal.leftNanos(now) > 0 && backlog.isLate(now);
+    if (proposal.isTaken && (proposal.isHandedOn() || awaitsRetry)) {
+      proposal.lingers = true;
+      report(proposal, timeout);
+    } else {
+      // Its capacity is freed, but a queue may still hold it.
+      byte[] unused = proposal.takeEncoded();
+      fail(proposal, timeout);
+    }
   }
 }

@@ -1,12 +1,14 @@
 package io.vertxraft.runtime.command;
 
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.PendingCall;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** One pending call of {@code apply}. */
 public final class Proposal extends PendingCall {
@@ -17,8 +19,20 @@ public final class Proposal extends PendingCall {
    * @param requiredTerm the only term in which the command may be appended, or 0 for any
    * @param passedOn whether another member forwarded it to the leader of that term, in which case
    *     it is never forwarded again
+   * @param call what the caller has stated about all its attempts
+   * @param source the member that has submitted it
    */
-  record Conditions(long allowedNanos, long requiredTerm, boolean passedOn) {}
+  record Conditions(
+      long allowedNanos,
+      long requiredTerm,
+      boolean passedOn,
+      CallTerms call,
+      Backlog.Source source) {
+    /** Returns how long an outcome is of use to the caller. */
+    long deadlineNanos() {
+      return call.timeoutMs() == 0 ? allowedNanos : TimeUnit.MILLISECONDS.toNanos(call.timeoutMs());
+    }
+  }
 
   public final int bytes;
   final Conditions conditions;
@@ -31,7 +45,24 @@ public final class Proposal extends PendingCall {
 
   final boolean isKeepAlive;
 
+  /** The number of commands for the state machine in it. */
+  final int commands;
+
+  /** Null unless it is a session's command. */
+  final CommandId id;
+
   private byte[] encoded;
+
+  /** Whether the {@link Backlog} counts it, and whether this member has taken it as leader. */
+  boolean isCounted;
+
+  boolean isTaken;
+
+  /** Whether it has timed out, but keeps its place and its share of the budget. */
+  boolean lingers;
+
+  /** The latest retry that waits for its outcome, or null. */
+  Proposal retry;
 
   /** Whether its deadline is being enforced. */
   boolean watched;
@@ -50,6 +81,35 @@ public final class Proposal extends PendingCall {
     this.conditions = conditions;
     this.encoded = encoded;
     this.bytes = encoded.length;
+    boolean isCommand = !isCheck && kind() == Envelope.Kind.COMMAND;
+    Envelope envelope =
+        isCommand && type() == EntryType.ENVELOPE ? Envelope.ofUnsealed(encoded) : null;
+    this.id = envelope == null ? null : CommandId.of(envelope);
+    if (envelope != null && envelope.several()) {
+      this.commands = CommandBodies.commandsOf(envelope).size();
+    } else {
+      this.commands = isCommand ? 1 : 0;
+    }
+  }
+
+  /** Returns whether its caller retries it, and accepts the reply of an earlier attempt. */
+  boolean isResumable() {
+    return id != null && conditions.call.timeoutMs() > 0;
+  }
+
+  /** Returns whether it has ended, and must not be appended any more. */
+  boolean isDropped() {
+    return isDone() && !lingers;
+  }
+
+  /** Returns whether its entry has been taken, for example for the log or for an evaluation. */
+  boolean isHandedOn() {
+    return encoded == null;
+  }
+
+  /** Returns how much longer an outcome is of use to the caller. */
+  long leftNanos(long now) {
+    return takenAt() + conditions.deadlineNanos() - now;
   }
 
   /** Returns whether the command may be appended in the given term. */

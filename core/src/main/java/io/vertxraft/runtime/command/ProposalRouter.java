@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.command;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
@@ -8,15 +10,18 @@ import io.vertxraft.StageStatus;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.ForwardReply;
+import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
@@ -50,6 +55,11 @@ public final class ProposalRouter {
   private final VersionGate versions;
   private final AppendPolicy policy;
   private final LogTime time;
+  private final AppliedState applied;
+
+  /** Null unless the state machine has timers. */
+  private final TimedState timed;
+
   private final IntSupplier writesInFlight;
   private final GroupCommit waiting = new GroupCommit();
   private final AppendWindow window;
@@ -75,6 +85,8 @@ public final class ProposalRouter {
       LogTime time,
       IntSupplier writesInFlight) {
     this.policy = policy;
+    this.applied = policy.applied();
+    this.timed = Wrapped.find(parts.stateMachine(), TimedState.class);
     this.time = time;
     this.versions = versions;
     this.parts = parts;
@@ -185,7 +197,7 @@ public final class ProposalRouter {
     List<Proposal> own = new ArrayList<>(batch.size());
     for (Proposal proposal : batch) {
       boolean fits = proposal.fits(core.term());
-      if (!serves) {
+      if (!serves || (proposal.lingers && !isAwaited(proposal))) {
         proposals.fail(proposal, notLeader());
       } else if (fullWitness != null && fits) {
         proposals.fail(proposal, Rejections.fullWitness(fullWitness));
@@ -216,6 +228,11 @@ public final class ProposalRouter {
     return own;
   }
 
+  /** Returns whether a retry may still join a proposal that has timed out. */
+  private boolean isAwaited(Proposal proposal) {
+    return core.isLeader() && proposal.leftNanos(scheduler.nanoTime()) > 0;
+  }
+
   /** A transfer lifts the limit for a backlog that is too long to be forwarded afterwards. */
   private long freeBytes() {
     boolean lifted =
@@ -243,7 +260,7 @@ public final class ProposalRouter {
         && !proposal.isCheck
         && !core.leadership().holdsProposals()) {
       proposals.fail(proposal, Rejections.isolated(core));
-    } else {
+    } else if (proposal.watched || proposals.admit(proposal, applied)) {
       // Watch it before the core's step, so that it is failed with all others if the step fails.
       proposals.watch(proposal);
       own.add(proposal);
@@ -270,6 +287,9 @@ public final class ProposalRouter {
     if (!stopped) {
       versions.raiseIfSupported();
       time.turnEnded();
+      if (core.isLeader()) {
+        proposals.lead(timed == null ? null : timed.timers(), timed == null ? 0 : time.nowMs());
+      }
     }
     release();
   }
@@ -327,14 +347,26 @@ public final class ProposalRouter {
     }
   }
 
+  /** See {@link ForwardRequest#callTimeoutMs}. */
+  private long callTimeoutMs(Proposal proposal) {
+    long leftMs = Math.max(1, NANOSECONDS.toMillis(proposal.leftNanos(scheduler.nanoTime())));
+    if (proposal.id == null) {
+      // No forwarded call is awaited for longer.
+      return Math.min(leftMs, options.getApplyTimeoutMs());
+    }
+    return proposal.isResumable() ? leftMs : 0;
+  }
+
   private void forward(Proposal proposal, String leader) {
-    proposals.watch(proposal);
+    proposals.forwarded(proposal);
     EntryType type = proposal.isCheck ? EntryType.ENVELOPE : proposal.type();
+    long term = core.term();
+    long callMs = callTimeoutMs(proposal);
+    boolean overflows = proposal.conditions.call().overflows();
+    byte[] command = proposal.takeCommand();
     peerCalls.forward(
         leader,
-        core.term(),
-        type,
-        proposal.takeCommand(),
+        id -> new ForwardRequest(id, term, type, command, callMs, overflows),
         (reply, lost) -> {
           if (lost != null) {
             proposals.fail(proposal, lost);

@@ -19,6 +19,12 @@
  * a backlog that is too long to forward, because the target must catch up within an election
  * timeout.
  *
+ * <p><b>The leader admits only what can finish.</b> {@code Backlog} counts commands until they are
+ * applied, so one estimate covers those that wait for an evaluation, the log or the state machine.
+ * A session's command is judged by the deadline of its call. It keeps its place when an attempt
+ * times out, and the retry joins it. That does not renew the session again, so only a client that
+ * states its deadline, and thereby knows this, gets the earlier reply.
+ *
  * <p><b>A tick is a keep-alive without a session.</b> Every release advances log time and expires
  * the same sessions at such an entry, so timers need no negotiation and keep working while a member
  * is down. Followers do not run the log clock: a follower cannot know how much of a leader's pause

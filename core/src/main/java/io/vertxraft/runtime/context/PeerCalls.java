@@ -93,7 +93,13 @@ public final class PeerCalls {
       EntryType type,
       byte[] command,
       BiConsumer<ForwardReply, Throwable> outcome) {
-    ask(leader, ForwardReply.class, id -> new ForwardRequest(id, term, type, command))
+    forward(leader, id -> new ForwardRequest(id, term, type, command), outcome);
+  }
+
+  /** Likewise, for a {@link ForwardRequest} that is built from its request id. */
+  public void forward(
+      String leader, LongFunction<PeerRpc> request, BiConsumer<ForwardReply, Throwable> outcome) {
+    ask(leader, ForwardReply.class, request)
         .onComplete(done -> outcome.accept((ForwardReply) done.result(), done.cause()));
   }
 

@@ -58,7 +58,7 @@ final class Alarms {
    *
    * @param peer the other member concerned, or null
    * @param since when the problem began
-   * @param text condition, cause and remedy; must not contain values that change over time
+   * @param text condition, cause and remedy; a changed text is logged at most once a minute
    */
   void raise(String code, String peer, long since, String text, long now) {
     Raised alarm = raised.computeIfAbsent(key(code, peer), key -> new Raised(code, peer, since));

@@ -56,6 +56,7 @@ public final class MemberHealth {
     this.monitor =
         new MemberMonitor(
             options, scheduler, core, events, stateMachine, observed, supervision.liveness());
+    monitor.watchBacklog(proposals::backlog);
     this.vitals = new MemberVitals(options, scheduler, events, supervision);
     this.leaderLoss =
         new LeaderLoss(

@@ -21,6 +21,7 @@ import io.vertxraft.impl.text.Words;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.command.BacklogReport;
 import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberAddresses;
@@ -91,6 +92,7 @@ final class MemberMonitor {
   private Supplier<String> duplicates = () -> null;
   private Supplier<String> diskShortage = () -> null;
   private Supplier<String> largeState = () -> null;
+  private Supplier<BacklogReport> backlog = () -> null;
   private LongSupplier writeNanos = () -> 0;
   private Predicate<String> doubles = member -> false;
   private UnaryOperator<String> ignoredLeader = reason -> reason;
@@ -149,6 +151,10 @@ final class MemberMonitor {
           String stranger = handshake.trouble(member);
           return stranger == null ? addresses.explain(member, endpoint.trouble(member)) : stranger;
         });
+  }
+
+  void watchBacklog(Supplier<BacklogReport> source) {
+    backlog = source;
   }
 
   void watchWrites(LongSupplier nanos) {
@@ -271,6 +277,7 @@ final class MemberMonitor {
       // A host delays the timers of a leaderless replica.
       look();
     }
+    BacklogReport waiting = hasEnded ? null : lookAtBacklog(now);
     target.setContacts(contacts.describe(members(), now)).setAlarms(alarms.describe(now));
     List<ObservedState.Container> containers = observed.containers();
     if (!containers.isEmpty()) {
@@ -280,6 +287,11 @@ final class MemberMonitor {
         awaitsBootstrap() && !hasEnded && CurrentMembers.state(options, core) == NodeState.RUNNING;
     Map<String, String> attributes =
         Observation.with(target.getAttributes(), Observation.NOTICE, observed.notice());
+    if (waiting != null) {
+      attributes = Observation.with(attributes, Observation.BACKLOG, waiting.work());
+      attributes =
+          Observation.with(attributes, Observation.STALLED, waiting.isStalled() ? "true" : null);
+    }
     target.setAttributes(
         Observation.with(
             attributes, Observation.AWAITS_BOOTSTRAP, waits ? bootstrap.advice() : null));
@@ -315,6 +327,7 @@ final class MemberMonitor {
     report(RaftAlarm.DISK_FULL, diskShortage.get(), "disk space is sufficient again", now);
     report(RaftAlarm.STATE_LIMIT, largeState.get(), "the state is well below its limit", now);
     lookAtBindings(now);
+    lookAtBacklog(now);
     lookAtStateMachine(now);
   }
 
@@ -659,6 +672,12 @@ final class MemberMonitor {
   }
 
   // --- the state machine -------------------------------------------------------------------------
+
+  private BacklogReport lookAtBacklog(long now) {
+    BacklogReport waiting = backlog.get();
+    report(RaftAlarm.BACKLOG, waiting == null ? null : waiting.alarm(), "the backlog is gone", now);
+    return waiting;
+  }
 
   private void lookAtStateMachine(long now) {
     StateMachineCalls.Call call = stateMachine.slowest(now);

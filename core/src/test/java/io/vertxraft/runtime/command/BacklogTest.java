@@ -41,7 +41,7 @@ class BacklogTest {
     offer(2_000, 30);
     offer(0, 10);
 
-    assertThat(outcomes.stream().filter(Future::succeeded).count()).isBetween(30_000L, 36_000L);
+    assertThat(outcomes.stream().filter(Future::succeeded).count()).isBetween(30_000L, 32_000L);
     assertThat(
             outcomes.stream()
                 .filter(outcome -> !outcome.succeeded())
@@ -51,16 +51,33 @@ class BacklogTest {
   }
 
   @Test
-  void aLongerTimeoutIsAdmittedWhileOthersAreRejectedWithTheReason() {
-    offer(2_000, 10);
-    send(200);
+  void anImpatientCallerIsRejectedWithTheReasonAndHindersNoOther() {
+    send(6_000);
+    offer(0, 2);
 
-    assertThat(fixture.apply(node, "usual").cause())
-        .hasMessageContaining("more than half of applyTimeoutMs");
-    Future<Buffer> patient =
-        node.apply(Buffer.buffer("patient"), new ApplyOptions().setTimeoutMs(60_000));
+    Future<Buffer> hasty = node.apply(Buffer.buffer("c"), new ApplyOptions().setTimeoutMs(2_000));
+    assertThat(hasty.cause())
+        .hasMessageContaining("wait 4000 ms behind 4,000 pending writes")
+        .hasMessageContaining("timeout of 2000 ms");
+    assertThat(((Rejected) hasty.cause()).backlogMs()).isEqualTo(4_000);
+    offer(1_000, 5);
     offer(0, 10);
-    assertThat(patient.result()).hasToString("patient");
+    assertThat(outcomes).allMatch(Future::succeeded);
+  }
+
+  @Test
+  void aLongerTimeoutIsAdmittedBehindALongerBacklog() {
+    ApplyOptions patient = new ApplyOptions().setTimeoutMs(60_000);
+    for (int i = 0; i < 9_900; i++) {
+      outcomes.add(node.apply(Buffer.buffer("c"), patient));
+    }
+    offer(0, 1);
+    fixture.scheduler.advance(100 * MS);
+
+    assertThat(reason(fixture.apply(node, "usual"))).isEqualTo(Rejected.Reason.OVERLOADED);
+    outcomes.add(node.apply(Buffer.buffer("c"), patient));
+    offer(0, 15);
+    assertThat(outcomes).allMatch(Future::succeeded);
   }
 
   @Test

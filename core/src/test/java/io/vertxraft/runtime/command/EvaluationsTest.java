@@ -97,7 +97,7 @@ class EvaluationsTest {
     Future<Buffer> late = fixture.apply(node, "a");
     pass(2);
     assertThat(late.cause()).hasMessageContaining("may still be applied");
-    assertThat(node.proposalsInFlight()).isZero();
+    assertThat(node.proposalsInFlight()).isOne();
 
     runTasks();
 

@@ -245,7 +245,8 @@ class MemberMonitorTest {
     stuck.complete(List.of(Buffer.buffer("done")));
     peers.pass(1_000);
     assertThat(alarms(node)).isEmpty();
-    assertThat(logged).hasSize(2);
+    // The write that has waited raises and clears BACKLOG too.
+    assertThat(logged).hasSize(4);
     assertThat(result.isComplete()).isTrue();
   }
 

@@ -49,7 +49,7 @@ class SessionDeadlineTest {
   }
 
   @Test
-  void aDeduplicatedRetryRenewsTheSessionAtItsOwnSending() {
+  void aRetryRenewsTheSessionOnlyAsOfTheFirstAttemptWhoseReplyItMayGet() {
     RaftSession session = open();
     remote.server = (node, request) -> node.serve(request).compose(lost -> silence());
     Future<Buffer> reply = session.apply(Buffer.buffer("a"));
@@ -57,7 +57,7 @@ class SessionDeadlineTest {
     remote.server =
         (node, request) -> request.kind() == KEEP_ALIVE ? silence() : node.serve(request);
     group.await(reply);
-    assertThat(session.remainingMs()).isGreaterThan(9_900);
+    assertThat(session.remainingMs()).isBetween(4_900L, 5_000L);
 
     remote.server = (node, request) -> silence();
     group.await(group.node("n1").session(new SessionOptions().setKeptMs(300)));

@@ -38,6 +38,8 @@ public final class CallCodec {
           .setRequestId(m.requestId())
           .setTerm(m.term())
           .setType(m.type() == EntryType.COMMAND ? 0 : m.type().code())
+          .setCallTimeoutMs((int) Math.min(m.callTimeoutMs(), Integer.MAX_VALUE))
+          .setOverflows(m.overflows())
           .setCommand(UnsafeByteOperations.unsafeWrap(m.command()));
     } else if (call instanceof ForwardReply m) {
       envelope.setForwardReply(encodeForwardReply(m));
@@ -174,7 +176,9 @@ public final class CallCodec {
             m.getRequestId(),
             number("term", m.getTerm()),
             type(m.getType()),
-            m.getCommand().toByteArray());
+            m.getCommand().toByteArray(),
+            Integer.toUnsignedLong(m.getCallTimeoutMs()),
+            m.getOverflows());
       }
       case FORWARD_REPLY -> decodeForwardReply(envelope.getForwardReply());
       case READ_INDEX_REQUEST -> {

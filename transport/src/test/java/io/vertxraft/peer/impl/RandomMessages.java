@@ -60,7 +60,14 @@ public final class RandomMessages {
           new AppendEntriesReply(number(), random.nextBoolean(), number(), number(), number());
       case 6 -> heartbeat();
       case 7 -> heartbeatReply();
-      case 8 -> new ForwardRequest(random.nextLong(), number(), bytes(300));
+      case 8 ->
+          new ForwardRequest(
+              random.nextLong(),
+              number(),
+              EntryType.COMMAND,
+              bytes(300),
+              random.nextInt(60_000),
+              random.nextBoolean());
       case 9 -> forwardReply();
       case 10 -> new StatusRequest(random.nextLong(), random.nextBoolean(), random.nextBoolean());
       case 11 -> new StatusReply(random.nextLong(), bytes(300));

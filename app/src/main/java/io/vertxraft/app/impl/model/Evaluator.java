@@ -89,6 +89,11 @@ final class Evaluator<S> {
     return current.equals(Timers.SESSION_END) ? "onSessionEnd" : format("write '%s'", current);
   }
 
+  /** Returns the timers of the fork; may be called on any thread. */
+  Timers timers() {
+    return fork.timers();
+  }
+
   /** Adds a timer that the applied replica has got without a call. */
   void add(Timer sessionEnd) {
     fork.timers().add(sessionEnd);

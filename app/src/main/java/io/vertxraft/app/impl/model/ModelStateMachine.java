@@ -23,6 +23,7 @@ import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.impl.state.StateAccount;
+import io.vertxraft.impl.state.TimedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ public final class ModelStateMachine<S>
         CountedState,
         ConvertingState,
         EvaluatingState,
+        TimedState,
         PublishedState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
@@ -391,6 +393,13 @@ public final class ModelStateMachine<S>
   @Override
   public Changes changes(Buffer query, long fromIndex, int bytesMax) {
     return replica.events().changes(EventQuery.parse(Frame.parse(query)), fromIndex, bytesMax);
+  }
+
+  @Override
+  public TimedState.Timers timers() {
+    Transactions current = transactions;
+    Evaluator<?> evaluator = current == null ? null : current.evaluator();
+    return evaluator == null ? replica.timers() : evaluator.timers();
   }
 
   @Override

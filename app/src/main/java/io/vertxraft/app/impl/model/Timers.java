@@ -2,17 +2,19 @@ package io.vertxraft.app.impl.model;
 
 import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.state.TimedState;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** The pending timers, in the order in which they fire. */
-final class Timers {
+final class Timers implements TimedState.Timers {
   /**
    * A scheduled write. Its components are part of the snapshot format.
    *
@@ -57,8 +59,13 @@ final class Timers {
   private Map<Long, Timer> byId;
 
   private final boolean isPersistent;
-  private NavigableSet<Timer> byDueTime;
-  private long nextDueMs = Long.MAX_VALUE;
+  private volatile NavigableSet<Timer> byDueTime;
+  private volatile long nextDueMs = Long.MAX_VALUE;
+  private final AtomicLong fired = new AtomicLong();
+
+  /** The due timers that remain, unless the set is persistent, which any thread can count. */
+  private volatile long due;
+
   private long checksum;
   private long heapBytes;
 
@@ -111,11 +118,37 @@ final class Timers {
 
   /** Removes the first timer if it is due; otherwise returns null. */
   Timer pollDue(long timeMs) {
-    return nextDueMs <= timeMs && !byId.isEmpty() ? remove(byDueTime.first().id()) : null;
+    long counted = due;
+    if (nextDueMs > timeMs || byId.isEmpty()) {
+      if (counted != 0) {
+        due = 0;
+      }
+      return null;
+    }
+    if (!isPersistent) {
+      due = (counted == 0 ? count(timeMs) : counted) - 1;
+    }
+    fired.incrementAndGet();
+    return remove(byDueTime.first().id());
   }
 
-  /** Returns the first due time, or {@code Long.MAX_VALUE}. */
-  long nextDueMs() {
+  /** Takes logarithmic time if the set is persistent, and otherwise visits the due timers. */
+  private long count(long timeMs) {
+    return byDueTime.headSet(new Timer(Long.MAX_VALUE, timeMs, 0, "", null), true).size();
+  }
+
+  @Override
+  public long dueAt(long timeMs) {
+    return isPersistent ? count(timeMs) : due;
+  }
+
+  @Override
+  public long fired() {
+    return fired.get();
+  }
+
+  @Override
+  public long nextDueMs() {
     return nextDueMs;
   }
 

@@ -9,6 +9,8 @@ import io.vertxraft.RegistryStatus;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.host.GapText;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.command.BacklogReport;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
@@ -27,8 +29,8 @@ import java.util.stream.Collectors;
 
 /**
  * Raises the alarms that concern all groups of a host: one for each node that is down or has other
- * timing, one for all leaderless replicas, one for all diverged ones, and those about TLS, disk
- * space and the size of the states. Confined to the host's context.
+ * timing, one for all leaderless replicas, one for all diverged ones, one for all backlogs, and
+ * those about TLS, disk space and the size of the states. Confined to the host's context.
  */
 public final class NodeAlarms {
   private static final Logger LOG = Logs.of(NodeAlarms.class);
@@ -48,6 +50,9 @@ public final class NodeAlarms {
 
   /** The first diverged replica of the last tick, or null. */
   private String divergence;
+
+  /** The groups with a backlog at the last tick, or null. */
+  private String backlog;
 
   /** When each raised alarm was logged, by its code and node. */
   private Map<String, Long> logged = Map.of();
@@ -77,6 +82,7 @@ public final class NodeAlarms {
     addLocal(alarms, RaftAlarm.DUPLICATE_NODE, parts.endpoint().duplicateTrouble(), now);
     addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
     addLocal(alarms, RaftAlarm.STATE_LIMIT, parts.states().alarm(), now);
+    addLocal(alarms, RaftAlarm.BACKLOG, backlog, now);
     addLocal(alarms, RaftAlarm.REGISTRY_UNAVAILABLE, registry.trouble(), now);
     addLocal(alarms, RaftAlarm.DUPLICATE_GROUP, duplicates(), now);
     addLocal(alarms, RaftAlarm.REPLICATION_GAP, gaps(), now);
@@ -130,6 +136,21 @@ public final class NodeAlarms {
       }
     }
     leaderlessSince = found;
+    backlog = backlogs();
+  }
+
+  /** Names one group with a backlog, preferably one in which no write succeeds. */
+  private String backlogs() {
+    String text = null;
+    int groups = 0;
+    for (Replica replica : parts.replicas().all().values()) {
+      NodeRuntime node = replica.view().leads() ? replica.node() : null;
+      BacklogReport report = node == null ? null : node.backlog();
+      if (report != null && (groups++ == 0 || report.isStalled())) {
+        text = format("in group '%s', %s", replica.groupId(), report.alarm());
+      }
+    }
+    return groups > 1 ? format("%d groups have a backlog; %s", groups, text) : text;
   }
 
   /** The replicas share one storage, so any running one knows what a custom catalogue may not. */
