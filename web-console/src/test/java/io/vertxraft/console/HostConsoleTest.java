@@ -164,6 +164,19 @@ class HostConsoleTest {
   }
 
   @Test
+  void theBannerNamesABacklogAndTheStateLimit() {
+    serveWithActions();
+    RaftAlarm backlog = new RaftAlarm().setCode(RaftAlarm.BACKLOG).setText("900 overdue timers");
+    RaftAlarm large = new RaftAlarm().setCode(RaftAlarm.STATE_LIMIT).setText("large");
+    host.alarms.put("n3", List.of(backlog, large));
+
+    assertThat(banner().encode())
+        .contains("DEGRADED", "n3 reports: 900 overdue timers", "wait, or are rejected")
+        .contains("writes that fit", "send fewer writes")
+        .doesNotContain("Every group can be read and written");
+  }
+
+  @Test
   void theBannerSaysWhatCanBeWrittenAndHowManyNodesMayFail() {
     serveWithActions();
     assertThat(banner().getString("effect"))

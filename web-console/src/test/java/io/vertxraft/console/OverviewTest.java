@@ -111,6 +111,33 @@ class OverviewTest {
   }
 
   @Test
+  void aBacklogIsNamedAndWritesAreNotCalledAvailable() {
+    String work = "3 pending writes and 900 overdue timers";
+    n2.getAlarms().add(new RaftAlarm().setCode(RaftAlarm.BACKLOG).setText("behind " + work));
+    n2.setAttributes(Map.of(Observation.BACKLOG, work));
+
+    JsonObject banner = frame(Views.of(n1, n2, n3)).toJson().getJsonObject("banner");
+    assertThat(banner.getString("headline")).contains("Degraded", work);
+    assertThat(banner.getString("effect")).startsWith("Writes wait behind " + work);
+    assertThat(banner.getString("nextStep")).contains("send fewer writes");
+    assertThat(banner.getString("writes")).isEqualTo("AVAILABLE");
+
+    n2.setAttributes(Map.of(Observation.BACKLOG, work, Observation.STALLED, "true"));
+    assertThat(frame(Views.of(n1, n2, n3)).toJson().getJsonObject("banner").getMap())
+        .containsEntry("effect", "No write succeeds: writes wait behind " + work + ".")
+        .containsEntry("writes", "UNAVAILABLE");
+  }
+
+  @Test
+  void nearTheStateLimitTheBannerSaysWhatStillWorks() {
+    n2.getAlarms().add(new RaftAlarm().setCode(RaftAlarm.STATE_LIMIT).setText("large"));
+
+    assertThat(frame(Views.of(n1, n2, n3)).toJson().getJsonObject("banner").getString("effect"))
+        .contains("reads, deletions and writes that fit")
+        .doesNotContain("Writes are available");
+  }
+
+  @Test
   void aLostQuorumNamesCauseAndRemedy() {
     RaftStatus alone = Reports.lost("n1", RaftRole.PRE_CANDIDATE, 7);
     isRefusedBy(alone, "n2");

@@ -3,6 +3,7 @@ package io.vertxraft.console.impl.explain;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.Explanation;
@@ -16,6 +17,7 @@ import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict.State;
 import io.vertxraft.impl.quorum.Tally;
 import io.vertxraft.impl.text.Words;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -88,15 +90,37 @@ public final class Banner {
       case REMOVED, WAITING -> "This node serves no reads or writes.";
       case HEALTHY, DEGRADED ->
           switch (verdict.writes()) {
-            case AVAILABLE -> "Writes are available." + tolerance();
+            case AVAILABLE -> accepted() + tolerance();
             case READ_ONLY -> "Writes are rejected: the group is read-only." + tolerance();
             case UNAVAILABLE ->
                 tally.isQuorum()
-                    ? "Writes are unavailable until the leader can accept them."
+                    ? unavailableAtLeader()
                     : format("Writes wait until a quorum is in sync: %s.", count);
             case UNKNOWN -> format("%s cannot tell whether writes are available.", self);
           };
     };
+  }
+
+  /** Describes the writes of a leader that has a quorum, and applies some. */
+  private String accepted() {
+    List<String> limits = new ArrayList<>();
+    verdict
+        .backlog()
+        .map(work -> format("Writes wait behind %s, and may be rejected.", Words.plain(work)))
+        .ifPresent(limits::add);
+    if (view.fresh().stream()
+        .flatMap(member -> member.status().getAlarms().stream())
+        .anyMatch(alarm -> RaftAlarm.STATE_LIMIT.equals(alarm.getCode()))) {
+      limits.add(BannerText.NEAR_STATE_LIMIT);
+    }
+    return limits.isEmpty() ? "Writes are available." : String.join(" ", limits);
+  }
+
+  private String unavailableAtLeader() {
+    return verdict
+        .backlog()
+        .map(work -> format("No write succeeds: writes wait behind %s.", Words.plain(work)))
+        .orElse("Writes are unavailable until the leader can accept them.");
   }
 
   private String tolerance() {
@@ -181,6 +205,7 @@ public final class Banner {
             Comparator.comparing((MemberVerdict member) -> !member.voter())
                 .thenComparing(member -> !member.condition().isAbsent()))
         .map(this::remedy)
+        .or(() -> verdict.backlog().map(work -> BannerText.REDUCE_BACKLOG))
         .orElse("See the alerts for details.");
   }
 

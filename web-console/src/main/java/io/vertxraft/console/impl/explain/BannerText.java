@@ -24,6 +24,11 @@ public record BannerText(
       "Wait for the election. If it does not end, check the network.";
   public static final String END_READ_ONLY = "Turn read-only mode off to accept writes.";
 
+  public static final String NEAR_STATE_LIMIT =
+      "The state is near its limit: reads, deletions and writes that fit still work.";
+  public static final String REDUCE_BACKLOG =
+      "If the backlog lasts, send fewer writes, spread the timers, or speed up the slowest stage.";
+
   /** Returns the health that a state counts as. */
   public static ClusterHealth healthOf(State state) {
     return switch (state) {

@@ -112,7 +112,8 @@ final class SlowFindings {
                 stateMachine(member, causes);
               }
             });
-    if (waiting.isEmpty()) {
+    // The leader's alarm explains commands that wait in its backlog.
+    if (waiting.isEmpty() || (causes.isEmpty() && verdict.backlog().isPresent())) {
       return causes;
     }
     StageStatus commands = stage(waiting.get(), RaftStage.NODE);

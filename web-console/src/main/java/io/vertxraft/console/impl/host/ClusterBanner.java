@@ -79,6 +79,17 @@ final class ClusterBanner {
         .findFirst();
   }
 
+  /** Quotes the alarm of the first node that has raised it. */
+  private Optional<String> firstReport(String code) {
+    return picture.statuses().stream()
+        .flatMap(
+            status ->
+                status.alarms().stream()
+                    .filter(alarm -> code.equals(alarm.getCode()))
+                    .map(alarm -> status.nodeId() + " reports: " + Words.plain(alarm.getText())))
+        .findFirst();
+  }
+
   private List<NodeInfo> nodes(Predicate<NodeInfo> test) {
     return picture.own().nodes().stream().filter(test).toList();
   }
@@ -132,6 +143,9 @@ final class ClusterBanner {
           picture.registry().leaderId() == null
               ? "the registry is unavailable"
               : "not every node can use the registry");
+    }
+    for (String code : List.of(RaftAlarm.BACKLOG, RaftAlarm.STATE_LIMIT)) {
+      firstReport(code).ifPresent(problems::add);
     }
     if (problems.isEmpty() && totals.worstId() != null) {
       problems.add(format("group %s is not in sync yet", totals.worstId()));
@@ -198,6 +212,9 @@ final class ClusterBanner {
     share(sentences, Writes.UNAVAILABLE, total, "cannot be read or written");
     share(sentences, Writes.UNKNOWN, total, "cannot be judged from " + picture.own().nodeId());
     share(sentences, Writes.READ_ONLY, total, "can be read, but not written");
+    raisedBy(RaftAlarm.BACKLOG)
+        .ifPresent(id -> sentences.add("Writes to groups with a backlog wait, or are rejected."));
+    raisedBy(RaftAlarm.STATE_LIMIT).ifPresent(id -> sentences.add(BannerText.NEAR_STATE_LIMIT));
     if (sentences.isEmpty() && total > 0) {
       sentences.add(
           !picture.groups().unreachable().isEmpty()
@@ -282,6 +299,8 @@ final class ClusterBanner {
       String step = format("Group %s: %s", totals.worstId(), remedy);
       // The learner of a move has no replica at first.
       return culprit.voter() ? step : unlessStarted(step);
+    } else if (state == State.DEGRADED && raisedBy(RaftAlarm.BACKLOG).isPresent()) {
+      return BannerText.REDUCE_BACKLOG;
     } else if (state != State.HEALTHY) {
       return state == State.ELECTING
           ? BannerText.AWAIT_ELECTION
