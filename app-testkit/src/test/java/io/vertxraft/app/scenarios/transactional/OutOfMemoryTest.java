@@ -120,7 +120,7 @@ class OutOfMemoryTest {
     }
 
     @Test
-    void aTimerStopsNeitherWritesNorLeadersAndFiresOnceThereIsMemory() {
+    void aTimerStopsNoWritesAndStaysDueForTheNextLeader() {
       cluster.client().apply(new Later()).await();
       Await.until("the timer", () -> errors.get() > 0);
       assertThat(cluster.client().apply(new Add()).await()).isEqualTo(1);
@@ -129,13 +129,12 @@ class OutOfMemoryTest {
           "the notice",
           () -> cluster.leader().node().status().await().toJson().encode().contains("in a timer"));
 
-      String killed = cluster.killLeader();
-      assertThat(cluster.client().apply(new Add()).await()).isEqualTo(2);
-      cluster.restart(killed);
       isExhausted = false;
+      String killed = cluster.killLeader();
+      cluster.restart(killed);
 
-      Await.until("its effect", () -> cluster.client().read(new Count(false)).await() > 2);
-      assertRunningWithoutAlarm(cluster, 1_002);
+      Await.until("its effect", () -> cluster.client().read(new Count(false)).await() > 1);
+      assertRunningWithoutAlarm(cluster, 1_001);
     }
 
     @Test

@@ -33,9 +33,6 @@ final class Evaluator<S> {
   /** How long a timer waits after it is undone: for a corrected release, or for space. */
   static final long POSTPONED_MS = 60_000;
 
-  /** How long a timer waits after running out of memory. Each further time doubles that. */
-  private static final long DEFERRED_MS_MIN = 1_000;
-
   private static final Logger LOG = Logs.of(Evaluator.class);
   private static final Buffer NO_REPLY = Buffer.buffer(0);
 
@@ -65,8 +62,6 @@ final class Evaluator<S> {
   private long emittedBytes;
 
   private volatile String tag = "";
-
-  private long deferralMs = DEFERRED_MS_MIN;
 
   /** The log time until which this fork alone holds a timer back. */
   private long deferredUntilMs;
@@ -208,14 +203,13 @@ final class Evaluator<S> {
    * it, a timer that always exhausts the heap would stop the group.
    */
   private void defer(Timer timer, Moment at, Throwable cause) {
-    deferredUntilMs = at.timeMs() + deferralMs;
+    deferredUntilMs = at.timeMs() + POSTPONED_MS;
     fork.timers().add(new Timer(timer.id(), deferredUntilMs, timer.index(), tag, timer.payload()));
     deferral =
         format(
-            "the leader has run out of memory in a timer of %s, which runs again in %d s: raise"
+            "the leader has run out of memory in a timer of %s, which runs again in a minute: raise"
                 + " -Xmx, or make the handler need less memory",
-            subject(), deferralMs / 1_000);
-    deferralMs = Math.min(2 * deferralMs, POSTPONED_MS);
+            subject());
     LOG.log(Logger.Level.WARNING, deferral, cause);
   }
 
