@@ -60,14 +60,7 @@ public final class RandomMessages {
           new AppendEntriesReply(number(), random.nextBoolean(), number(), number(), number());
       case 6 -> heartbeat();
       case 7 -> heartbeatReply();
-      case 8 ->
-          new ForwardRequest(
-              random.nextLong(),
-              number(),
-              EntryType.COMMAND,
-              bytes(300),
-              random.nextInt(60_000),
-              random.nextBoolean());
+      case 8 -> forwardRequest();
       case 9 -> forwardReply();
       case 10 -> new StatusRequest(random.nextLong(), random.nextBoolean(), random.nextBoolean());
       case 11 -> new StatusReply(random.nextLong(), bytes(300));
@@ -124,6 +117,16 @@ public final class RandomMessages {
               random.nextBoolean());
       default -> throw new IllegalArgumentException("type " + type);
     };
+  }
+
+  private ForwardRequest forwardRequest() {
+    return new ForwardRequest(
+        random.nextLong(),
+        number(),
+        EntryType.COMMAND,
+        bytes(300),
+        random.nextInt(60_000),
+        random.nextBoolean());
   }
 
   private MembershipEntry members() {
