@@ -164,10 +164,8 @@ final class GroupMember {
             opened.storage(),
             scheduler,
             this::storageFailed);
-    this.health =
-        newHealth(
-            Objects.requireNonNullElse(
-                Wrapped.find(stateMachine, ObservedState.class), ObservedState.NONE));
+    ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);
+    this.health = newHealth(Objects.requireNonNullElse(observed, ObservedState.NONE));
     this.parts = newContext(probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
@@ -438,6 +436,11 @@ final class GroupMember {
 
   private void discovered(long group) {
     opened.metadata().existingGroup(group).onFailure(this::storageFailed);
+  }
+
+  /** Rejects the write whose handler is running, because the member is about to fail for it. */
+  void outOfMemory() {
+    router.rejectEvaluating();
   }
 
   /**

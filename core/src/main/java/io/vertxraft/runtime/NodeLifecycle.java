@@ -17,6 +17,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.net.PortGuard;
+import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.process.Vitals;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.runtime.apply.StuckEntry;
@@ -358,6 +359,9 @@ final class NodeLifecycle {
   }
 
   private void endMember(Throwable cause) {
+    if (OutOfMemory.in(cause) != null) {
+      member.outOfMemory();
+    }
     RaftException.Fatal fatal = fail(Stage.FAILED, describe(cause), cause);
     member.end(RaftEventType.FAULT, failure, fatal);
     isFailureHandled = true;

@@ -67,7 +67,11 @@ final class StateLimit {
     this.budget =
         parts.shared().isHosted()
             ? parts.shared().supervision().stateOf(self)
-            : new StateBudget(Limit.of(self, parts.options(), parts.scheduler()));
+            : new StateBudget(
+                Limit.of(
+                    self,
+                    parts.options().getStateBytesMax(),
+                    parts.scheduler().processUse().heapMaxBytes()));
     this.own = budget.limit();
     this.account = new StateAccount(budget);
   }
@@ -143,7 +147,7 @@ final class StateLimit {
 
   void describe(ProcessStatus target) {
     if (state != null) {
-      budget.describe(target).setStateBytesMax(own.bytesMax());
+      target.setStateBytes(budget.bytes()).setStateBytesMax(own.bytesMax());
     }
   }
 }

@@ -91,6 +91,18 @@ class OverviewTest {
   }
 
   @Test
+  void aFailedMemberDoesNotBlameItsNetwork() {
+    RaftStatus failed =
+        Reports.lost("n1", RaftRole.FOLLOWER, 7).setState(NodeState.FAILED).setFailure("no heap");
+    Views views = Views.of(failed, n2, n3).silent("n2", 9_000, "x").silent("n3", 9_000, "x");
+
+    JsonObject banner = frame(views).toJson().getJsonObject("banner");
+
+    assertThat(banner.getString("state")).isEqualTo("UNKNOWN");
+    assertThat(banner.getString("nextStep")).containsIgnoringCase("restart");
+  }
+
+  @Test
   void aDeadFollowerIsOneAlertWithItsRemedy() {
     JsonObject state = frame(withN3Down()).toJson();
 

@@ -2,10 +2,7 @@ package io.vertxraft.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.ProcessStatus;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.text.Words;
-import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -29,10 +26,9 @@ public final class StateBudget {
    * @param bytesMax 0 for none
    */
   public record Limit(String nodeId, long bytesMax) {
-    /** Returns the limit of this process. */
-    public static Limit of(String nodeId, RaftOptions options, RaftScheduler scheduler) {
-      long stated = options.getStateBytesMax();
-      return new Limit(nodeId, stated > 0 ? stated : ofHeap(scheduler.processUse().heapMaxBytes()));
+    /** Returns the limit of a process, from its option {@code stateBytesMax} or else its heap. */
+    public static Limit of(String nodeId, long statedBytes, long heapBytes) {
+      return new Limit(nodeId, statedBytes > 0 ? statedBytes : ofHeap(heapBytes));
     }
 
     /** Returns the lower of two limits; this one if they are equal. */
@@ -100,10 +96,5 @@ public final class StateBudget {
         "the state takes %s of the %s that %s allows: delete rows, or raise the heap of %3$s, and"
             + " its stateBytesMax if that is set",
         Words.bytes(used), Words.bytes(limit.bytesMax), limit.nodeId);
-  }
-
-  /** Adds the size and the limit to a status. */
-  public ProcessStatus describe(ProcessStatus target) {
-    return target.setStateBytes(bytes()).setStateBytesMax(limit.bytesMax);
   }
 }

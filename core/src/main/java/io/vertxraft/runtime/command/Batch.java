@@ -37,7 +37,7 @@ final class Batch {
   private boolean isOverdue;
 
   /** The position of the command that is being evaluated, or -1. */
-  private int evaluating = -1;
+  private volatile int evaluating = -1;
 
   Batch(
       Moment at,
@@ -124,8 +124,8 @@ final class Batch {
     return results;
   }
 
-  /** Returns the position of the command at which {@link #run} has thrown, or -1. */
-  int failedCommand() {
+  /** Returns the position of the command at which {@link #run} is or has thrown, or -1. */
+  int evaluating() {
     return evaluating;
   }
 

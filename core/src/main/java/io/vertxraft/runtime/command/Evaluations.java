@@ -311,26 +311,32 @@ public final class Evaluations {
     if (finished != batch) {
       return;
     }
-    if (OutOfMemory.in(cause) == null || finished.failedCommand() < 0) {
-      links.failed().accept(cause);
+    if (OutOfMemory.in(cause) != null && rejectEvaluating()) {
+      onProgress.run();
+      LOG.log(Logger.Level.WARNING, Rejections.outOfMemory(core.nodeId()).getMessage(), cause);
     } else {
-      discardFork(queue.stream().skip(finished.failedCommand()).findFirst().orElseThrow(), cause);
+      links.failed().accept(cause);
     }
   }
 
   /**
-   * Rejects a command that has run out of memory, without a log entry. Only the fork is affected.
-   * If the member failed instead, the retries of one such command would end each leader in turn.
+   * Rejects the command at which the fork has run out of memory, without a log entry, and discards
+   * the fork. Otherwise the retries of one such command could end each leader in turn.
+   *
+   * @return false if no command is being evaluated
    */
-  private void discardFork(Queued culprit, Throwable cause) {
-    Rejected rejection = Rejections.outOfMemory(core.nodeId());
+  boolean rejectEvaluating() {
+    int position = batch == null ? -1 : batch.evaluating();
+    if (position < 0) {
+      return false;
+    }
+    Queued culprit = queue.stream().skip(position).findFirst().orElseThrow();
     queue.remove(culprit);
     restartIndex = core.log().lastIndex();
     breakChain();
-    proposals.fail(culprit.proposal, rejection);
+    proposals.fail(culprit.proposal, Rejections.outOfMemory(core.nodeId()));
     proposals.flush();
-    onProgress.run();
-    LOG.log(Logger.Level.WARNING, rejection.getMessage(), cause);
+    return true;
   }
 
   private void append() {

@@ -128,6 +128,13 @@ public final class ProposalRouter {
     abandonEvaluations();
   }
 
+  /** Rejects the command that is being evaluated, if any, for a lack of memory. */
+  public void rejectEvaluating() {
+    if (evaluations != null) {
+      evaluations.rejectEvaluating();
+    }
+  }
+
   /** Rejects the commands that wait for their evaluation, and starts no further one. */
   public void abandonEvaluations() {
     if (evaluations != null) {

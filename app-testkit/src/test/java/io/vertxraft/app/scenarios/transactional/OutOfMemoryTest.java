@@ -14,12 +14,15 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.tools.harness.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,10 +43,12 @@ class OutOfMemoryTest {
 
   private final AtomicInteger errors = new AtomicInteger();
   private volatile boolean isExhausted = true;
+  private volatile Runnable beforeError = () -> {};
 
   private void allocate(boolean isWrapped) {
     if (isExhausted) {
       errors.incrementAndGet();
+      beforeError.run();
       OutOfMemoryError error = new OutOfMemoryError("Java heap space");
       if (isWrapped) {
         throw new IllegalStateException(error);
@@ -117,6 +122,29 @@ class OutOfMemoryTest {
       assertRunningWithoutAlarm(cluster, 100);
       isExhausted = false;
       assertThat(client.apply(new Greedy(false)).await()).isEqualTo(1_100);
+    }
+
+    @Test
+    void aWriteThatFailsItsLeaderDoesNotReachTheNext() {
+      AppClient client = cluster.follower();
+      VertxScheduler leader =
+          FieldSupport.extraction()
+              .fieldValue("scheduler", VertxScheduler.class, cluster.leader().node());
+      CompletableFuture<Void> ended = new CompletableFuture<>();
+      beforeError =
+          () -> {
+            leader.execute(
+                () -> {
+                  throw new OutOfMemoryError("Java heap space");
+                });
+            leader.execute(() -> ended.complete(null));
+            ended.join();
+          };
+
+      assertThatThrownBy(client.apply(new Greedy(false))::await).hasMessageContaining("-Xmx");
+
+      assertThat(client.apply(new Add()).await()).isEqualTo(1);
+      assertThat(errors).hasValue(1);
     }
 
     @Test

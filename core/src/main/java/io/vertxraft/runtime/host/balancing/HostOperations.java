@@ -215,9 +215,9 @@ public final class HostOperations {
         currentAttributes(),
         upgrade.pending(feed),
         parts.options().getZone(),
-        parts
-            .states()
-            .describe(ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room())),
+        ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room())
+            .setStateBytes(parts.states().bytes())
+            .setStateBytesMax(parts.states().limit().bytesMax()),
         parts.nodeFactory().traffic().describe(now),
         registry.status(gaps.current()));
   }

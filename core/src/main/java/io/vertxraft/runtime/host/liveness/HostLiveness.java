@@ -93,7 +93,12 @@ public final class HostLiveness implements NodeLiveness {
     this.stalls = new StallWatch(timing(), loops, catalog);
     this.grace = new PauseGrace(timing(), scheduler.nanoTime());
     this.digests = new LeaderDigests(options.getNodeId(), calls, timeoutNanos);
-    this.states = new StateBudget(StateBudget.Limit.of(options.getNodeId(), timing(), scheduler));
+    this.states =
+        new StateBudget(
+            StateBudget.Limit.of(
+                options.getNodeId(),
+                timing().getStateBytesMax(),
+                scheduler.processUse().heapMaxBytes()));
     nodes.onChange(this::nodesChanged);
     nodesChanged();
   }

@@ -146,10 +146,20 @@ public final class Banner {
       case ELECTING -> awaitElection();
       case UNKNOWN ->
           compareDirectories()
+              .or(this::repairObserver)
               .orElse(format("Check %s and its network, and ask another member.", view.seenFrom()));
       case QUORUM_LOST -> compareDirectories().orElseGet(this::restoreQuorum);
       case DEGRADED -> repair();
     };
+  }
+
+  /** A failed member hears no leader, although its network is in order. */
+  private Optional<String> repairObserver() {
+    return verdict.members().stream()
+        .filter(member -> member.nodeId().equals(view.seenFrom()))
+        .filter(member -> member.condition() == MemberCondition.FAILED)
+        .findFirst()
+        .map(this::remedy);
   }
 
   private String awaitElection() {
