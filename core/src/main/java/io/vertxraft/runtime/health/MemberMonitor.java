@@ -398,9 +398,12 @@ final class MemberMonitor {
   private String whyElectionsFail(long now) {
     List<Member> heard = new ArrayList<>();
     List<String> silent = new ArrayList<>();
+    boolean isDiskSlow = writeNanos.getAsLong() >= electionTimeoutNanos() / SLOW_WRITES_PER_TIMEOUT;
     for (Member member : members()) {
       String id = member.getNodeId();
+      // Elections on slow disks pause for long, so only the transport can show that a peer is gone.
       if (id.equals(core.nodeId())
+          || (isDiskSlow && contacts.trouble(id) == null)
           || contacts.hasHeard(id, HEARD_TIMEOUTS * electionTimeoutNanos(), now)) {
         heard.add(member);
       } else if (core.configuration().isVoter(id)) {
@@ -445,7 +448,7 @@ final class MemberMonitor {
       return "all reachable members have priority 0 and cannot lead; start a member with a"
           + " higher priority";
     }
-    if (writeNanos.getAsLong() >= electionTimeoutNanos() / SLOW_WRITES_PER_TIMEOUT) {
+    if (isDiskSlow) {
       return format(
           "a write to the disk of %s takes %s, and each vote waits for the disks: use faster disks,"
               + " or raise electionTimeoutMs",
