@@ -200,5 +200,9 @@ public enum Mark {
   /** A batch of evaluations ended during a leadership transfer, and waits. */
   SLICE_HELD,
   /** A leader rejected a queued command, because its term had ended. */
-  EVALUATION_ABANDONED
+  EVALUATION_ABANDONED,
+  /** A retry waits for the outcome of its earlier attempt, instead of joining the backlog. */
+  RETRY_JOINED,
+  /** A leader with a backlog answered a retry from its cached reply, without a log entry. */
+  RETRY_ANSWERED
 }

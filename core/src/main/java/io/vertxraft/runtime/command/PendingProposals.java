@@ -312,6 +312,7 @@ public final class PendingProposals {
   private boolean joins(Proposal retry, AppliedState applied) {
     Proposal earlier = backlog.earlierAttempt(retry);
     if (earlier != null) {
+      probe.reached(Mark.RETRY_JOINED);
       byte[] unused = retry.takeEncoded();
       watch(retry);
       retry.retry = earlier.retry == null || earlier.retry.isDone() ? null : earlier.retry;
@@ -320,6 +321,7 @@ public final class PendingProposals {
     }
     Buffer reply = applied.replyTo(retry.id.sessionId(), retry.id.sequence());
     if (reply != null) {
+      probe.reached(Mark.RETRY_ANSWERED);
       succeed(retry, reply);
     }
     return reply != null;

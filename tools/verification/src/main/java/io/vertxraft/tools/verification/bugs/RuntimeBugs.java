@@ -80,7 +80,10 @@ final class RuntimeBugs {
           List.of(
               runtime(
                   "command.PendingProposals",
-                  "fail(proposal, leadershipLost(proposal, leaderId));",
+                  """
+                    probe.reached(Mark.LEADERSHIP_LOST_PENDING);
+                    fail(proposal, leadershipLost(proposal, leaderId));
+                    """,
                   """
                     fail(
                             proposal,
