@@ -7,6 +7,7 @@ import io.vertxraft.CodecException;
 import io.vertxraft.app.Event;
 import io.vertxraft.app.EventCodecException;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -18,7 +19,9 @@ import java.util.List;
  * <p>Readers can fetch events only between batches of entries, and one batch may emit more than is
  * retained. A member therefore also serves <em>surplus</em> events, which precede the retained
  * ones: a batch stays whole until the retained events no longer include any of it, and a further
- * batch emits. The surplus differs between members, and is not part of snapshots.
+ * batch emits. The surplus differs between members, and is not part of snapshots. It is a cache
+ * that the state's limit does not count, so it is softly reachable: the collector frees it once it
+ * is unused for long, and before the heap is exhausted.
  */
 public final class EventLog {
   /** The approximate memory of an event beyond its payload. */
@@ -29,84 +32,100 @@ public final class EventLog {
     int bytes() {
       return OVERHEAD_BYTES + payload.length;
     }
+
+    private Lost position() {
+      return new Lost(revision, index);
+    }
   }
 
   /** The position of the newest event that was dropped. Part of the snapshot format. */
   record Lost(long revision, long index) {}
 
+  /** The events that precede the retained ones, and can still be served. */
+  private static final class Surplus {
+    final List<Entry> entries = new ArrayList<>();
+
+    /** The newest event before these. */
+    Lost gone;
+
+    /** The position of the newest event that begins a batch, or 0. */
+    int lastBatchStart;
+
+    Surplus(Lost gone) {
+      this.gone = gone;
+    }
+
+    void dropFirst(int count) {
+      if (count > 0) {
+        gone = entries.get(count - 1).position();
+        entries.subList(0, count).clear();
+      }
+      lastBatchStart = 0;
+    }
+  }
+
   private final long bytesMax;
 
-  /** The surplus begins at {@link #firstServed}, and the retained entries at {@link #first}. */
+  /** The retained entries begin at {@link #first}. */
   private final List<Entry> entries = new ArrayList<>();
 
   /** The positions of the first event of each batch. */
   private BitSet batchStarts = new BitSet();
 
+  private SoftReference<Surplus> surplus = new SoftReference<>(null);
   private boolean isBatchNew;
-  private int firstServed;
   private int first;
-  private long surplusBytes;
-  private long surplusBytesMax;
   private long bytes;
   private Lost lost;
-  private Lost gone;
 
   EventLog(long bytesMax, Lost lost) {
     this.bytesMax = bytesMax;
     this.lost = lost;
-    this.gone = lost;
   }
 
-  /**
-   * Begins a batch, and sets how much heap the surplus may take unless it is of the newest entry.
-   */
-  void beginBatch(long newSurplusBytesMax) {
+  void beginBatch() {
     isBatchNew = true;
-    surplusBytesMax = newSurplusBytesMax;
+  }
+
+  /** Returns the surplus, which begins empty again if the collector has freed it. */
+  private Surplus surplus() {
+    Surplus current = surplus.get();
+    return current == null ? new Surplus(lost) : current;
   }
 
   void add(Entry entry) {
+    Surplus older = surplus();
+    if (!surplus.refersTo(older)) {
+      surplus = new SoftReference<>(older);
+    }
     if (isBatchNew) {
       isBatchNew = false;
-      for (int keptFrom = batchStarts.previousSetBit(first); firstServed < keptFrom; ) {
-        dropOldest();
-      }
+      older.dropFirst(batchStarts.get(first) ? older.entries.size() : older.lastBatchStart);
       batchStarts.set(entries.size());
     }
     entries.add(entry);
     bytes += entry.bytes();
-    while (bytes > bytesMax && first < entries.size() - 1) {
-      Entry surplus = entries.get(first++);
-      bytes -= surplus.bytes();
-      surplusBytes += surplus.bytes();
-      lost = new Lost(surplus.revision(), surplus.index());
+    for (; bytes > bytesMax && first < entries.size() - 1; first++) {
+      Entry oldest = entries.set(first, null);
+      older.lastBatchStart = batchStarts.get(first) ? older.entries.size() : older.lastBatchStart;
+      older.entries.add(oldest);
+      bytes -= oldest.bytes();
+      lost = oldest.position();
     }
-    while (surplusBytes > surplusBytesMax && entries.get(firstServed).index() != entry.index()) {
-      dropOldest();
+    if (first > entries.size() / 2) {
+      batchStarts = batchStarts.get(first, entries.size());
+      entries.subList(0, first).clear();
+      first = 0;
     }
-    if (firstServed > entries.size() / 2) {
-      batchStarts = batchStarts.get(firstServed, entries.size());
-      entries.subList(0, firstServed).clear();
-      first -= firstServed;
-      firstServed = 0;
-    }
-  }
-
-  private void dropOldest() {
-    Entry dropped = entries.set(firstServed++, null);
-    surplusBytes -= dropped.bytes();
-    gone = new Lost(dropped.revision(), dropped.index());
   }
 
   void dropAll(Lost upTo) {
     entries.clear();
     batchStarts.clear();
-    firstServed = 0;
+    surplus.clear();
     first = 0;
-    surplusBytes = 0;
     bytes = 0;
     lost = upTo;
-    gone = upTo;
   }
 
   List<Entry> retained() {
@@ -130,7 +149,7 @@ public final class EventLog {
 
   /** Returns the newest event that this member cannot serve. */
   Lost gone() {
-    return gone;
+    return surplus().gone;
   }
 
   /**
@@ -138,13 +157,15 @@ public final class EventLog {
    * EventQuery#inParts accepts parts}; see {@code StateMachine.changes}.
    */
   Changes changes(EventQuery query, long fromIndex, int pageBytesMax) {
-    if (gone.revision() > query.afterRevision() && gone.index() >= fromIndex) {
+    Surplus older = surplus();
+    if (older.gone.revision() > query.afterRevision() && older.gone.index() >= fromIndex) {
       return Changes.GONE;
     }
+    int size = older.entries.size() + entries.size() - first;
     List<Change> page = new ArrayList<>();
     long pageBytes = 0;
-    for (int i = start(query.afterRevision(), fromIndex); i < entries.size(); i++) {
-      Entry entry = entries.get(i);
+    for (int i = start(older, size, query.afterRevision(), fromIndex); i < size; i++) {
+      Entry entry = served(older, i);
       if (!query.tags().contains(entry.tag())) {
         continue;
       }
@@ -165,13 +186,18 @@ public final class EventLog {
     return page.isEmpty() ? Changes.NONE : Changes.of(page);
   }
 
+  private Entry served(Surplus older, int position) {
+    int count = older.entries.size();
+    return position < count ? older.entries.get(position) : entries.get(first + position - count);
+  }
+
   /** Returns the position of the first entry after the revision and from the index on. */
-  private int start(long afterRevision, long fromIndex) {
-    int low = firstServed;
-    int high = entries.size();
+  private int start(Surplus older, int size, long afterRevision, long fromIndex) {
+    int low = 0;
+    int high = size;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      Entry entry = entries.get(middle);
+      Entry entry = served(older, middle);
       if (entry.revision() > afterRevision && entry.index() >= fromIndex) {
         high = middle;
       } else {

@@ -127,10 +127,7 @@ public final class ModelStateMachine<S>
     return this;
   }
 
-  /**
-   * Sets how many bytes of replaced rows its snapshots and long queries may keep, and how many of
-   * surplus events.
-   */
+  /** Sets how many bytes of replaced rows its snapshots and long queries may keep. */
   public ModelStateMachine<S> retaining(long bytesMax) {
     retainedBytesMax = bytesMax;
     use(replica);
@@ -229,7 +226,7 @@ public final class ModelStateMachine<S>
   }
 
   private Future<List<Buffer>> applyNow(List<Command> batch) {
-    replica.events().beginBatch(retainedBytesMax);
+    replica.events().beginBatch();
     return applyRest(batch, new ArrayList<>(batch.size()));
   }
 

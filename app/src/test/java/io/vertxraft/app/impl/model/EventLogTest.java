@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.Change;
 import io.vertxraft.Changes;
+import java.lang.ref.SoftReference;
 import java.util.List;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.Test;
 
 /** Which events a member serves beyond those that it retains. */
@@ -14,13 +16,12 @@ class EventLogTest {
   private static final List<String> TAGS = List.of("e");
 
   private final EventLog log = new EventLog(RETAINED * EVENT_BYTES, new EventLog.Lost(0, 0));
-  private long surplusBytesMax = Long.MAX_VALUE;
   private long revision;
   private long index;
 
   /** Applies a batch whose entries emit these numbers of events. */
   private void batch(int... counts) {
-    log.beginBatch(surplusBytesMax);
+    log.beginBatch();
     for (int count : counts) {
       index++;
       for (int i = 0; i < count; i++) {
@@ -65,14 +66,15 @@ class EventLogTest {
   }
 
   @Test
-  void theSurplusHasALimitThatSparesTheNewestEntry() {
-    surplusBytesMax = 5 * EVENT_BYTES;
+  void theRetainedEventsAreServedAfterTheCollectorHasFreedTheSurplus() {
     batch(30);
-    assertThat(after(0).events()).hasSize(30);
 
-    batch(1);
-    assertThat(after(15).isGone()).isTrue();
-    assertThat(after(16).events()).hasSize(15);
+    FieldSupport.extraction().fieldValue("surplus", SoftReference.class, log).clear();
+
+    assertThat(after(19).isGone()).isTrue();
+    assertThat(after(20).events()).hasSize(RETAINED);
+    batch(30);
+    assertThat(after(20).events()).hasSize(RETAINED + 30);
   }
 
   @Test
