@@ -179,6 +179,18 @@ class QuotaTest {
   }
 
   @Test
+  void soDoesOneThatRefusesASnapshot() throws IOException {
+    failAt(300);
+    occupy(150);
+    assertThat(soon().low()).isFalse();
+    assertThat(soon().totalBytes()).isEqualTo(300 * MIB);
+
+    quota.snapshotRefused();
+
+    assertThat(soon().usableBytes()).isEqualTo(reportedBytes);
+  }
+
+  @Test
   void aLearnedLimitIsNotTestedWhileACompactionProceeds() throws IOException {
     failAt(300);
 

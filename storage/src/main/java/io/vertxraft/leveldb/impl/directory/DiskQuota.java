@@ -15,9 +15,9 @@ import java.util.function.LongSupplier;
  * <p>Freeing space takes space, for a snapshot and for LevelDB. So while no limit is known, a
  * directory keeps a {@link Ballast}, which the failed write and every start release.
  *
- * <p>A learned limit may be wrong or outdated. If it stops the appends and compaction has ended,
- * the ballast tries to grow beyond it, and success ends it. Otherwise it ends after a day: trying
- * earlier would fill the quota under a member that is writing.
+ * <p>A learned limit may be wrong or outdated. If it stops the appends or a snapshot, and the size
+ * no longer changes, the ballast tries to grow beyond it, and success ends it. Otherwise it ends
+ * after a day: trying earlier would fill the quota under a member that is writing.
  */
 public final class DiskQuota implements AutoCloseable {
   /** The value of a limit that does not exist. */
@@ -60,6 +60,9 @@ public final class DiskQuota implements AutoCloseable {
   private long learnedAt;
   private long recordedBytes = NONE;
 
+  /** Until when a refused snapshot is taken to be still wanted. */
+  private volatile long snapshotWaitsUntil;
+
   /** When the ballast may grow next. */
   private long growsAt;
 
@@ -79,6 +82,7 @@ public final class DiskQuota implements AutoCloseable {
     this.nanoTime = nanoTime;
     this.usage = new DirectoryUsage(home, nanoTime);
     this.ballast = new Ballast(home);
+    this.snapshotWaitsUntil = nanoTime.getAsLong();
   }
 
   /** Frees the ballast of an earlier process and reads its limit. Call once the lock is held. */
@@ -122,6 +126,11 @@ public final class DiskQuota implements AutoCloseable {
     return learnedBytes < statedBytes
         ? format("the limit of %d bytes at which a write has failed", learnedBytes)
         : format("its quota of %d bytes (quotaBytes)", statedBytes);
+  }
+
+  /** Records that the limit has refused a snapshot, which is a reason to test a learned one. */
+  public void snapshotRefused() {
+    snapshotWaitsUntil = nanoTime.getAsLong() + 2 * PAUSE_NANOS_MAX;
   }
 
   /** Learns from a failed write if its cause is a full disk or quota, and frees the ballast. */
@@ -226,9 +235,10 @@ public final class DiskQuota implements AutoCloseable {
   /** Returns whether the ballast must grow to test the learned limit, and ends a refuted one. */
   private boolean tests(long reportedBytes, boolean isLow, long now) {
     long used = usage.bytes();
+    boolean obstructs = isLow || snapshotWaitsUntil - now > 0;
     if (!isLow && now - learnedAt >= LIFE_NANOS) {
       forget();
-    } else if (!isLow || Math.abs(used - pausedWithBytes) >= PROGRESS_BYTES) {
+    } else if (!obstructs || Math.abs(used - pausedWithBytes) >= PROGRESS_BYTES) {
       ballast.release();
       pause(now);
     } else if (used + ballast.bytes() >= learnedBytes + FLOOR_BYTES || reportedBytes < lowBytes) {

@@ -67,6 +67,7 @@ public final class SnapshotSpaceGuard {
     }
     long withinQuota = quota.usableBytes();
     if (withinQuota - DiskQuota.FLOOR_BYTES < bytes) {
+      quota.snapshotRefused();
       throw SnapshotErrors.full(
           home.resolve(SnapshotPaths.ROOT),
           format(
