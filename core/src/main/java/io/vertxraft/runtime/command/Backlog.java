@@ -126,12 +126,14 @@ final class Backlog {
     return leads ? Math.max(timersLateNanos, first == null ? 0 : now - first.takenAt()) : 0;
   }
 
-  /** Returns why some commands must not be queued, or null. Thread-safe. */
-  Rejected refusal(Proposal.Conditions conditions, int commands, long now) {
-    return sheds || isLate(now) ? decide(conditions, commands, now) : null;
+  /** Returns why a proposal must not be queued, or null. Thread-safe. */
+  Rejected refusal(Proposal proposal, long now) {
+    return sheds || isLate(now) ? decide(proposal, now) : null;
   }
 
-  private synchronized Rejected decide(Proposal.Conditions conditions, int commands, long now) {
+  private synchronized Rejected decide(Proposal proposal, long now) {
+    Proposal.Conditions conditions = proposal.conditions;
+    int commands = proposal.commands;
     long pending = pending();
     long waitNanos = isLate(now) ? waitNanos(pending) : 0;
     long allowedNanos = conditions.deadlineNanos();
@@ -146,7 +148,11 @@ final class Backlog {
     if (sheds) {
       offered.add(commands * nanosEach, shortNanos, now);
     }
-    boolean isShed = sheds && exceedsShare(conditions, commands * nanosEach, nanosEach, now);
+    // Shedding one ordered command would fail all behind it. Its stream slows down by itself.
+    boolean isShed =
+        sheds
+            && !proposal.isOrdered
+            && exceedsShare(conditions, commands * nanosEach, nanosEach, now);
     if (waitNanos > mostOf(allowedNanos)) {
       return rejection(
           waitNanos,

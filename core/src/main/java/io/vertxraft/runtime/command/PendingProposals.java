@@ -193,7 +193,7 @@ public final class PendingProposals {
     // A stream needs its rejection now. A session's command may be a retry, which only admit()
     // knows.
     boolean isDecidedNow = proposal.commands > 0 && proposal.id == null;
-    Rejected late = isDecidedNow ? backlog.refusal(conditions, proposal.commands, now) : null;
+    Rejected late = isDecidedNow ? backlog.refusal(proposal, now) : null;
     if (late != null) {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, late);
@@ -296,7 +296,7 @@ public final class PendingProposals {
         // It costs the state machine nothing.
         return true;
       }
-      Rejected late = backlog.refusal(proposal.conditions, proposal.commands, now);
+      Rejected late = backlog.refusal(proposal, now);
       if (late != null) {
         probe.reached(Mark.OVERLOADED);
         fail(proposal, late);

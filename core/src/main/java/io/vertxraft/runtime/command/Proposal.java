@@ -51,6 +51,9 @@ public final class Proposal extends PendingCall {
   /** Null unless it is a session's command. */
   final CommandId id;
 
+  /** Whether it belongs to a session's ordered stream. */
+  final boolean isOrdered;
+
   private byte[] encoded;
 
   /** Whether the {@link Backlog} counts it, and whether this member has taken it as leader. */
@@ -85,6 +88,7 @@ public final class Proposal extends PendingCall {
     Envelope envelope =
         isCommand && type() == EntryType.ENVELOPE ? Envelope.ofUnsealed(encoded) : null;
     this.id = envelope == null ? null : CommandId.of(envelope);
+    this.isOrdered = id != null && Envelope.followed(encoded) != 0;
     if (envelope != null && envelope.several()) {
       this.commands = CommandBodies.commandsOf(envelope).size();
     } else {

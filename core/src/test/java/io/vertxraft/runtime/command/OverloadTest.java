@@ -302,6 +302,27 @@ class OverloadTest {
 
   @ParameterizedTest
   @EnumSource
+  void anOrderedStreamCompletesWhileItsMemberIsShed(Kind kind) {
+    slow = new SlowGroup(kind);
+    CommandStream stream =
+        slow.group
+            .nodes
+            .get("n1")
+            .client(new SessionOptions())
+            .commandStream(new CommandStreamOptions());
+    List<String> replies = new ArrayList<>();
+    stream.handler(reply -> replies.add(reply.toString()));
+    List<String> written = IntStream.range(0, 200).mapToObj(i -> "1 streamed " + i).toList();
+    slow.load = () -> slow.send("n1", WORK_MS, slow.group.nodes.get("n1")::apply);
+    slow.at(25_000, () -> written.forEach(command -> stream.write(Buffer.buffer(command))));
+
+    slow.run(40_000);
+
+    assertThat(replies).isEqualTo(written);
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void behindTimersOnlyWritesThatCanFinishAreAdmittedAndTheStatusSaysWhy(Kind kind) {
     slow = new SlowGroup(kind);
     slow.send("n2", 0);

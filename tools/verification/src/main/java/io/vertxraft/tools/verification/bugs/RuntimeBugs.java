@@ -80,11 +80,9 @@ final class RuntimeBugs {
           List.of(
               runtime(
                   "command.PendingProposals",
+                  "LOST_PENDING);\n        fail(proposal, leadershipLost(proposal, leaderId));",
                   """
-                    probe.reached(Mark.LEADERSHIP_LOST_PENDING);
-                    fail(proposal, leadershipLost(proposal, leaderId));
-                    """,
-                  """
+                    LOST_PENDING);
                     fail(
                             proposal,
                             new Rejected(Rejected.Reason.NOT_LEADER, "does not lead", leaderId));
