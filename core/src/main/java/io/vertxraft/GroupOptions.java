@@ -123,6 +123,11 @@ public class GroupOptions {
                 name));
       }
     }
+    if (checked.containsKey("stateBytesMax")) {
+      throw new IllegalArgumentException(
+          "overrides has stateBytesMax, but that limits the sum of a host's groups: set it in"
+              + " groupDefaults");
+    }
     return checked;
   }
 

@@ -112,6 +112,7 @@ class RaftHostOptionsTest {
         "{\"electionTimeoutMs\":500}",
         "{\"election-timeout-ms\":500}",
         "{\"nodeId\":\"n2\"}",
+        "{\"stateBytesMax\":1}",
         "{\"watchMax\":1}",
         "{\"watchesMax\":0}"
       })

@@ -93,8 +93,8 @@ public final class StateBudget {
 
   private static String advice(long used, Limit limit) {
     return format(
-        "the state takes %s of the %s that %s allows: delete rows, or raise the heap of %3$s, and"
-            + " its stateBytesMax if that is set",
+        "the state takes %s of the %s that %s allows: delete rows or timers, lower"
+            + " retainEventBytes, or raise the heap of %3$s, and its stateBytesMax if that is set",
         Words.bytes(used), Words.bytes(limit.bytesMax), limit.nodeId);
   }
 }
