@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * The counted size of the states on one node, and their limit. Thread-safe.
  *
  * <p>The default limit leaves the rest of the heap to the collector, to the rows that a snapshot
- * retains, and to the queues, whose size does not grow with the heap.
+ * retains, and to the queues and caches. A member needs some of it whatever its size.
  */
 public final class StateBudget {
   /** Half of {@code -Xmx}, of which some collectors report only 95 %. */
   private static final int HEAP_PERCENT = 53;
 
-  private static final long QUEUE_BYTES = 128L << 20;
+  private static final long BASE_BYTES = 40L << 20;
   private static final int PART_OF_SMALL_HEAP = 4;
   private static final int ALARM_PERCENT = 80;
   private static final int CALM_PERCENT = 75;
@@ -48,7 +48,7 @@ public final class StateBudget {
 
   /** Returns the default limit for a heap, or 0 if its size is unknown. */
   static long ofHeap(long heapBytes) {
-    return Math.max(heapBytes / PART_OF_SMALL_HEAP, heapBytes / 100 * HEAP_PERCENT - QUEUE_BYTES);
+    return Math.max(heapBytes / PART_OF_SMALL_HEAP, heapBytes / 100 * HEAP_PERCENT - BASE_BYTES);
   }
 
   public long bytes() {

@@ -17,6 +17,11 @@ class StateBudgetTest {
   }
 
   @Test
+  void theImportOfTheManualFitsWhatTheSerialCollectorReportsOfItsHeap() {
+    assertThat(StateBudget.ofHeap(494 * MIB)).isGreaterThan(216 * MIB);
+  }
+
+  @Test
   void aSmallHeapKeepsThreeQuartersFreeAndAnUnknownOneHasNoLimit() {
     assertThat(StateBudget.ofHeap(128 * MIB)).isEqualTo(32 * MIB);
     assertThat(StateBudget.ofHeap(-1)).isZero();

@@ -25,7 +25,7 @@ public record BannerText(
   public static final String END_READ_ONLY = "Turn read-only mode off to accept writes.";
 
   public static final String NEAR_STATE_LIMIT =
-      "The state is near its limit: reads, deletions and writes that fit still work.";
+      "The state is near or at its limit: reads, deletions and writes that fit still work.";
   public static final String REDUCE_BACKLOG =
       "If the backlog lasts, send fewer writes, spread the timers, or speed up the slowest stage.";
 
