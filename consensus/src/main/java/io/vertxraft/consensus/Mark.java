@@ -202,7 +202,5 @@ public enum Mark {
   /** A leader rejected a queued command, because its term had ended. */
   EVALUATION_ABANDONED,
   /** A retry waits for the outcome of its earlier attempt, instead of joining the backlog. */
-  RETRY_JOINED,
-  /** A leader with a backlog answered a retry from its cached reply, without a log entry. */
-  RETRY_ANSWERED
+  RETRY_JOINED
 }

@@ -321,7 +321,6 @@ public final class PendingProposals {
     }
     Buffer reply = applied.replyTo(retry.id.sessionId(), retry.id.sequence());
     if (reply != null) {
-      probe.reached(Mark.RETRY_ANSWERED);
       succeed(retry, reply);
     }
     return reply != null;
