@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Backlog {
   private static final int SHORT_WAITS_PER_TIMEOUT = 10;
 
+  private static final int IDLE_SESSIONS_MAX = 256;
   private static final long REPORTED_NANOS = MILLISECONDS.toNanos(2_000);
 
   /** Timers that are less late than this are not counted. */
@@ -52,13 +53,26 @@ final class Backlog {
     }
   }
 
-  /** The commands that one member has submitted. */
+  /** The commands that one member, or one of its sessions, has submitted. */
   static final class Source {
     /** Two counters, so that callers do not contend with the node's context. */
     private final AtomicLong entered = new AtomicLong();
 
     private final AtomicLong left = new AtomicLong();
     private final Excess offered = new Excess();
+
+    /** A member's sessions, as seen during backlogs. Confined to the node's context. */
+    private final Map<Long, Source> sessions = new HashMap<>();
+
+    /** How many of those have pending commands. Confined likewise. */
+    private int activeSessions;
+
+    private Source session(long id) {
+      if (sessions.size() > 2 * activeSessions + IDLE_SESSIONS_MAX) {
+        sessions.values().removeIf(session -> session.pending() == 0);
+      }
+      return sessions.computeIfAbsent(id, unknown -> new Source());
+    }
 
     private long pending() {
       long gone = left.get();
@@ -134,11 +148,15 @@ final class Backlog {
   private synchronized Rejected decide(Proposal proposal, long now) {
     Proposal.Conditions conditions = proposal.conditions;
     int commands = proposal.commands;
+    if (proposal.id != null) {
+      proposal.session = conditions.source().session(proposal.id.sessionId());
+    }
     long pending = pending();
     long waitNanos = isLate(now) ? waitNanos(pending) : 0;
     long allowedNanos = conditions.deadlineNanos();
     boolean overflows = conditions.call().overflows();
-    sheds = sheds && leads && (overflows || offered.nanos(now) > 0);
+    // A client whose calls are all pending offers nothing, although its overload lasts.
+    sheds = sheds && leads && (overflows || isLate(now) || offered.nanos(now) > 0);
     if (waitNanos > (overflows ? 2 * shortNanos : limitNanos(allowedNanos))) {
       shedNanosEach = commandPace.nanosEach();
       offered.add(shortNanos, shortNanos, now);
@@ -149,10 +167,7 @@ final class Backlog {
       offered.add(commands * nanosEach, shortNanos, now);
     }
     // Shedding one ordered command would fail all behind it. Its stream slows down by itself.
-    boolean isShed =
-        sheds
-            && !proposal.isOrdered
-            && exceedsShare(conditions, commands * nanosEach, nanosEach, now);
+    boolean isShed = sheds && !proposal.isOrdered && exceedsShare(proposal, nanosEach, now);
     if (waitNanos > mostOf(allowedNanos)) {
       return rejection(
           waitNanos,
@@ -165,11 +180,9 @@ final class Backlog {
         ? rejection(
             pending * nanosEach,
             format(
-                "more writes arrive than the group can apply (%d ms of work: %s), and this member"
-                    + " has used its share with %d of them",
-                NANOSECONDS.toMillis(pending * nanosEach),
-                ahead(pending),
-                conditions.source().pending()),
+                "more writes arrive than the group can apply (%d ms of work: %s), and this caller"
+                    + " has used its share",
+                NANOSECONDS.toMillis(pending * nanosEach), ahead(pending)),
             now)
         : null;
   }
@@ -199,19 +212,35 @@ final class Backlog {
   }
 
   /**
-   * Returns whether a member offers more than its part of the capacity, and has filled its part of
-   * a short wait. A modest member is thus served even while the queue is still long.
+   * Returns whether a member exceeds its share, and a session its part of that. Remote clients are
+   * sessions of the member that they call, so a busy one must not starve that member's others.
    */
-  private boolean exceedsShare(
-      Proposal.Conditions conditions, long offeredNanos, long nanosEach, long now) {
-    Source source = conditions.source();
-    int members = local == source || local.pending() > 0 ? 1 : 0;
+  private boolean exceedsShare(Proposal proposal, long nanosEach, long now) {
+    Source member = proposal.conditions.source();
+    int members = local == member || local.pending() > 0 ? 1 : 0;
     for (Source peer : peers.values()) {
-      members += peer == source || peer.pending() > 0 ? 1 : 0;
+      members += peer == member || peer.pending() > 0 ? 1 : 0;
     }
-    boolean isBusy = conditions.call().overflows() || source.offered.nanos(now) > shortNanos / 2;
-    source.offered.add(members * offeredNanos, shortNanos, now);
-    return isBusy && source.pending() * nanosEach > shortNanos / members;
+    boolean ofMember = exceedsPart(member, members, proposal, nanosEach, now);
+    Source session = proposal.session;
+    if (session == null) {
+      return ofMember;
+    }
+    int parts = members * (member.activeSessions + (session.pending() == 0 ? 1 : 0));
+    boolean ofSession = exceedsPart(session, parts, proposal, nanosEach, now);
+    // Parts of less than one command would together exceed the short wait.
+    return ofMember && (ofSession || parts * nanosEach > shortNanos);
+  }
+
+  /**
+   * Returns whether a source offers more than its part of the capacity, and has filled its part of
+   * a short wait. A modest one is thus served even while the queue is still long.
+   */
+  private boolean exceedsPart(Source source, int parts, Proposal next, long nanosEach, long now) {
+    boolean isBusy =
+        next.conditions.call().overflows() || source.offered.nanos(now) > shortNanos / 2;
+    source.offered.add(nanosEach * next.commands * parts, shortNanos, now);
+    return isBusy && source.pending() * nanosEach > shortNanos / parts;
   }
 
   private String ahead(long pending) {
@@ -253,6 +282,10 @@ final class Backlog {
   void enter(Proposal proposal) {
     proposal.isCounted = true;
     proposal.conditions.source().entered.addAndGet(proposal.commands);
+    if (proposal.session != null) {
+      proposal.conditions.source().activeSessions += proposal.session.pending() == 0 ? 1 : 0;
+      proposal.session.entered.addAndGet(proposal.commands);
+    }
   }
 
   /** Records that this member has taken a counted proposal for its own log. */
@@ -280,6 +313,10 @@ final class Backlog {
       proposal.isCounted = false;
       AtomicLong left = proposal.conditions.source().left;
       left.lazySet(left.get() + proposal.commands);
+      if (proposal.session != null) {
+        proposal.session.left.addAndGet(proposal.commands);
+        proposal.conditions.source().activeSessions -= proposal.session.pending() == 0 ? 1 : 0;
+      }
     }
     if (proposal.isTaken) {
       proposal.isTaken = false;

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.command;
 
+import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -8,7 +9,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A sample shows the capacity only if it leaves more items than it has completed. Otherwise it
  * shows the load, or a latency that any number of items would share. The slowest of the recent
- * samples is disregarded, because one pause or one slow item says nothing about the others.
+ * samples is disregarded, because one pause or one slow item says nothing about the others. Nor do
+ * a few slow items, so the samples must cover many items, or a long time.
  */
 final class Pace {
   private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -16,7 +18,11 @@ final class Pace {
   /** The batches of an overloaded state machine grow so fast that the second sample comes late. */
   private static final long FIRST_SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private static final int SAMPLES_MAX = 10;
+  /** Older samples count only while the newer ones are too little evidence. */
+  private static final int SAMPLES = 10;
+
+  private static final int EVIDENT_ITEMS = 20;
+  private static final long EVIDENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private record Sample(long nanos, long items) {
     long nanosEach() {
@@ -24,10 +30,9 @@ final class Pace {
     }
   }
 
-  /** Null unless the latest sample has shown the capacity. */
-  private Sample[] recent;
+  /** Newest first; empty unless the latest sample has shown the capacity. */
+  private final ArrayDeque<Sample> recent = new ArrayDeque<>(0);
 
-  private int next;
   private long since;
   private long completed;
   private volatile long nanosEach;
@@ -43,7 +48,7 @@ final class Pace {
   /** Records completed items, and the number of those that remain. */
   void completed(long items, long remaining, long now) {
     completed += items;
-    long sampleNanos = recent == null ? FIRST_SAMPLE_NANOS : SAMPLE_NANOS;
+    long sampleNanos = recent.isEmpty() ? FIRST_SAMPLE_NANOS : SAMPLE_NANOS;
     if (items == 0 || (remaining > 0 && now - since < sampleNanos)) {
       return;
     }
@@ -58,27 +63,33 @@ final class Pace {
   }
 
   private void forget() {
-    if (recent != null) {
-      recent = null;
+    if (!recent.isEmpty()) {
+      recent.clear();
       nanosEach = 0;
     }
   }
 
   private void add(Sample latest) {
-    recent = recent == null ? new Sample[SAMPLES_MAX] : recent;
-    recent[next] = latest;
-    next = (next + 1) % SAMPLES_MAX;
+    recent.addFirst(latest);
     Sample slowest = latest;
     long nanos = 0;
     long items = 0;
+    int used = 0;
+    boolean isEvident = false;
     for (Sample each : recent) {
-      if (each != null) {
-        nanos += each.nanos;
-        items += each.items;
-        slowest = each.nanosEach() > slowest.nanosEach() ? each : slowest;
+      if (isEvident && used >= SAMPLES) {
+        break;
       }
+      used++;
+      nanos += each.nanos;
+      items += each.items;
+      slowest = each.nanosEach() > slowest.nanosEach() ? each : slowest;
+      isEvident = used > 1 && (items >= EVIDENT_ITEMS || nanos - slowest.nanos >= EVIDENT_NANOS);
     }
-    if (items > slowest.items) {
+    while (recent.size() > used) {
+      recent.removeLast();
+    }
+    if (isEvident) {
       nanosEach = Math.max(1, (nanos - slowest.nanos) / (items - slowest.items));
       nanosEachMax = nanosEach;
     }

@@ -61,6 +61,9 @@ public final class Proposal extends PendingCall {
 
   boolean isTaken;
 
+  /** The share of its session, if it has arrived during a backlog; otherwise null. */
+  Backlog.Source session;
+
   /** Whether it has timed out, but keeps its place and its share of the budget. */
   boolean lingers;
 

@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandStream;
 import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftClient;
 import io.vertxraft.RaftSession;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SessionOptions;
@@ -141,6 +142,45 @@ class OverloadTest {
     assertThat(slow.calls).filteredOn(call -> call.member.equals("n2")).allMatch(Call::succeeded);
     assertThat(slow.count(call -> call.succeeded() && call.endedAt <= 40_000))
         .isGreaterThanOrEqualTo(1_800);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aBusyClientDoesNotStarveTheOthersOfItsMember(Kind kind) {
+    slow = new SlowGroup(kind);
+    RaftClient modest = slow.group.nodes.get("n1").client(new SessionOptions());
+    List<Call> calls = new ArrayList<>();
+    slow.load =
+        () -> {
+          for (int i = 0; i < 3 && slow.nowMs < 30_000; i++) {
+            slow.send("n1", WORK_MS);
+          }
+          if (slow.nowMs < 30_000 && slow.isDue(4)) {
+            calls.add(slow.send("n1", WORK_MS, modest::apply));
+          }
+        };
+
+    slow.run(32_000);
+
+    assertThat(calls).hasSizeGreaterThan(100).allMatch(Call::succeeded);
+    assertThat(slow.calls).allMatch(call -> call.succeeded() || call.wasRejectedAtOnce());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aFewSlowWritesAmongQuickOnesCauseNoRejections(Kind kind) {
+    slow = new SlowGroup(kind);
+    slow.load =
+        () -> {
+          if (slow.nowMs < 6_000) {
+            slow.send("n2", 0);
+          }
+        };
+    slow.at(1_000, () -> IntStream.range(0, 10).forEach(i -> slow.send("n1", 300)));
+
+    slow.run(10_000);
+
+    assertThat(slow.calls).allMatch(Call::succeeded);
   }
 
   @ParameterizedTest

@@ -113,7 +113,7 @@ final class SlowFindings {
               }
             });
     // The leader's alarm explains commands that wait in its backlog.
-    if (waiting.isEmpty() || (causes.isEmpty() && verdict.backlog().isPresent())) {
+    if (waiting.isEmpty() || verdict.backlog().isPresent()) {
       return causes;
     }
     StageStatus commands = stage(waiting.get(), RaftStage.NODE);
