@@ -118,11 +118,14 @@ public final class Contexts {
 
   /** Runs {@code action} on this thread, with {@code context} as the current one. */
   public static <T> T as(ContextInternal context, Supplier<T> action) {
+    // The end of a nested dispatch sets the loader of the outer context, not that of the thread.
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
     ContextInternal previous = context.beginDispatch();
     try {
       return action.get();
     } finally {
       context.endDispatch(previous);
+      Thread.currentThread().setContextClassLoader(loader);
     }
   }
 }

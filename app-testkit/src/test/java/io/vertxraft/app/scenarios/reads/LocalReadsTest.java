@@ -169,6 +169,20 @@ class LocalReadsTest {
   }
 
   @Test
+  void aReadThatWaitsLeavesTheClassLoaderOfItsThread() {
+    RaftApp<?> app = single();
+    ClassLoader own = new ClassLoader(getClass().getClassLoader()) {};
+    Callable<ClassLoader> task =
+        () -> {
+          Thread.currentThread().setContextClassLoader(own);
+          app.readBlocking(new Both());
+          return Thread.currentThread().getContextClassLoader();
+        };
+
+    assertThat(context(ThreadingModel.WORKER).executeBlocking(task).await()).isSameAs(own);
+  }
+
+  @Test
   void largeRepliesArriveWhileTheirReadersFillTheWorkerPool() {
     RaftModel<?> undeclared = counters.model(RaftModel.transactional(Counters.State.class));
     RaftApp<?> app = start(1, undeclared, options -> {}).leader();

@@ -8,6 +8,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.Deployments;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
@@ -51,12 +52,7 @@ public final class Callers {
 
   /** Calls an action at once, on this thread, with a context as the current one. */
   static <T> Future<T> call(Context task, Callable<Future<T>> action) {
-    ContextInternal previous = ((ContextInternal) task).beginDispatch();
-    try {
-      return CallerFutures.guarded(action);
-    } finally {
-      ((ContextInternal) task).endDispatch(previous);
-    }
+    return Contexts.as((ContextInternal) task, () -> CallerFutures.guarded(action));
   }
 
   /** Returns whether a context's verticle is being undeployed, or its Vert.x is closing. */
