@@ -26,6 +26,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
@@ -352,6 +353,11 @@ public final class JsonFormat {
         mapper,
         type,
         each -> TypeCheck.subtypesOf(mapper.getDeserializationConfig(), each).values());
+  }
+
+  /** Returns the members and annotations of a class as the mapper sees them. */
+  public AnnotatedClass introspect(Class<?> type) {
+    return base.getSerializationConfig().introspectClassAnnotations(type).getClassInfo();
   }
 
   /** Describes the JSON of a write, query, reply or event. */
