@@ -282,6 +282,27 @@ class IndexReadsTest {
   }
 
   @Test
+  void distinctListsTheEarliestAndLatestTimes() {
+    record Ends(
+        StateMap<Long, OffsetDateTime> rows,
+        @Index(of = "rows", by = "value") StateIndex<Long, OffsetDateTime> byEnd) {}
+    TestModel<Ends> test =
+        TestModel.of(
+            RaftModel.transactional(Ends.class)
+                .writeVoid(
+                    "put",
+                    Put.class,
+                    (s, w, ctx) -> {
+                      s.rows().put(1L, OffsetDateTime.MAX);
+                      s.rows().put(2L, OffsetDateTime.MIN);
+                    }));
+    test.apply(new Put(1, null));
+
+    assertThat(test.state().byEnd().distinct(OffsetDateTime.class).map(ValueCount::value))
+        .containsExactly(OffsetDateTime.MIN, OffsetDateTime.MAX);
+  }
+
+  @Test
   void aKeyKeepsItsOffsetOrIsRefused() {
     record Timed(StateMap<OffsetDateTime, Long> rows) {}
 

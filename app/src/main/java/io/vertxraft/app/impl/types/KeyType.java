@@ -65,9 +65,18 @@ public final class KeyType {
   /** Not for keys, because the offset is lost. */
   private static final Part BY_INSTANT =
       new Part(
-          "Instant",
-          time -> ((OffsetDateTime) time).toInstant(),
-          part -> ((Instant) part).atOffset(ZoneOffset.UTC));
+          "Instant", time -> ((OffsetDateTime) time).toInstant(), part -> withDate((Instant) part));
+
+  /** Returns a time in UTC. The first and last 18 hours have a date only with another offset. */
+  private static OffsetDateTime withDate(Instant time) {
+    if (time.isAfter(LocalDateTime.MAX.toInstant(ZoneOffset.UTC))) {
+      return time.atOffset(ZoneOffset.MIN);
+    }
+    return time.atOffset(
+        time.isBefore(LocalDateTime.MIN.toInstant(ZoneOffset.UTC))
+            ? ZoneOffset.MAX
+            : ZoneOffset.UTC);
+  }
 
   private static void whole(Class<?> type, UnaryOperator<Object> to, UnaryOperator<Object> from) {
     PARTS.put(type, new Part(type.getSimpleName(), to, from));
