@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
@@ -21,13 +23,13 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.types.Json;
 import io.vertxraft.app.impl.types.OptionalNumber;
 import io.vertxraft.app.impl.types.Scalar;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -94,22 +96,32 @@ final class CallShapes {
 
   private Shape struct(JavaType type, BeanSerializer bean) {
     // A computed property is written, but not read.
-    Set<String> settable =
+    Map<String, List<String>> settable =
         mapper.getDeserializationConfig().introspect(type).findProperties().stream()
             .filter(BeanPropertyDefinition::couldDeserialize)
-            .map(BeanPropertyDefinition::getName)
-            .collect(Collectors.toSet());
+            .collect(
+                Collectors.toMap(
+                    BeanPropertyDefinition::getName, each -> aliasesOf(each.getMutator())));
     Shape.Struct struct = new Shape.Struct();
     structs.put(type, struct);
     for (Iterator<PropertyWriter> all = bean.properties(); all.hasNext(); ) {
       PropertyWriter property = all.next();
       boolean isUnwrapped = property instanceof BeanPropertyWriter writer && writer.isUnwrapping();
-      if (settable.contains(property.getName()) && !isUnwrapped) {
+      if (settable.containsKey(property.getName()) && !isUnwrapped) {
         struct.components.put(
             property.getName(), isCustom(property) ? Shape.Opaque.ANY : of(property.getType()));
+        settable
+            .get(property.getName())
+            .forEach(alias -> struct.aliases.put(alias, property.getName()));
       }
     }
     return struct;
+  }
+
+  private List<String> aliasesOf(Annotated member) {
+    List<PropertyName> aliases =
+        mapper.getDeserializationConfig().getAnnotationIntrospector().findPropertyAliases(member);
+    return aliases == null ? List.of() : aliases.stream().map(PropertyName::getSimpleName).toList();
   }
 
   private static boolean isCustom(PropertyWriter property) {
@@ -146,8 +158,15 @@ final class CallShapes {
   private Shape ofEnum(Class<?> type) {
     List<JsonNode> constants =
         Stream.of(type.getEnumConstants()).<JsonNode>map(mapper::valueToTree).toList();
+    List<String> aliases = new ArrayList<>();
+    mapper
+        .getDeserializationConfig()
+        .introspectClassAnnotations(type)
+        .getClassInfo()
+        .fields()
+        .forEach(constant -> aliases.addAll(aliasesOf(constant)));
     return constants.stream().allMatch(JsonNode::isTextual)
-        ? Tokens.oneOf(constants.stream().map(JsonNode::asText).toList())
+        ? Tokens.oneOf(constants.stream().map(JsonNode::asText).toList(), aliases)
         : Shape.Opaque.ANY;
   }
 

@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.types.Scalar;
 import io.vertxraft.app.impl.types.SealedType;
 import io.vertxraft.app.impl.types.ValueType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -51,6 +52,6 @@ final class RowShapes {
       // Only the leader runs the application's codec.
       return new Shape.Opaque(Json.string(""));
     }
-    return type.constants().isEmpty() ? Tokens.of(type) : Tokens.oneOf(type.constants());
+    return type.constants().isEmpty() ? Tokens.of(type) : Tokens.oneOf(type.constants(), List.of());
   }
 }

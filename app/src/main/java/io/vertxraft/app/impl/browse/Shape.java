@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.types.Json;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +142,9 @@ interface Shape {
   final class Struct implements Shape {
     final Map<String, Shape> components = new LinkedHashMap<>();
 
+    /** The component that each further name stands for in a call. */
+    final Map<String, String> aliases = new HashMap<>();
+
     @Override
     public Json template(Template parts) {
       Map<String, Json> example = new LinkedHashMap<>();
@@ -150,7 +154,17 @@ interface Shape {
 
     @Override
     public void check(Json value, Place place) {
-      Map<String, Json> given = value.properties();
+      Map<String, Json> given = new TreeMap<>();
+      value
+          .properties()
+          .forEach(
+              (name, part) -> {
+                String component =
+                    components.containsKey(name) ? name : aliases.getOrDefault(name, name);
+                if (given.put(component, part) != null) {
+                  throw place.refusal(format("has %s under two names: keep one", component));
+                }
+              });
       List<String> omitted =
           components.keySet().stream().filter(name -> !given.containsKey(name)).toList();
       if (place.needsAll() && value.isObject() && !omitted.isEmpty()) {

@@ -49,11 +49,15 @@ final class Tokens {
   }
 
   /** Returns the shape of an enum. */
-  static Shape oneOf(Collection<String> constants) {
+  static Shape oneOf(Collection<String> constants, Collection<String> aliases) {
     List<String> names = List.copyOf(constants);
     return names.isEmpty()
         ? Shape.Opaque.ANY
-        : new Shape.Token("one of " + names, Json.string(names.get(0)), Json.NONE, names::contains);
+        : new Shape.Token(
+            "one of " + names,
+            Json.string(names.get(0)),
+            Json.NONE,
+            name -> names.contains(name) || aliases.contains(name));
   }
 
   private static Json exampleOf(Scalar type) {

@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
@@ -176,6 +177,26 @@ class FormTest {
 
     assertThatThrownBy(() -> callForm(Payment.class).check(split, "pay", true))
         .hasMessageContaining("parts[0] omits last");
+  }
+
+  enum Size {
+    @JsonAlias("XL")
+    LARGE
+  }
+
+  record Parcel(@JsonAlias({"pieces", "n"}) int count, Size size) {}
+
+  @Test
+  void aCallMayUseAnAliasWhoseValueIsCheckedLikeAnyOther() {
+    Form form = callForm(Parcel.class);
+
+    form.check(json("{'pieces':2,'size':'XL'}"), "send", true);
+    assertThatThrownBy(() -> form.check(json("{'n':2.5,'size':'XL'}"), "send", true))
+        .hasMessageContaining("count must be a valid int");
+    assertThatThrownBy(() -> form.check(json("{'n':2,'count':3,'size':'XL'}"), "send", true))
+        .hasMessageContaining("has count under two names");
+    assertThatThrownBy(() -> form.check(json("{'n':2,'size':'XS'}"), "send", true))
+        .hasMessageContaining("size must be one of [LARGE]");
   }
 
   @Test
