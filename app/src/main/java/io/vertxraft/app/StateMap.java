@@ -42,6 +42,12 @@ public interface StateMap<K, V> extends StateRange<K, V> {
   V remove(K key);
 
   /**
+   * Removes a key, and returns whether it had a value. Unlike {@link #remove}, it does not decode
+   * the value, so it is faster, and also removes a row that this release cannot read.
+   */
+  boolean delete(K key);
+
+  /**
    * Replaces the value of a key.
    *
    * @param change gets the current value or null, and returns the new one, or null to remove it

@@ -42,6 +42,11 @@ final class ManagedMap<K, V> extends ManagedRange<K, V> implements StateMap<K, V
   }
 
   @Override
+  public boolean delete(K key) {
+    return rows.remove(rows.container().key(key)) != null;
+  }
+
+  @Override
   public V update(K key, UnaryOperator<V> change) {
     byte[] encoded = rows.container().key(key);
     V next = change.apply(rows.decodeValue(encoded, rows.tree().get(encoded)));
