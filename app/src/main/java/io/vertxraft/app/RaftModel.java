@@ -223,10 +223,36 @@ public interface RaftModel<S> {
   }
 
   /**
+   * Only for {@link #transactional(Class) transactional} models: declares that this release still
+   * writes a component, but neither reads nor requires it. The next release may then {@link
+   * #discard(Class, String) discard} it, and be rolled back to this one.
+   *
+   * @param owner the record that has the component. For the state's own class, the component is a
+   *     container
+   */
+  default RaftModel<S> retire(Class<?> owner, String component) {
+    throw new UnsupportedOperationException("this model does not support retire");
+  }
+
+  /**
+   * Like {@link #retire(Class, String)}, for the second step of a rename. This release and one that
+   * lacks the replacement then refuse to follow each other.
+   *
+   * @param replacement the component of the same class that this release reads instead
+   */
+  default RaftModel<S> retire(Class<?> owner, String component, String replacement) {
+    throw new UnsupportedOperationException("this model does not support retire");
+  }
+
+  /**
    * Only for {@link #transactional(Class) transactional} models: declares that a component was
    * removed on purpose. Rows keep its values, so that an earlier release can return, until {@link
    * RaftApp#deleteDiscarded} deletes them. Pending timers and the writes of earlier releases may
    * still hold a value, which is ignored. Keep the declaration in later releases.
+   *
+   * <p>A member does not start while the last leading release has the component without {@linkplain
+   * #retire(Class, String) retiring} it. Once this release has led, such a release does not start
+   * until the values are deleted.
    *
    * @param owner the record that had the component. For the state's own class, the component is a
    *     container

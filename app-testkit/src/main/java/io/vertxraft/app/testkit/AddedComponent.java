@@ -10,23 +10,12 @@ final class AddedComponent {
   private AddedComponent() {}
 
   /**
-   * Returns the notice for a path that the state gains.
+   * Returns the notice for a component or container that the state gains.
    *
    * @param kinds the kinds of the state by path
    */
   static String notice(String path, Map<String, String> kinds) {
-    String owner = ownerOf(path);
-    return owner == null
-        ? noticeOfNewValues(path)
-        : "notice: the previous release " + effect(path, owner, kinds);
-  }
-
-  /** Returns the notice for a constant, a subtype or a number that only the next release has. */
-  static String noticeOfNewValues(String values) {
-    return format(
-        "notice: the previous release fails the calls that read %s, so store that only once all"
-            + " members have this release",
-        values);
+    return "notice: the previous release " + effect(path, ownerOf(path), kinds);
   }
 
   /** Returns the path of a component's record, which is empty for a container; otherwise null. */

@@ -66,8 +66,7 @@ final class MaintenanceCheck {
     List<String> stopped = new ArrayList<>(use.writers());
     stopped.removeAll(writers);
     stopped.retainAll(complete.callsThat(Access::hasChanges));
-    boolean isUnused = use.kind() == Kind.UNUSED && facts.uncalled().isEmpty();
-    if (!stopped.isEmpty() && !isUnused) {
+    if (!stopped.isEmpty() && !facts.showsUnused(use)) {
       problems.accept(
           path,
           format(

@@ -110,6 +110,11 @@ record ReleaseFacts(
     };
   }
 
+  /** Returns whether every handler has run, and none has depended on a part. */
+  boolean showsUnused(RecordedUse use) {
+    return use.kind() == Kind.UNUSED && uncalled.isEmpty();
+  }
+
   JsonObject toJson() {
     JsonObject byPath = new JsonObject();
     uses.forEach((path, use) -> byPath.put(path, toJson(use)));

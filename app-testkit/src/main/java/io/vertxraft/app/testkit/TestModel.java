@@ -211,11 +211,15 @@ public final class TestModel<S> {
   }
 
   /**
-   * Returns a newer model that has loaded a snapshot of this one, to test its conversion.
+   * Returns a newer model that has loaded a snapshot of this one, to test its conversion. This one
+   * counts as the last leading release.
    *
-   * @throws AssertionError if the snapshot cannot be saved or loaded
+   * @throws AssertionError if the snapshot cannot be saved or loaded, or a member would not start
    */
   public <T> TestModel<T> upgradeTo(RaftModel<T> newer) {
+    RecordedCall.wakeUp(version, stateMachine.formatVersion())
+        .at(index, timeMs)
+        .beginTerm(stateMachine);
     TestModel<T> upgraded = of(newer);
     upgraded.stateMachine = loaded(upgraded.model);
     upgraded.log = null;

@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.testkit.RecordedUse.Kind;
 import io.vertxraft.app.testkit.impl.IndexCheck;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.app.testkit.impl.RecordedIndex;
@@ -41,6 +42,9 @@ final class TransactionalCheck {
   private final Map<String, String> upgrade;
   private final Map<String, String> rollback;
 
+  /** Whether the snapshot states what the recorded release retires, so that a start judges it. */
+  private boolean areUsesStated;
+
   /** Creates a check that adds to the changes, and to the problems by name. */
   TransactionalCheck(
       ModelRelease release,
@@ -68,7 +72,10 @@ final class TransactionalCheck {
    * @param loaded the next release with the recorded snapshot; null if it cannot load that
    */
   void run(ModelStateMachine<?> loaded) {
+    areUsesStated = loaded != null && loaded.rows().types().areUsesKnown();
     before.keySet().stream().filter(path -> !path.isEmpty()).forEach(this::checkRecordedPath);
+    new NewValuesCheck(before, new Replay.Script(next, log, List.of()))
+        .run(rollback::put, this::both);
     if (loaded != null) {
       checkCalls(loaded.rows());
       checkTimers(loaded);
@@ -95,8 +102,6 @@ final class TransactionalCheck {
               "%s cannot hold every stored value as a %s: restore %s, and first deploy a release"
                   + " that adds a component or map with a new name and writes both",
               path, kind, before.get(path)));
-    } else if (kind != null && !kind.equals(before.get(path))) {
-      changes.add(AddedComponent.noticeOfNewValues(format("a larger number in %s", path)));
     }
   }
 
@@ -109,41 +114,34 @@ final class TransactionalCheck {
    * Members of the recorded release still run, and meet rows in which the path is unset or stale.
    */
   private void checkRemoval(String path) {
-    String problem;
-    if (facts == null) {
-      problem = unknownUse(path, EARLIER_LIBRARY);
-    } else if (!facts.uses().containsKey(path)
-        || AddedComponent.isInKeyOrElement(path, before, Set.of("set"))) {
-      problem = unknownUse(path, "it distinguishes the keys or set elements: restore it");
-    } else {
-      problem = problemOfRemoval(path, facts.uses().get(path));
-    }
+    String problem = problemOfRemoval(path, facts == null ? null : facts.uses().get(path));
     if (problem != null) {
       both("use of " + STATE + path, problem);
-    } else {
-      changes.add(
-          format("notice: no recorded call depends on %s, for any value that was tried", path));
     }
   }
 
+  /** A recorded call can only refute that its release has retired the path. */
   private String problemOfRemoval(String path, RecordedUse use) {
-    String between = "first deploy a release that still writes it, but does not read it";
-    return switch (use.kind()) {
-      case REQUIRED ->
-          format(
-              "the recorded release cannot read a row in which %s is unset: %s, and whose"
-                  + " constructor accepts null, 0 or false in it",
-              path, between);
-      case READ ->
-          format(
-              "the recorded release reads %s in %s, and this release no longer writes it: %s",
-              path, use.call(), between);
-      case NEVER_STORED ->
-          unknownUse(path, "no recorded call stores such a record: record a call that does");
-      case UNREPEATABLE -> unknownUse(path, unrepeatable());
-      case NEVER_SET -> unknownUse(path, "no recorded call sets it: record a call that does");
-      case UNUSED -> gapInRecord() == null ? null : unknownUse(path, gapInRecord());
-    };
+    String between = "first deploy a release that retires it and does not read it";
+    if (AddedComponent.isInKeyOrElement(path, before, Set.of("set"))) {
+      return format("%s distinguishes the keys or set elements: restore it", path);
+    } else if (use != null && use.kind() == Kind.REQUIRED) {
+      return format(
+          "the recorded release cannot read a row in which %s is unset: %s, and whose constructor"
+              + " accepts null, 0 or false in it",
+          path, between);
+    } else if (use != null && use.kind() == Kind.READ) {
+      return format(
+          "the recorded release reads %s in %s, and this release no longer writes it: %s",
+          path, use.call(), between);
+    }
+    return areUsesStated || (use != null && facts.showsUnused(use))
+        ? null
+        : format(
+            "this release no longer writes %s, and the record does not state whether its release"
+                + " has retired it: record that release again with this library and a write, or"
+                + " accept this problem if it neither reads nor requires it",
+            path);
   }
 
   /** Says why the record does not show what all handlers do, with the remedy; or returns null. */
@@ -157,14 +155,6 @@ final class TransactionalCheck {
         : format("the record lacks %s: record a call of each", uncalled);
   }
 
-  private static String unknownUse(String path, String reason) {
-    return format(
-        "this release no longer writes %s, and the check could not establish whether the recorded"
-            + " release depends on it, because %s, or accept this problem if that release neither"
-            + " reads nor requires it",
-        path, reason);
-  }
-
   private void checkCalls(ManagedState<?> rows) {
     if (facts == null) {
       checkStillSet(rows);
@@ -176,15 +166,13 @@ final class TransactionalCheck {
       changes.add(
           "notice: the check could not establish whether each write maintains what the other"
               + " release reads, because "
-              + (facts == null ? EARLIER_LIBRARY : unrepeatable()));
+              + (facts == null
+                  ? EARLIER_LIBRARY
+                  : format(
+                      "%s has other results when it is repeated: use the time and the random numbers of its"
+                          + " context, or record the release with a fixed clock and seed",
+                      facts.unrepeatable())));
     }
-  }
-
-  private String unrepeatable() {
-    return format(
-        "%s has other results when it is repeated: use the time and the random numbers of its"
-            + " context, or record the release with a fixed clock and seed",
-        facts.unrepeatable());
   }
 
   /**

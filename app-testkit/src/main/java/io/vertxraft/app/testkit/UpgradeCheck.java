@@ -254,7 +254,9 @@ final class UpgradeCheck {
     if (next.isTransactional()) {
       // A member rejects what it cannot decode, and TransactionalCheck judges the rows.
       boolean isLost = type.equals(STATE) && !types.get(STATE).containsKey(path);
-      if (type.equals(STATE) && !recordedTypes.get(STATE).containsKey(path)) {
+      if (type.equals(STATE)
+          && !recordedTypes.get(STATE).containsKey(path)
+          && AddedComponent.ownerOf(path) != null) {
         changes.add(AddedComponent.notice(path, types.get(STATE)));
       }
       if (isLost && !next.schema().discards(path)) {

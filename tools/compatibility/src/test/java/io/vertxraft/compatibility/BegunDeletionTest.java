@@ -12,6 +12,8 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.compatibility.BegunDeletion.Count;
 import io.vertxraft.compatibility.BegunDeletion.Counts;
 import io.vertxraft.compatibility.BegunDeletion.Deposit;
+import io.vertxraft.compatibility.BegunDeletion.First;
+import io.vertxraft.compatibility.BegunDeletion.Noted;
 import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +32,8 @@ class BegunDeletionTest {
   }
 
   private Counts afterRollback() {
-    return call(FIRST, app -> app.read(new Count()));
+    RaftModel<?> retiring = FIRST.retire(Noted.class, "note").retire(First.class, "coupons");
+    return call(retiring, app -> app.read(new Count()));
   }
 
   @Test

@@ -58,13 +58,17 @@ final class ParcelApps extends Applications {
 
   @Override
   JsonArray write() throws Exception {
-    deploy(First.MODEL, INITIAL_MEMBERS);
+    deploy(
+        First.MODEL.retire(First.Parcel.class, "points").retire(First.class, "coupons"),
+        INITIAL_MEMBERS);
     AppClient client = connect();
     for (String id : List.of("first-kept", "first-moved")) {
       result(client.apply(new Post(id, Sessions.KEPT_MS)));
     }
 
-    deploy(Second.MODEL, INITIAL_MEMBERS);
+    deploy(
+        Second.MODEL.retire(Second.Parcel.class, "bonus").retire(Second.class, "vouchers"),
+        INITIAL_MEMBERS);
     Calls.retried(() -> result(apps.get("n1").deleteDiscarded()));
 
     // A transfer of the leadership changes the release faster than the short timers are due.

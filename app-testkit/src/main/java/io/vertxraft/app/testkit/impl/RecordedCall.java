@@ -75,11 +75,22 @@ public record RecordedCall(
         index, timeMs, sessionId, version, formatVersion, write, result, emitted);
   }
 
+  /** Does what a new leader does before any call: it declares the types of its release. */
+  public void beginTerm(ModelStateMachine<?> machine) {
+    while (machine.hasBackgroundWork()) {
+      machine.restart();
+      apply(machine, command(machine.evaluateBackground(moment())));
+    }
+  }
+
+  private Moment moment() {
+    return new Moment(
+        1, timeMs, version, formatVersion, RaftOptions.DEFAULT_COMMAND_BYTES_MAX, index - 1);
+  }
+
   /** Does what a leader does, and applies the bytes of the effects like a follower. */
   private Buffer evaluate(ModelStateMachine<?> machine) {
-    Moment at =
-        new Moment(
-            1, timeMs, version, formatVersion, RaftOptions.DEFAULT_COMMAND_BYTES_MAX, index - 1);
+    Moment at = moment();
     // A notification, which also makes a pending switch.
     Buffer reply = apply(machine, write == null ? command(null) : Command.wakeUp(index, 0));
     machine.restart();

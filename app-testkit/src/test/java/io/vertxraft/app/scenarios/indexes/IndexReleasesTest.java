@@ -79,6 +79,7 @@ class IndexReleasesTest {
     TestModel<HandKept> before =
         TestModel.of(
             RaftModel.transactional(HandKept.class)
+                .retire(HandKept.class, "byEmail")
                 .writeVoid(
                     "register",
                     Register.class,

@@ -11,12 +11,14 @@ import java.util.Random;
  * One release of a service with users. Its dimensions are the changes in the manual's table.
  *
  * @param readsCredit which of two balances it reads, if the row has both
+ * @param retires whether it retires the balance and the map that it has but does not read
  * @param discards whether it discards each balance and map that it lacks
  */
 record Design(
     Row row,
     boolean readsCredit,
     Ids ids,
+    boolean retires,
     boolean discards,
     boolean hasEmailIndex,
     TeamIndex teamIndex,
@@ -124,13 +126,22 @@ record Design(
 
   static final Design FIRST =
       new Design(
-          Row.POINTS, false, Ids.NONE, false, false, TeamIndex.NONE, Reminder.NONE, Flaw.NONE);
+          Row.POINTS,
+          false,
+          Ids.NONE,
+          false,
+          false,
+          false,
+          TeamIndex.NONE,
+          Reminder.NONE,
+          Flaw.NONE);
 
   static Design random(Random random) {
     return new Design(
         random.nextInt(3) == 0 ? Row.BOTH : any(random, Row.values()),
         random.nextBoolean(),
         any(random, Ids.values()),
+        random.nextInt(3) > 0,
         random.nextInt(3) == 0,
         random.nextBoolean(),
         any(random, Arrays.copyOf(TeamIndex.values(), 3)),
@@ -183,31 +194,42 @@ record Design(
   }
 
   Design with(Row other, boolean credit) {
-    return new Design(other, credit, ids, discards, hasEmailIndex, teamIndex, reminder, flaw);
+    return new Design(
+        other, credit, ids, retires, discards, hasEmailIndex, teamIndex, reminder, flaw);
   }
 
   Design with(Ids other) {
-    return new Design(row, readsCredit, other, discards, hasEmailIndex, teamIndex, reminder, flaw);
+    return new Design(
+        row, readsCredit, other, retires, discards, hasEmailIndex, teamIndex, reminder, flaw);
   }
 
   Design with(TeamIndex other) {
-    return new Design(row, readsCredit, ids, discards, hasEmailIndex, other, reminder, flaw);
+    return new Design(
+        row, readsCredit, ids, retires, discards, hasEmailIndex, other, reminder, flaw);
   }
 
   Design with(Reminder other) {
-    return new Design(row, readsCredit, ids, discards, hasEmailIndex, teamIndex, other, flaw);
+    return new Design(
+        row, readsCredit, ids, retires, discards, hasEmailIndex, teamIndex, other, flaw);
   }
 
   Design with(Flaw other) {
-    return new Design(row, readsCredit, ids, discards, hasEmailIndex, teamIndex, reminder, other);
+    return new Design(
+        row, readsCredit, ids, retires, discards, hasEmailIndex, teamIndex, reminder, other);
+  }
+
+  Design retiring() {
+    return new Design(
+        row, readsCredit, ids, true, discards, hasEmailIndex, teamIndex, reminder, flaw);
   }
 
   Design discarding(boolean other) {
-    return new Design(row, readsCredit, ids, other, hasEmailIndex, teamIndex, reminder, flaw);
+    return new Design(
+        row, readsCredit, ids, retires, other, hasEmailIndex, teamIndex, reminder, flaw);
   }
 
   Design withEmailIndex(boolean other) {
-    return new Design(row, readsCredit, ids, discards, other, teamIndex, reminder, flaw);
+    return new Design(row, readsCredit, ids, retires, discards, other, teamIndex, reminder, flaw);
   }
 
   /** Returns the name of the component from which the handlers read the balance. */

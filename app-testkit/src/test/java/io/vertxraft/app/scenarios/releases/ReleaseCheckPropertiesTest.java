@@ -24,6 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -33,8 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Holds the release check to its word: if it calls a generated pair of releases safe, a rolling
- * upgrade and a rollback give the replies of a group that has stayed on the first release. Run more
- * pairs with {@code -Dreleases.seeds}.
+ * upgrade and a rollback give the replies of a group that has stayed on the first release. A
+ * release that skips steps is refused at its start, or gives those replies too. Run more pairs with
+ * {@code -Dreleases.seeds}.
  */
 class ReleaseCheckPropertiesTest {
   private static final int SEEDS = Integer.getInteger("releases.seeds", 120);
@@ -56,24 +59,30 @@ class ReleaseCheckPropertiesTest {
 
   private static final Design FIRST = Design.FIRST;
 
-  /** The releases of each procedure in the manual. */
-  private static final List<List<Design>> PROCEDURES =
+  /** The releases of a rename, and of the removal of a component and of a map. */
+  private static final List<List<Design>> REMOVALS =
       List.of(
           List.of(
               FIRST,
               FIRST.with(Row.BOTH, false),
-              FIRST.with(Row.BOTH, true),
+              FIRST.with(Row.BOTH, true).retiring(),
               FIRST.with(Row.CREDIT, true).discarding(true)),
           List.of(
               FIRST.with(Row.NEEDS_CREDIT, true),
-              FIRST.with(Row.BOTH, false),
+              FIRST.with(Row.BOTH, false).retiring(),
               FIRST.discarding(true)),
           List.of(
               FIRST.with(Ids.READ),
-              FIRST.with(Ids.WRITTEN).withEmailIndex(true),
-              FIRST.withEmailIndex(true).discarding(true)),
+              FIRST.with(Ids.WRITTEN).withEmailIndex(true).retiring(),
+              FIRST.withEmailIndex(true).discarding(true)));
+
+  /** The releases of each procedure in the manual. */
+  private static final List<List<Design>> PROCEDURES =
+      List.of(
+          REMOVALS.get(0),
+          REMOVALS.get(1),
+          REMOVALS.get(2),
           List.of(FIRST, FIRST.with(Row.BOTH, false).with(Ids.WRITTEN)),
-          List.of(FIRST.with(Row.NARROW, false), FIRST, FIRST.with(Row.TIERED, false)),
           List.of(FIRST, FIRST.with(TeamIndex.TEAM), FIRST.with(TeamIndex.TEAM_AND_EMAIL), FIRST),
           List.of(
               FIRST,
@@ -133,7 +142,7 @@ class ReleaseCheckPropertiesTest {
       if (report.isUpgradeSafe()) {
         safe++;
         try {
-          upgradeAndRollBack(pair);
+          upgradeAndRollBack(pair, report.isRollbackSafe());
         } catch (AssertionError | RuntimeException e) {
           throw new AssertionError(pair + "\n" + report, e);
         }
@@ -150,8 +159,62 @@ class ReleaseCheckPropertiesTest {
         UpgradeReport report = record(pair, false).check(modelOf(pair.next()));
         assertThat(report.upgradeProblems()).as("%s", pair).isEmpty();
         assertThat(report.rollbackProblems()).as("%s", pair).isEmpty();
-        upgradeAndRollBack(pair);
+        upgradeAndRollBack(pair, true);
       }
+    }
+  }
+
+  @Test
+  void aReleaseThatSkipsStepsInEitherDirectionIsRefusedOrCorrect() {
+    Set<Integer> refusedSteps = new TreeSet<>();
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      try {
+        deployInAnyOrder(randomOf(seed), refusedSteps);
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("seed " + seed, e);
+      }
+    }
+    assertThat(refusedSteps).contains(-3, -2, 2, 3);
+  }
+
+  private static void deployInAnyOrder(Random random, Set<Integer> refusedSteps) {
+    List<Design> releases = REMOVALS.get(random.nextInt(REMOVALS.size()));
+    int current = random.nextInt(releases.size());
+    TestModel<?> reference = TestModel.of(modelOf(releases.get(0)));
+    TestModel<?> leader = TestModel.of(modelOf(releases.get(current)));
+    Users.Register first = new Users.Register(0, "0@example.org", 0, null, false);
+    assertThat(leader.apply(first)).isEqualTo(reference.apply(first));
+    boolean hasDiscarded = false;
+    for (int deployment = 0; deployment < 6; deployment++) {
+      compareCalls(leader, reference, random, false);
+      // The backfill, which only the first step of the rename needs.
+      for (int id = 0; id < 8 && releases.get(current).equals(REMOVALS.get(0).get(1)); id++) {
+        leader.apply(new Users.Earn(id, 0));
+      }
+      hasDiscarded |= releases.get(current).discards();
+      int next = random.nextInt(releases.size());
+      TestModel<?> started = startOrNull(leader, releases.get(next));
+      boolean isAllowed =
+          Math.abs(next - current) <= 1 && (!hasDiscarded || next >= releases.size() - 2);
+      assertThat(started != null)
+          .as("release %s after %s starts", next, current)
+          .isEqualTo(isAllowed);
+      if (started == null) {
+        refusedSteps.add(next - current);
+      } else {
+        compareQueries(started, reference);
+        leader = started;
+        current = next;
+      }
+    }
+  }
+
+  private static TestModel<?> startOrNull(TestModel<?> leader, Design next) {
+    try {
+      return leader.upgradeTo(modelOf(next));
+    } catch (AssertionError refusal) {
+      assertThat(refusal).hasMessageContaining("the state does not fit this release");
+      return null;
     }
   }
 
@@ -186,7 +249,7 @@ class ReleaseCheckPropertiesTest {
     return ModelRelease.load(file);
   }
 
-  private static void upgradeAndRollBack(Pair pair) {
+  private static void upgradeAndRollBack(Pair pair, boolean readsEveryRow) {
     Random random = randomOf(pair.seed() + SEEDS);
     List<RaftModel<?>> releases = List.of(modelOf(pair.recorded()), modelOf(pair.next()));
     TestModel<?> reference = TestModel.of(releases.get(0));
@@ -197,16 +260,24 @@ class ReleaseCheckPropertiesTest {
     // The recorded release leads alone, each leads in turn, and the rollback ends with the first.
     for (int term = 0; term <= 4; term++) {
       leader = leader.upgradeTo(releases.get(term % 2));
-      for (int i = 0; i < 15; i++) {
-        Object call = anyCall(random, term == 0);
-        assertThat(run(leader, call)).as("%s", call).isEqualTo(run(reference, call));
-      }
+      compareCalls(leader, reference, random, term == 0 || readsEveryRow);
       leader.advance(Duration.ofSeconds(3));
-      TestModel<?> follower = leader.upgradeTo(releases.get(1 - term % 2));
-      for (int id = 0; id < 8; id++) {
-        for (Object query : queriesOf(id)) {
-          assertThat(run(follower, query)).as("%s", query).isEqualTo(run(reference, query));
-        }
+      compareQueries(leader.upgradeTo(releases.get(1 - term % 2)), reference);
+    }
+  }
+
+  private static void compareCalls(
+      TestModel<?> leader, TestModel<?> reference, Random random, boolean storesRare) {
+    for (int i = 0; i < 15; i++) {
+      Object call = anyCall(random, storesRare);
+      assertThat(run(leader, call)).as("%s", call).isEqualTo(run(reference, call));
+    }
+  }
+
+  private static void compareQueries(TestModel<?> follower, TestModel<?> reference) {
+    for (int id = 0; id < 8; id++) {
+      for (Object query : queriesOf(id)) {
+        assertThat(run(follower, query)).as("%s", query).isEqualTo(run(reference, query));
       }
     }
   }
@@ -219,8 +290,7 @@ class ReleaseCheckPropertiesTest {
         new Users.Members(id % 2));
   }
 
-  /** Rare values are stored only while all members have the same release. */
-  private static Object anyCall(Random random, boolean isSettled) {
+  private static Object anyCall(Random random, boolean storesRare) {
     int id = random.nextInt(8);
     return switch (random.nextInt(8)) {
       case 0, 1, 2 ->
@@ -229,7 +299,7 @@ class ReleaseCheckPropertiesTest {
               random.nextInt(8) + "@example.org",
               id % 2,
               random.nextBoolean() ? null : "nick",
-              isSettled && random.nextBoolean());
+              storesRare && random.nextBoolean());
       case 3, 4 -> new Users.Earn(id, 1 + random.nextInt(9));
       case 5 -> new Users.Leave(id);
       default -> queriesOf(id).get(random.nextInt(4));

@@ -15,6 +15,8 @@ import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.testkit.ModelRelease;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.app.testkit.UpgradeReport;
+import io.vertxraft.app.testkit.impl.RecordedCall;
+import io.vertxraft.impl.rows.RowIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -73,13 +76,35 @@ class ReleaseCheckTest {
 
   /** Loads a release without the facts that earlier libraries do not record. */
   static ModelRelease ofEarlierLibrary(Path file) {
+    return edited(withoutUses(file), json -> assertThat(json.remove("facts")).isNotNull());
+  }
+
+  /** Removes what a library without {@code retire} does not record. */
+  private static Path withoutUses(Path file) {
+    edited(
+        file,
+        json -> {
+          JsonObject files = json.getJsonObject("snapshot");
+          JsonObject index = RecordedCall.bytes(files.getString(RowIndex.FILE)).toJsonObject();
+          index.getJsonObject("types").fieldNames().removeIf(path -> path.startsWith(".(use"));
+          files.put(RowIndex.FILE, RecordedCall.text(index.toBuffer()));
+        });
+    return file;
+  }
+
+  private static ModelRelease edited(Path file, Consumer<JsonObject> edit) {
     try {
       JsonObject json = new JsonObject(Files.readString(file));
-      assertThat(json.remove("facts")).isNotNull();
+      edit.accept(json);
       return ModelRelease.load(Files.writeString(file, json.encode()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private ModelRelease withoutUses(ModelRelease release) {
+    release.save(directory.resolve("release.json"));
+    return ModelRelease.load(withoutUses(directory.resolve("release.json")));
   }
 
   private ModelRelease ofEarlierLibrary(ModelRelease release) {
@@ -125,6 +150,7 @@ class ReleaseCheckTest {
 
     assertThat(names(report.upgradeProblems()))
         .containsExactly(
+            "state",
             "use of state.ids",
             "use of state.users[*].mail",
             "timers of write 'expire'",
@@ -137,15 +163,24 @@ class ReleaseCheckTest {
   }
 
   @Test
-  void aComponentThatNoRecordedCallSetsIsNotKnownToBeUnread() {
-    record Unnamed(String mail, String email) {}
-    record Anonymous(StateMap<Long, Unnamed> users, StateMap<String, Long> ids) {}
-    RaftModel<Anonymous> next =
-        RaftModel.transactional(Anonymous.class).discard(Unnamed.class, "nick");
+  void aDiscardNeedsTheStatementOfTheRecordedReleaseAndNoEvidence() {
+    RaftModel<Full> idle = adding((s, w, ctx) -> null).query("find", Find.class, (s, q) -> 1L);
 
-    assertThat(full().check(next).rollbackProblems())
-        .anyMatch(
-            problem -> problem.contains("nick") && problem.contains("no recorded call sets it"));
+    assertThat(afterOneAdd(idle).check(WITHOUT_IDS).upgradeProblems())
+        .anyMatch(problem -> problem.contains("declares retire(WithoutIds.class, \"ids\")"));
+    afterOneAdd(idle.retire(Full.class, "ids"))
+        .check(WITHOUT_IDS.write("add", Add.class, (s, w, ctx) -> null))
+        .assertSafe();
+  }
+
+  @Test
+  void aRecordedCallRefutesAFalseStatement() {
+    RaftModel<Full> reading = adding((s, w, ctx) -> "" + s.ids().get("a"));
+
+    assertThat(afterOneAdd(reading.retire(Full.class, "ids")).check(WITHOUT_IDS).upgradeProblems())
+        .singleElement()
+        .asString()
+        .contains("reads .ids in write 'add'");
   }
 
   @Test
@@ -154,7 +189,8 @@ class ReleaseCheckTest {
     Path saved = directory.resolve("release.json");
     full().save(saved);
 
-    assertThat(ModelRelease.load(golden).check(REDUCED)).isEqualTo(full().check(REDUCED));
+    assertThat(ModelRelease.load(golden).check(REDUCED))
+        .isEqualTo(withoutUses(full()).check(REDUCED));
     assertThat(new JsonObject(Files.readString(saved)).getJsonObject("facts"))
         .isEqualTo(new JsonObject(Files.readString(golden)).getJsonObject("facts"));
   }
@@ -165,7 +201,7 @@ class ReleaseCheckTest {
 
     assertThat(report.upgradeProblems())
         .hasSize(4)
-        .allMatch(each -> each.matches(".*could not establish.*an earlier library.*"));
+        .allMatch(each -> each.contains("record that release again with this library"));
     report
         .accept("use of state.ids")
         .accept("use of state.users[*].mail")
@@ -179,14 +215,15 @@ class ReleaseCheckTest {
 
   @Test
   void aMapThatIsOnlyMaintainedCanGo() {
-    afterOneAdd(
-            adding(
-                (s, w, ctx) -> {
-                  s.ids().put("a", s.ids().getOrDefault("a", 0L) + 1);
-                  return null;
-                }))
-        .check(WITHOUT_IDS)
-        .assertSafe();
+    RaftModel<Full> counting =
+        adding(
+            (s, w, ctx) -> {
+              s.ids().put("a", s.ids().getOrDefault("a", 0L) + 1);
+              return null;
+            });
+
+    afterOneAdd(counting.retire(Full.class, "ids")).check(WITHOUT_IDS).assertSafe();
+    withoutUses(afterOneAdd(counting)).check(WITHOUT_IDS).assertSafe();
   }
 
   @Test
@@ -221,21 +258,19 @@ class ReleaseCheckTest {
   }
 
   @Test
-  void saysWhatAnIncompleteRecordCannotShow() {
+  void anIncompleteRecordWithoutStatementsAllowsNoRemoval() {
     RaftModel<Full> idle = adding((s, w, ctx) -> null);
 
-    assertThat(afterOneAdd(idle.query("find", Find.class, (s, q) -> 1L)).check(WITHOUT_IDS))
-        .asString()
-        .contains("could not establish", "the record lacks query 'find'");
-    assertThat(afterOneAdd(idle.onSessionEnd((s, ctx) -> {})).check(WITHOUT_IDS))
-        .asString()
-        .contains("the record lacks the end of a session");
-    assertThat(afterOneAdd(idle).check(REDUCED))
-        .asString()
-        .contains("no recorded call stores such a record");
-    assertThat(afterOneAdd(adding((s, w, ctx) -> "" + UUID.randomUUID())).check(WITHOUT_IDS))
-        .asString()
-        .contains("write 'add' has other results when it is repeated");
+    for (RaftModel<Full> model :
+        List.of(
+            idle.query("find", Find.class, (s, q) -> 1L),
+            idle.onSessionEnd((s, ctx) -> {}),
+            adding((s, w, ctx) -> "" + UUID.randomUUID()))) {
+      assertThat(withoutUses(afterOneAdd(model)).check(WITHOUT_IDS).rollbackProblems())
+          .singleElement()
+          .asString()
+          .contains("the record does not state", "[use of state.ids]");
+    }
   }
 
   @Test

@@ -67,7 +67,14 @@ record Users(Design design) {
     for (String balance : new String[] {"points", "credit"}) {
       if (design.discards() && !design.row().has(balance)) {
         model = model.discard(design.row().type, balance);
+      } else if (design.retires()
+          && design.row().has(balance)
+          && !balance.equals(design.balance())) {
+        model = model.retire(design.row().type, balance, design.balance());
       }
+    }
+    if (design.retires() && (design.ids() == Ids.DECLARED || design.ids() == Ids.WRITTEN)) {
+      model = model.retire(state, "ids");
     }
     return design.discards() && design.ids() == Ids.NONE ? model.discard(state, "ids") : model;
   }

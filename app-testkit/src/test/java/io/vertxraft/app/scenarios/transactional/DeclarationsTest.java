@@ -68,6 +68,10 @@ class DeclarationsTest {
   @RegisterExtension final TestCluster cluster = TestCluster.of(3, FIRST);
 
   private void lead(String id) {
+    lead(cluster, id);
+  }
+
+  static void lead(TestCluster cluster, String id) {
     Await.until(
         id + " leads",
         () -> {
@@ -103,7 +107,7 @@ class DeclarationsTest {
     assertThatThrownBy(() -> cluster.restart("n3", MISTAKEN).whenReady().await())
         .hasMessageContaining("lack .accounts[*].note and add .accounts[*].comment");
     cluster.member("n1").apply(new Fill(1)).await();
-    assertThat(declarations("n1", "(types)")).isEqualTo(2);
+    assertThat(declarations("n1", "\"declare\":\".accounts[*].note\"")).isOne();
   }
 
   @Test
@@ -141,8 +145,9 @@ class DeclarationsTest {
   record Swap(long id) implements Write<Void> {}
 
   private void fillAndDiscardOnN3(int rows) {
-    cluster.restart("n1", SECOND).whenReady().await();
-    cluster.restart("n2", SECOND).whenReady().await();
+    RaftModel<Second> retiring = SECOND.retire(Noted.class, "note");
+    cluster.restart("n1", retiring).whenReady().await();
+    cluster.restart("n2", retiring).whenReady().await();
     lead("n1");
     cluster.member("n1").apply(new Fill(rows)).await();
     cluster.restart("n3", DISCARDING).whenReady().await();
@@ -200,7 +205,10 @@ class DeclarationsTest {
         .forEach(
             id ->
                 cluster
-                    .restart(id, release(Both.class, n -> new Twice(n, "note", null)))
+                    .restart(
+                        id,
+                        release(Both.class, n -> new Twice(n, "note", null))
+                            .retire(Twice.class, "note"))
                     .whenReady()
                     .await());
     cluster.client().apply(new Fill(2_000)).await();

@@ -35,13 +35,16 @@ class DiscardTest {
   private static final RaftModel<LastLines> LAST =
       RaftModel.transactional(LastLines.class).discard(Last.class, "bonusPoints", "credit");
 
+  private static final RaftModel<BothLines> RETIRING =
+      RaftModel.transactional(BothLines.class).retire(Both.class, "bonusPoints");
+
   private static Release<Lines> first() {
     return new Release<>(Lines.class).write(s -> s.orders().put(1L, List.of(new Line("tea", 5))));
   }
 
   private static Release<BothLines> backfilled(int rows) {
     return first()
-        .then(BothLines.class)
+        .then(RETIRING)
         .write(
             s ->
                 LongStream.range(0, rows)
@@ -66,6 +69,7 @@ class DiscardTest {
         .hasMessageContaining("lack .orders[*][*].credit and add .orders[*][*].bonusPoints");
     // Without a replacement, one component was removed and another added.
     first()
+        .then(RaftModel.transactional(Lines.class).retire(Line.class, "bonusPoints"))
         .then(RaftModel.transactional(LastLines.class).discard(Last.class, "bonusPoints"))
         .deleteDiscarded()
         .then(Lines.class);
@@ -78,7 +82,10 @@ class DiscardTest {
         RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders", "carts");
 
     assertThatThrownBy(() -> first().then(renamed)).hasMessageContaining("has never had");
-    first().write(s -> s.orders().clear()).then(renamed);
+    first()
+        .then(RaftModel.transactional(Lines.class).retire(Lines.class, "orders"))
+        .write(s -> s.orders().clear())
+        .then(renamed);
   }
 
   @Test
@@ -99,7 +106,7 @@ class DiscardTest {
     Release<LastLines> last =
         backfilled(600).then(LAST).write(s -> s.orders().put(0L, s.orders().get(1L)));
     assertThatThrownBy(() -> last.then(TextLines.class)).hasMessageContaining("delete-discarded");
-    assertThat(last.then(BothLines.class).state().orders().values())
+    assertThat(last.then(RETIRING).state().orders().values())
         .containsOnly(List.of(new Both("tea", 5, 5)));
 
     last.deleteDiscarded();
@@ -117,7 +124,7 @@ class DiscardTest {
         backfilled(2)
             .then(LAST)
             .deleteDiscarded()
-            .then(BothLines.class)
+            .then(RETIRING)
             .write(s -> s.orders().put(0L, List.of(new Both("tea", 7, 7))));
 
     assertThat(returned.then(LAST).deleteDiscarded().then(BothLines.class).state().orders().get(0L))
@@ -131,7 +138,7 @@ class DiscardTest {
 
     assertThat(last.test.deleteDiscarded()).isOne();
 
-    assertThat(last.then(BothLines.class).state().orders().values().map(lines -> lines.get(0)))
+    assertThat(last.then(RETIRING).state().orders().values().map(lines -> lines.get(0)))
         .containsExactly(new Both("tea", 0, 5), new Both("tea", 9, 0), new Both("tea", 0, 5));
     assertThat(last.test.deleteDiscarded()).as("the path stays on record").isOne();
   }
@@ -151,7 +158,8 @@ class DiscardTest {
             .write(s -> s.orders().put(1L, List.of(new Both("tea", 9, 0))))
             .then(
                 RaftModel.transactional(ThirdLines.class)
-                    .discard(Third.class, "bonusPoints", "credit"))
+                    .discard(Third.class, "bonusPoints", "credit")
+                    .retire(Third.class, "credit"))
             .write(s -> s.orders().put(0L, List.of(new Third("tea", 5, 5))))
             .then(twice);
 
@@ -183,9 +191,10 @@ class DiscardTest {
   void aRenamedMapStaysUntilItIsDiscardedWithoutAReplacement() {
     record Two(StateMap<Long, List<Line>> orders, StateMap<Long, List<Line>> carts) {}
     record Renamed(StateMap<Long, List<Line>> carts) {}
+    RaftModel<Two> two = RaftModel.transactional(Two.class).retire(Two.class, "orders");
     Release<Renamed> renamed =
         first()
-            .then(Two.class)
+            .then(two)
             .write(s -> s.orders().put(2L, List.of()))
             .write(s -> s.carts().put(2L, List.of()))
             .then(RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders", "carts"));
@@ -194,7 +203,7 @@ class DiscardTest {
     renamed.write(s -> s.carts().put(3L, List.of()));
 
     assertThat(renamed.test.deleteDiscarded()).isEqualTo(2);
-    assertThat(renamed.then(Two.class).state().orders().values()).hasSize(2);
+    assertThat(renamed.then(two).state().orders().values()).hasSize(2);
 
     Release<Renamed> stated =
         renamed.then(RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders"));
@@ -224,6 +233,7 @@ class DiscardTest {
     TestModel<BothLines> before =
         TestModel.of(
             RaftModel.transactional(mapper, BothLines.class)
+                .retire(Both.class, "bonusPoints")
                 .writeVoid("expire", Expire.class, (s, w, ctx) -> {})
                 .writeVoid(
                     "place",
@@ -254,6 +264,8 @@ class DiscardTest {
 
     assertThatThrownBy(() -> withdrawn.then(Fixed.class))
         .hasMessageContaining("a release that was withdrawn, declare that with discard");
-    withdrawn.then(RaftModel.transactional(Fixed.class).discard(Fixed.class, "coupons"));
+    withdrawn
+        .then(Lines.class)
+        .then(RaftModel.transactional(Fixed.class).discard(Fixed.class, "coupons"));
   }
 }

@@ -326,18 +326,20 @@ class EvolutionTest {
   }
 
   @Test
-  void aRenameInTwoReleasesCanBeRolledBackAtEachStep() {
+  void aRenameCanBeRolledBackAtEachStep() {
     Release<Second> second =
         scored()
             .then(Second.class)
             .write(s -> s.scores().update("ada", each -> new Both(each.points(), each.points())));
+    RaftModel<Second> retiring = RaftModel.transactional(Second.class).retire(Both.class, "points");
     Release<Third> third =
         second
+            .then(retiring)
             .then(RaftModel.transactional(Third.class).discard(Total.class, "points"))
             .write(s -> s.scores().put("bob", s.scores().update("ada", each -> new Total(71))));
 
     assertThat(second.then(First.class).state().scores().get("ada")).isEqualTo(new Score(70));
-    assertThat(third.then(Second.class).state().scores().values())
+    assertThat(third.then(retiring).state().scores().values())
         .containsExactly(new Both(70, 71), new Both(0, 71));
     assertThat(third.deleteDiscarded().then(Second.class).state().scores().values())
         .containsExactly(new Both(0, 71), new Both(0, 71));
@@ -346,10 +348,13 @@ class EvolutionTest {
   @Test
   void aDiscardedContainerIsDeletedOnlyOnRequest() {
     record Others(StateValue<Long> others) {}
+    RaftModel<First> retiring = RaftModel.transactional(First.class).retire(First.class, "scores");
     Release<Others> next =
-        scored().then(RaftModel.transactional(Others.class).discard(Others.class, "scores"));
+        scored()
+            .then(retiring)
+            .then(RaftModel.transactional(Others.class).discard(Others.class, "scores"));
 
-    assertThat(next.write(s -> {}).then(First.class).state().scores().size()).isEqualTo(1);
+    assertThat(next.write(s -> {}).then(retiring).state().scores().size()).isEqualTo(1);
     assertThat(next.deleteDiscarded().then(First.class).state().scores()).isEmpty();
   }
 
@@ -404,7 +409,7 @@ class EvolutionTest {
   void theReleaseCheckSaysWhatThePreviousReleaseDoesToEachAddedComponent() {
     ModelRelease release = new Release<>(Old.State.class).write(s -> {}).test.release();
 
-    assertThat(release.check(RaftModel.transactional(New.State.class)).assertSafe().changes())
+    assertThat(release.check(RaftModel.transactional(New.State.class)).changes())
         .filteredOn(change -> change.startsWith("notice: the previous release keeps"))
         .hasSize(13)
         .anyMatch(notice -> notice.matches(".*rows of .byNote, and does not update them"))

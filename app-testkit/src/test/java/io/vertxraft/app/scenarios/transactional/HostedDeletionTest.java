@@ -57,6 +57,9 @@ class HostedDeletionTest {
               WithPoints.class,
               (s, q) -> s.accounts().values().filter(each -> each.points() != 0).count());
 
+  private static final RaftModel<BothAccounts> RETIRING =
+      BOTH.retire(Both.class, "points", "credit");
+
   private static final RaftModel<LastAccounts> LAST =
       RaftModel.transactional(LastAccounts.class).discard(Last.class, "points", "credit");
 
@@ -108,6 +111,8 @@ class HostedDeletionTest {
     create("a", 0, "n1", "n2", "n3");
     create("b", 1, "n2");
     create("c", 2, "n3");
+    // The groups are idle throughout this release.
+    IDS.forEach(id -> deploy(RETIRING, id));
     deploy(LAST, "n1", "n2");
     AppGroups first = hosts.get("n1");
 
@@ -123,7 +128,7 @@ class HostedDeletionTest {
 
     Await.until("no notice", () -> notice("n1") == null);
     assertThat(notice("n2")).contains("group 'b'");
-    deploy(BOTH, "n1", "n2", "n3");
+    deploy(RETIRING, "n1", "n2", "n3");
     assertThat(List.of("a", "b", "c"))
         .map(id -> hosts.get("n1").group(id).read(new WithPoints()).await())
         .containsExactly(0L, 1L, 2L);

@@ -10,15 +10,14 @@ import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.Json;
 import io.vertxraft.app.impl.types.TypePath;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +45,7 @@ public final class DiscardedValues {
    * The paths that are not declared as deleted yet. None is declared once a value stays: its
    * replacement may be discarded too, and a state with the one but not the other does not start.
    */
-  private final List<TypePath> paths;
+  private final Map<String, String> undeclared;
 
   private final long rowsTotal;
 
@@ -65,7 +64,8 @@ public final class DiscardedValues {
   public DiscardedValues(ManagedState<?> state) {
     this.state = state;
     this.schema = state.schema();
-    this.paths = new ArrayList<>(state.types().undeleted());
+    this.undeclared = state.types().afterDeletion();
+    List<TypePath> paths = state.types().undeleted();
     // A call can copy a record to any container of its class.
     Stream<TypePath> copies =
         paths.isEmpty() ? Stream.empty() : schema.discards().keySet().stream();
@@ -76,7 +76,7 @@ public final class DiscardedValues {
         .sorted(Comparator.comparing(name -> !isRemoved(name)))
         .forEach(containers::add);
     this.rowsTotal = containers.stream().mapToLong(this::rowsOf).sum();
-    this.isRunning = !paths.isEmpty();
+    this.isRunning = !undeclared.isEmpty();
   }
 
   private boolean isRemoved(String container) {
@@ -131,7 +131,7 @@ public final class DiscardedValues {
       state.clear(name, null, null);
     } else {
       kept += rowsOf(name);
-      paths.clear();
+      undeclared.clear();
     }
   }
 
@@ -160,7 +160,7 @@ public final class DiscardedValues {
       if (bytes - row.getValue().length + rest.length > entryBytesMax) {
         // No call can store this row either.
         kept++;
-        paths.clear();
+        undeclared.clear();
       } else {
         effects.put(name, position, rest);
         state.put(name, position, rest);
@@ -184,7 +184,7 @@ public final class DiscardedValues {
           }
           keptOne.run();
           keepsAny = true;
-          paths.clear();
+          undeclared.clear();
           return true;
         };
     return new ComponentFilter(keeps, false).apply(container.valueType(), Json.of(row)).toBytes();
@@ -192,14 +192,12 @@ public final class DiscardedValues {
 
   /** Returns the declaration that no row has the values any longer; call after the last row. */
   public Map<String, String> undeclared() {
-    Map<String, String> kinds = new TreeMap<>();
-    paths.forEach(path -> kinds.put(path.text(), StoredKind.DISCARDED.text()));
-    return kinds;
+    return Collections.unmodifiableMap(undeclared);
   }
 
   /** Notes that a part of {@link #undeclared} is declared; the last part ends the deletion. */
   public void declared(Map<String, String> kinds) {
-    paths.removeIf(path -> kinds.containsKey(path.text()));
-    isRunning = !paths.isEmpty();
+    undeclared.keySet().removeAll(kinds.keySet());
+    isRunning = !undeclared.isEmpty();
   }
 }

@@ -52,7 +52,7 @@ public abstract sealed class StatePart permits ContainerPart, ComponentPart {
       if (record != null || path.isContainer()) {
         Class<?> owner = record != null ? record.type() : schema.type();
         placesOfParts
-            .computeIfAbsent(new Identity(owner, nameAt(path)), part -> new ArrayList<>())
+            .computeIfAbsent(new Identity(owner, path.name()), part -> new ArrayList<>())
             .add(path);
       }
     }
@@ -61,15 +61,11 @@ public abstract sealed class StatePart permits ContainerPart, ComponentPart {
 
   private static StatePart at(Schema<?> schema, List<TypePath> places) {
     TypePath first = places.get(0);
-    String name = nameAt(first);
+    String name = first.name();
     RecordType record = schema.recordAt(first.owner());
     return record != null
         ? new ComponentPart(record, name, places)
         : new ContainerPart(schema.containers().get(schema.positionOf(name)), places);
-  }
-
-  private static String nameAt(TypePath path) {
-    return path.text().substring(path.owner().length() + 1);
   }
 
   /** Returns its places among the {@link Schema#kinds}. */

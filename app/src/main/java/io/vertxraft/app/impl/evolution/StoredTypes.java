@@ -2,10 +2,12 @@ package io.vertxraft.app.impl.evolution;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.app.impl.evolution.Removal.Step;
 import io.vertxraft.app.impl.rows.Schema;
 import io.vertxraft.app.impl.types.KeyType;
 import io.vertxraft.app.impl.types.TypePath;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,18 +25,21 @@ import java.util.function.Predicate;
 public final class StoredTypes {
   private final Schema<?> schema;
   private final SortedMap<TypePath, StoredKind> stored;
-  private final SortedMap<String, String> undeclared = new TreeMap<>();
+  private final NameUses uses;
+  private final SortedMap<String, String> undeclared;
   private final boolean hasInherited;
   private final boolean hasUnknown;
 
   /** Compares the kinds at each path, as in {@link Schema#kinds}, with a schema. */
   public StoredTypes(Schema<?> schema, Map<String, String> kinds) {
-    this(schema, parse(kinds));
+    this(schema, parse(kinds), NameUses.NONE.with(kinds));
   }
 
-  private StoredTypes(Schema<?> schema, SortedMap<TypePath, StoredKind> stored) {
+  private StoredTypes(Schema<?> schema, SortedMap<TypePath, StoredKind> stored, NameUses uses) {
     this.schema = schema;
     this.stored = stored;
+    this.uses = uses;
+    this.undeclared = uses.undeclared(schema, stored);
     this.hasInherited = stored.values().stream().anyMatch(StoredKind::isInherited);
     this.hasUnknown =
         schema.isTruncated()
@@ -74,7 +79,12 @@ public final class StoredTypes {
 
   private static SortedMap<TypePath, StoredKind> parse(Map<String, String> kinds) {
     SortedMap<TypePath, StoredKind> parsed = new TreeMap<>();
-    kinds.forEach((path, kind) -> parsed.put(TypePath.parse(path), StoredKind.parse(kind)));
+    kinds.forEach(
+        (path, kind) -> {
+          if (!NameUses.isUse(path)) {
+            parsed.put(TypePath.parse(path), StoredKind.parse(kind));
+          }
+        });
     return parsed;
   }
 
@@ -84,20 +94,20 @@ public final class StoredTypes {
         .paths()
         .forEach(
             (path, kind) -> marked.put(path, new StoredKind(StoredKind.Status.INHERITED, kind)));
-    return new StoredTypes(schema, marked);
+    return new StoredTypes(schema, marked, NameUses.NONE);
   }
 
   public StoredTypes with(Map<String, String> declared) {
     SortedMap<TypePath, StoredKind> union = new TreeMap<>(stored);
     union.putAll(parse(declared));
-    return new StoredTypes(schema, union);
+    return new StoredTypes(schema, union, uses.with(declared));
   }
 
   /** Returns the types without the inherited ones that no leader has declared. */
   public StoredTypes onlyDeclared() {
     SortedMap<TypePath, StoredKind> declared = new TreeMap<>(stored);
     declared.values().removeIf(StoredKind::isInherited);
-    return new StoredTypes(schema, declared);
+    return new StoredTypes(schema, declared, uses);
   }
 
   private boolean hasValues(TypePath path) {
@@ -111,7 +121,7 @@ public final class StoredTypes {
 
   /** Returns the kind of value at each path, in the form of a snapshot. */
   public SortedMap<String, String> saved() {
-    SortedMap<String, String> saved = new TreeMap<>();
+    SortedMap<String, String> saved = new TreeMap<>(uses.saved());
     stored.forEach((path, each) -> saved.put(path.text(), each.text()));
     return saved;
   }
@@ -138,6 +148,19 @@ public final class StoredTypes {
         : stored.keySet().stream()
             .filter(path -> hasValues(path) && schema.discards(path))
             .toList();
+  }
+
+  /** Returns what a deletion declares at its end, in that order. */
+  Map<String, String> afterDeletion() {
+    Map<String, String> kinds = new LinkedHashMap<>();
+    undeleted().forEach(path -> kinds.put(path.text(), StoredKind.DISCARDED.text()));
+    kinds.putAll(uses.afterDeletion(schema));
+    return kinds;
+  }
+
+  /** Returns whether a leader has stated what it reads, which no earlier library does. */
+  public boolean areUsesKnown() {
+    return uses.areKnown();
   }
 
   /** Returns the discarded components and containers of which values may remain. */
@@ -174,9 +197,17 @@ public final class StoredTypes {
   }
 
   /**
+   * Names a step of a rename or removal that lies between a running member's classes and those of
+   * the last leader, with the release to deploy; or returns null.
+   */
+  public String skippedStep() {
+    return uses.skippedStep(schema, stored, false);
+  }
+
+  /**
    * Names a reason why a release with these classes must not start, or returns null: a rename, a
-   * state from before a replacement, or a {@link #conflict}. That is meaningful only for the
-   * current types, because a later leader may have declared more.
+   * state from before a replacement, a {@link #conflict} or a {@link #skippedStep}. That is
+   * meaningful only for the current types, because a later leader may have declared more.
    *
    * @param hasRows tests the name of a container; nothing is lost with an empty one
    */
@@ -190,7 +221,8 @@ public final class StoredTypes {
         }
       }
     }
-    return conflict();
+    String conflict = conflict();
+    return conflict != null ? conflict : uses.skippedStep(schema, stored, true);
   }
 
   private String rename(TypePath lacked) {
@@ -212,13 +244,15 @@ public final class StoredTypes {
         .orElse(null);
   }
 
-  private String missingReplacement(TypePath discarded) {
-    TypePath replacement = schema.discards().get(discarded);
+  private String missingReplacement(TypePath old) {
+    boolean isRetired = schema.retired().containsKey(old);
+    TypePath replacement = (isRetired ? schema.retired() : schema.discards()).get(old);
     return replacement == null || hasValues(replacement)
         ? null
         : format(
-            "the classes discard %s for %s, which the state has never had, as in a backup from"
-                + " before the rename: first run the release that has both, and its backfill",
-            discarded, replacement);
+            "the classes %s %s for %s, which the state has never had, as in a backup from before"
+                + " the rename: first run the release that writes both and reads %2$s, and its"
+                + " backfill",
+            isRetired ? Step.RETIRE : Step.DISCARD, old, replacement);
   }
 }

@@ -97,6 +97,7 @@ final class EffectsApplication implements Effects.Sink {
     if (declared != null) {
       rows.declare(declared);
       StartCheck.requireFit(rows.types().conflict());
+      check.declared(rows);
     } else {
       // A declaration may span several entries, so only the next call shows that it is complete.
       rows.endDeclaration();

@@ -15,7 +15,8 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.WriteHandler;
-import io.vertxraft.app.impl.evolution.Discard;
+import io.vertxraft.app.impl.evolution.Removal;
+import io.vertxraft.app.impl.evolution.Removal.Step;
 import io.vertxraft.app.impl.evolution.StoredTypes;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.ManagedFormats;
@@ -67,7 +68,7 @@ public final class Model<S> implements RaftModel<S> {
   /** Derived with the schema of a transactional model. */
   private StoredFormats storedFormats;
 
-  private List<Discard> discarded = List.of();
+  private List<Removal> removals = List.of();
 
   private Conversion<?, S> conversion;
 
@@ -180,7 +181,7 @@ public final class Model<S> implements RaftModel<S> {
     if (hasRows() && schema == null) {
       schema =
           isTransactional()
-              ? Schema.evolving(managedType, codecs, discarded)
+              ? Schema.evolving(managedType, codecs, removals)
               : new Schema<>(managedType, codecs);
       formats = new ManagedFormats(json, codecs);
       storedFormats = isTransactional() ? new StoredFormats(json, codecs, schema.classes()) : null;
@@ -192,7 +193,7 @@ public final class Model<S> implements RaftModel<S> {
   private void applyDiscards() {
     for (Registered<S> each : List.copyOf(byTag.values())) {
       StoredJson stored = each.encoding().stored();
-      if (!discarded.isEmpty() && stored != null && stored.holdsStored()) {
+      if (!schema.discards().isEmpty() && stored != null && stored.holdsStored()) {
         Encoding encoding = encodingOf(json.typeOf(each.type()), true, each.toString());
         index(each.withEncoding(encoding));
       }
@@ -207,7 +208,7 @@ public final class Model<S> implements RaftModel<S> {
     copy.schema = schema;
     copy.formats = formats;
     copy.storedFormats = storedFormats;
-    copy.discarded = discarded;
+    copy.removals = removals;
     copy.conversion = conversion;
     copy.last = last;
     copy.version = version;
@@ -452,23 +453,37 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   @Override
+  public RaftModel<S> retire(Class<?> owner, String component) {
+    return with(new Removal(Step.RETIRE, owner, component, null));
+  }
+
+  @Override
+  public RaftModel<S> retire(Class<?> owner, String component, String replacement) {
+    return with(
+        new Removal(Step.RETIRE, owner, component, requireNonNull(replacement, "replacement")));
+  }
+
+  @Override
   public RaftModel<S> discard(Class<?> owner, String component) {
-    return discard(new Discard(owner, component, null));
+    return with(new Removal(Step.DISCARD, owner, component, null));
   }
 
   @Override
   public RaftModel<S> discard(Class<?> owner, String component, String replacement) {
-    return discard(new Discard(owner, component, requireNonNull(replacement, "replacement")));
+    return with(
+        new Removal(Step.DISCARD, owner, component, requireNonNull(replacement, "replacement")));
   }
 
-  private Model<S> discard(Discard discard) {
+  private Model<S> with(Removal removal) {
     if (!isTransactional()) {
       throw new IllegalArgumentException(
-          "discard applies only to a transactional model: convert any other state with after");
+          format(
+              "%s applies only to a transactional model: convert any other state with after",
+              removal.step()));
     }
     return with(
         copy -> {
-          copy.discarded = Stream.concat(discarded.stream(), Stream.of(discard)).toList();
+          copy.removals = Stream.concat(removals.stream(), Stream.of(removal)).toList();
           copy.schema = null;
         });
   }

@@ -531,6 +531,7 @@ public final class ModelStateMachine<S>
               use(loaded);
               account.loaded(heapBytes());
               startCheck.changed(transactionalRows());
+              startCheck.declared(transactionalRows());
               publish();
               return null;
             });

@@ -6,7 +6,8 @@ import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 /**
  * Checks once that a member's classes fit a transactional state: when it has replayed its log, or,
  * if no leader has declared types by then, at the first call. A wrong release that leads later
- * therefore stops no running member. Confined to the state machine's context.
+ * therefore stops no running member, unless the two cannot follow each other. Confined to the state
+ * machine's context.
  */
 final class StartCheck {
   private boolean isReplayed;
@@ -31,6 +32,14 @@ final class StartCheck {
   void changed(ManagedState<?> rows) {
     if (isReplayed && !isDone) {
       run(rows);
+    }
+  }
+
+  /** Notes that a leader's declarations have been applied, or loaded with a snapshot. */
+  void declared(ManagedState<?> rows) {
+    // The replay passes the declarations of all earlier releases.
+    if (isReplayed && rows != null) {
+      requireFit(rows.types().skippedStep());
     }
   }
 

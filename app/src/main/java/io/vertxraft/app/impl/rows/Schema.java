@@ -11,7 +11,8 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.vertxraft.Codec;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
-import io.vertxraft.app.impl.evolution.Discard;
+import io.vertxraft.app.impl.evolution.Removal;
+import io.vertxraft.app.impl.evolution.Removal.Step;
 import io.vertxraft.app.impl.index.DeclaredIndexes;
 import io.vertxraft.app.impl.types.Components;
 import io.vertxraft.app.impl.types.Container;
@@ -27,7 +28,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,7 +64,10 @@ public final class Schema<S> {
   /** The path of each discarded component, with that of its replacement or null. */
   private final Map<TypePath, TypePath> discards = new TreeMap<>();
 
-  private final List<Discard> removed = new ArrayList<>();
+  /** The same for the retired components. */
+  private final Map<TypePath, TypePath> retired = new TreeMap<>();
+
+  private final List<Removal> removed = new ArrayList<>();
   private final Map<Class<?>, StoredClass> classes = new HashMap<>();
   private final boolean isEvolving;
 
@@ -82,48 +85,65 @@ public final class Schema<S> {
 
   /** Derives the schema of a transactional state, whose rows may come from other releases. */
   public static <S> Schema<S> evolving(
-      Class<S> type, Map<Class<?>, Codec<Object>> codecs, List<Discard> removed) {
+      Class<S> type, Map<Class<?>, Codec<Object>> codecs, List<Removal> removals) {
     Schema<S> schema =
         new Schema<>(
             type,
             codecs,
-            removed.stream()
-                .collect(groupingBy(Discard::owner, mapping(Discard::component, toSet()))));
-    removed.forEach(schema::add);
-    schema.discards.values().stream().filter(Objects::nonNull).forEach(schema::requireReplacement);
+            removals.stream()
+                .filter(each -> each.step() == Step.DISCARD)
+                .collect(groupingBy(Removal::owner, mapping(Removal::component, toSet()))));
+    removals.forEach(schema::add);
+    removals.stream()
+        .filter(each -> each.replacement() != null)
+        .forEach(schema::requireReplacement);
     return schema;
   }
 
-  private void add(Discard discard) {
-    if (!records.containsKey(discard.owner())) {
+  private void add(Removal removal) {
+    boolean isDiscard = removal.step() == Step.DISCARD;
+    if (!records.containsKey(removal.owner())) {
       throw new IllegalArgumentException(
           format(
-              "discard names %s, which is no record in the values of %s: pass the class that had"
-                  + " the component",
-              discard.owner().getName(), type.getSimpleName()));
+              "%s names %s, which is no record in the values of %s: pass the class that %s the"
+                  + " component",
+              removal.step(),
+              removal.owner().getName(),
+              type.getSimpleName(),
+              isDiscard ? "had" : "has"));
     }
-    removed.add(discard);
-    for (String owner : records.get(discard.owner())) {
-      TypePath path = TypePath.parse(owner + "." + discard.component());
-      if (paths.containsKey(path)) {
+    if (isDiscard) {
+      removed.add(removal);
+    }
+    for (String owner : records.get(removal.owner())) {
+      TypePath path = TypePath.parse(owner + "." + removal.component());
+      if (paths.containsKey(path) == isDiscard) {
         throw new IllegalArgumentException(
             format(
-                "discard names %s%s, which still exists: remove the component, or give a new one"
-                    + " another name",
-                type.getSimpleName(), path));
+                "%s names %s%s, which %s",
+                removal.step(),
+                type.getSimpleName(),
+                path,
+                isDiscard
+                    ? "still exists: remove the component, or give a new one another name"
+                    : "is not stored: keep the component in this release, or discard it"));
       }
-      String replacement = discard.replacement();
-      discards.put(path, replacement == null ? null : TypePath.parse(owner + "." + replacement));
+      String replacement = removal.replacement();
+      (isDiscard ? discards : retired)
+          .put(path, replacement == null ? null : path.beside(replacement));
     }
   }
 
-  private void requireReplacement(TypePath replacement) {
-    if (!paths.containsKey(replacement) && !discards.containsKey(replacement)) {
+  private void requireReplacement(Removal removal) {
+    String owner = records.get(removal.owner()).get(0);
+    TypePath replacement = TypePath.parse(owner + "." + removal.replacement());
+    if (!paths.containsKey(replacement)
+        && (removal.step() == Step.RETIRE || !discards.containsKey(replacement))) {
       throw new IllegalArgumentException(
           format(
-              "discard names the replacement %s%s, which does not exist: pass a component of the"
-                  + " same class",
-              type.getSimpleName(), replacement));
+              "%s names the replacement %s%s, which does not exist: pass a component of the same"
+                  + " class",
+              removal.step(), type.getSimpleName(), replacement));
     }
   }
 
@@ -249,6 +269,16 @@ public final class Schema<S> {
     return discards;
   }
 
+  /** Returns whether a path is that of a retired component, or lies within one. */
+  public boolean retires(TypePath path) {
+    return retired.keySet().stream().anyMatch(path::isWithin);
+  }
+
+  /** Returns the path of each retired component, with that of its replacement or null. */
+  public Map<TypePath, TypePath> retired() {
+    return retired;
+  }
+
   /** Returns the paths of the discarded components. */
   public List<String> discardedPaths() {
     return discards.keySet().stream().map(TypePath::text).toList();
@@ -269,7 +299,7 @@ public final class Schema<S> {
     String name = component;
     // The bound ends a cycle of replacements.
     for (int i = 0; i < removed.size(); i++) {
-      Discard discard = discardOf(owner, name);
+      Removal discard = discardOf(owner, name);
       if (discard == null) {
         return false;
       } else if (discard.replacement() == null || isSet.test(discard.replacement())) {
@@ -280,7 +310,7 @@ public final class Schema<S> {
     return false;
   }
 
-  private Discard discardOf(Class<?> owner, String component) {
+  private Removal discardOf(Class<?> owner, String component) {
     return removed.stream()
         .filter(each -> each.owner() == owner && each.component().equals(component))
         .reduce((earlier, later) -> later)

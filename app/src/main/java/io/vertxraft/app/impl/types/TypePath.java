@@ -35,6 +35,16 @@ public record TypePath(String text, String container, String owner)
     return "".equals(owner);
   }
 
+  /** Returns the name of a component or container. */
+  public String name() {
+    return text.substring(owner.length() + 1);
+  }
+
+  /** Returns the path of another component of the same record. */
+  public TypePath beside(String name) {
+    return parse(owner + "." + name);
+  }
+
   /** Returns whether both are components of the same record. */
   public boolean isBeside(TypePath other) {
     return owner != null && owner.equals(other.owner);
@@ -42,7 +52,7 @@ public record TypePath(String text, String container, String owner)
 
   /** Returns the path whose presence records that a component beside this one has replaced it. */
   public TypePath replacedBy(TypePath other) {
-    return parse(text + "=(" + other.text.substring(other.owner.length() + 1) + ")");
+    return parse(text + "=(" + other.name() + ")");
   }
 
   /** Returns whether this is the other path, or continues it. */

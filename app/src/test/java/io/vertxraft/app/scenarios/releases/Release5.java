@@ -11,6 +11,7 @@ final class Release5 {
 
   static RaftModel<State> model() {
     return Release4.reading(Order::payments)
+        .retire(Order.class, "paid", "payments")
         .writeVoid("backfill", Backfill.class, (s, w, ctx) -> {});
   }
 }

@@ -67,22 +67,16 @@ class ApplicationGuideTest {
           both.apply(new Credit1.Backfill(null));
           assertThat(both.advance(Duration.ofSeconds(1)).read(new Credit1.Backlog())).isZero();
 
-          var last = both.upgradeTo(Credit3.MODEL);
+          assertThatThrownBy(() -> both.upgradeTo(Credit3.MODEL)).hasMessageContaining("without retiring");
+          var last = both.upgradeTo(Credit2.MODEL).upgradeTo(Credit3.MODEL);
           assertThat(last.apply(new Credit1.Earn("a0", 1))).isEqualTo(9);
           assertThat(last.state().accounts().values().mapToLong(a -> a.credit()).sum()).isEqualTo(1752);
         }
 
         @Test
         void theReleaseCheckCallsEachStepSafe() {
-          var reading = RaftModel.transactional(Credit1.State.class)
-              .writeVoid("backfill", Credit1.Backfill.class, (s, w, ctx) -> {})
-              .write("earn", Credit1.Earn.class, (s, w, ctx) -> {
-                long total = s.accounts().getOrDefault(w.id(), new Credit1.Account(0, 0)).credit() + w.amount();
-                s.accounts().put(w.id(), new Credit1.Account(total, total));
-                return total;
-              });
           var first = TestModel.of(Credit1.MODEL);
-          var second = TestModel.of(reading);
+          var second = TestModel.of(Credit2.MODEL);
           for (var each : List.of(first, second)) {
             for (int i = 0; i < 101; i++) {
               each.apply(new Credit1.Earn("a" + i, 7));
@@ -91,7 +85,7 @@ class ApplicationGuideTest {
           }
           first.read(new Credit1.Backlog());
 
-          first.release().check(reading).assertSafe();
+          first.release().check(Credit2.MODEL).assertSafe();
           second.release().check(Credit3.MODEL).assertSafe();
           assertThatThrownBy(() -> first.release().check(Credit3.MODEL).assertSafe()).hasMessageContaining("reads");
         }
