@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.evolution.StatePart;
 import io.vertxraft.app.impl.evolution.StatePart.Evidence;
+import io.vertxraft.app.impl.evolution.StoredTypes;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
@@ -42,8 +43,8 @@ final class TransactionalCheck {
   private final Map<String, String> upgrade;
   private final Map<String, String> rollback;
 
-  /** Whether the snapshot states what the recorded release retires, so that a start judges it. */
-  private boolean areUsesStated;
+  /** What the recorded snapshot declares; null if the next release cannot load it. */
+  private StoredTypes declared;
 
   /** Creates a check that adds to the changes, and to the problems by name. */
   TransactionalCheck(
@@ -72,7 +73,7 @@ final class TransactionalCheck {
    * @param loaded the next release with the recorded snapshot; null if it cannot load that
    */
   void run(ModelStateMachine<?> loaded) {
-    areUsesStated = loaded != null && loaded.rows().types().areUsesKnown();
+    declared = loaded == null ? null : loaded.rows().types();
     before.keySet().stream().filter(path -> !path.isEmpty()).forEach(this::checkRecordedPath);
     new NewValuesCheck(before, new Replay.Script(next, log, List.of()))
         .run(rollback::put, this::both);
@@ -135,13 +136,24 @@ final class TransactionalCheck {
           "the recorded release reads %s in %s, and this release no longer writes it: %s",
           path, use.call(), between);
     }
-    return areUsesStated || (use != null && facts.showsUnused(use))
-        ? null
-        : format(
-            "this release no longer writes %s, and the record does not state whether its release"
-                + " has retired it: record that release again with this library and a write, or"
-                + " accept this problem if it neither reads nor requires it",
-            path);
+    if (declared != null && declared.areUsesKnown()) {
+      return declared.isRetired(path)
+          ? null
+          : format("the recorded release has not retired %s: %s", path, between);
+    } else if (use == null || !facts.showsUnused(use)) {
+      return format(
+          "this release no longer writes %s, and the record does not state whether its release has"
+              + " retired it: record that release again with this library and a write, or accept"
+              + " this problem if it neither reads nor requires it",
+          path);
+    }
+    changes.add(
+        format(
+            "notice: no recorded call depends on %s, but the record is from a library without"
+                + " retire. If that release has since led with this library, first deploy one that"
+                + " retires it",
+            path));
+    return null;
   }
 
   /** Says why the record does not show what all handlers do, with the remedy; or returns null. */

@@ -263,8 +263,8 @@ final class UpgradeCheck {
         upgrade.putIfAbsent(
             name,
             change
-                + ", which stored rows may have: restore it, discard a component, or accept this"
-                + " problem if no row has the constant or subtype");
+                + ", which stored rows may have: restore it, retire and then discard a component, or"
+                + " accept this problem if no row has the constant or subtype");
       }
       if (!readsOld && !type.equals(STATE)) {
         both(

@@ -223,7 +223,14 @@ class ReleaseCheckTest {
             });
 
     afterOneAdd(counting.retire(Full.class, "ids")).check(WITHOUT_IDS).assertSafe();
-    withoutUses(afterOneAdd(counting)).check(WITHOUT_IDS).assertSafe();
+    assertThat(withoutUses(afterOneAdd(counting)).check(WITHOUT_IDS).assertSafe().changes())
+        .anyMatch(notice -> notice.contains("the record is from a library without retire"));
+    for (RaftModel<?> next : List.of(WITHOUT_IDS, RaftModel.transactional(WithoutIds.class))) {
+      assertThat(afterOneAdd(counting).check(next).rollbackProblems())
+          .singleElement()
+          .asString()
+          .contains("has not retired .ids");
+    }
   }
 
   @Test
@@ -329,7 +336,11 @@ class ReleaseCheckTest {
     Card valid =
         new Card(Status.ACTIVE, 5, later, Set.of(Status.ACTIVE), new Limits(Status.ACTIVE), 1);
     RaftModel<Cards> recorded =
-        RaftModel.transactional(Cards.class)
+        Stream.of(Card.class.getRecordComponents())
+            .reduce(
+                RaftModel.transactional(Cards.class),
+                (model, each) -> model.retire(Card.class, each.getName()),
+                (one, other) -> one)
             .write(
                 "add",
                 Add.class,

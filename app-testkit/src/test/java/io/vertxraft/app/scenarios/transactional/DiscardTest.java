@@ -263,7 +263,8 @@ class DiscardTest {
     withdrawn.write(s -> s.coupons().put("free", 1L));
 
     assertThatThrownBy(() -> withdrawn.then(Fixed.class))
-        .hasMessageContaining("a release that was withdrawn, declare that with discard");
+        .hasMessageContaining(
+            "a release that was withdrawn, complete the rollback and then discard it");
     withdrawn
         .then(Lines.class)
         .then(RaftModel.transactional(Fixed.class).discard(Fixed.class, "coupons"));

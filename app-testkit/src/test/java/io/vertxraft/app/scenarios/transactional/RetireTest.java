@@ -55,6 +55,15 @@ class RetireTest {
   }
 
   @Test
+  void aRetiredNameBecomesOutdatedAlsoIfItsRemovalLacksTheDiscard() {
+    Release<LastRows> removed = first().then(SECOND).then(LastRows.class);
+
+    assertThatThrownBy(() -> removed.then(FIRST)).hasMessageContaining("values are outdated");
+    assertThatThrownBy(() -> removed.then(SECOND).then(FIRST))
+        .hasMessageContaining("values are outdated");
+  }
+
+  @Test
   void aDeletionThatKeepsAValueFreesNoName() {
     Release<LastRows> third =
         first().write(s -> s.rows().put(2L, new Both(5, 0))).then(SECOND).then(THIRD);

@@ -39,7 +39,10 @@ final class NameUses {
   private static final String RETIRED_FOR = "retired for ";
   private static final String LACKED = "lacked";
 
-  /** A discarding release has led. That holds under later leaders, until the values are deleted. */
+  /**
+   * A release that removes it has led. That holds under later leaders, until the values are
+   * deleted.
+   */
   private static final String OUTDATED = "outdated";
 
   private final Map<String, String> recorded;
@@ -70,6 +73,10 @@ final class NameUses {
 
   private String of(TypePath name) {
     return recorded.getOrDefault(PREFIX + name, recorded.getOrDefault(OTHERS, UNKNOWN));
+  }
+
+  boolean isRetired(TypePath name) {
+    return of(name).startsWith(RETIRED);
   }
 
   private boolean isRead(TypePath name) {
@@ -104,8 +111,10 @@ final class NameUses {
     } else if (schema.discards(name)) {
       return isOutdated || kind == null || kind.hasValues() ? OUTDATED : LACKED;
     } else if (!schema.paths().containsKey(name)) {
-      // Without values, a release that drops the discard frees the name.
-      return isOutdated && kind != null && kind.hasValues() ? OUTDATED : LACKED;
+      // A removal without discard follows a retirement too. Without values, the name is free.
+      return (isOutdated || isRetired(name)) && kind != null && kind.hasValues()
+          ? OUTDATED
+          : LACKED;
     } else if (isOutdated) {
       return OUTDATED;
     } else if (!schema.retires(name)) {
@@ -135,7 +144,7 @@ final class NameUses {
         return format(
             "the classes discard %s, which the last leading release has without retiring it: first"
                 + " deploy a release on all members that still writes it, does not read it, and"
-                + " declares %s",
+                + " declares %s. That release must lead while the group is not read-only",
             name, retirement(schema, name));
       }
     }
@@ -172,9 +181,9 @@ final class NameUses {
     String use = of(name);
     if (use.equals(OUTDATED)) {
       return format(
-          "the classes have %s without retiring it, but a release that discards it has led, so its"
-              + " values are outdated: deploy that release, or one that retires it. The name is"
-              + " free again after raftctl delete-discarded",
+          "the classes have %s without retiring it, but a release that has removed it has led, so"
+              + " its values are outdated: deploy that release, or one that retires it. The name is"
+              + " free again after a discard and raftctl delete-discarded",
           name);
     } else if (!use.startsWith(RETIRED_FOR)) {
       return null;

@@ -163,6 +163,11 @@ public final class StoredTypes {
     return uses.areKnown();
   }
 
+  /** Returns whether the last leader has retired a path. */
+  public boolean isRetired(String path) {
+    return uses.isRetired(TypePath.parse(path));
+  }
+
   /** Returns the discarded components and containers of which values may remain. */
   public List<String> remaining() {
     return schema.discards().keySet().stream().filter(this::hasValues).map(TypePath::text).toList();
@@ -238,8 +243,9 @@ public final class StoredTypes {
             added ->
                 format(
                     "the classes lack %s and add %s, so a renamed component would lose its values:"
-                        + " keep both until the rows are converted. If %1$s was removed, or comes"
-                        + " from a release that was withdrawn, declare that with discard",
+                        + " keep both until the rows are converted. To remove %1$s, retire it"
+                        + " and then discard it. If it comes from a release that was withdrawn,"
+                        + " complete the rollback and then discard it",
                     lacked, added))
         .orElse(null);
   }
