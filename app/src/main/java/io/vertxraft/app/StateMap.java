@@ -45,7 +45,11 @@ public interface StateMap<K, V> extends StateRange<K, V> {
    * Removes a key, and returns whether it had a value. Unlike {@link #remove}, it does not decode
    * the value, so it is faster, and also removes a row that this release cannot read.
    */
-  boolean delete(K key);
+  default boolean delete(K key) {
+    boolean exists = containsKey(key);
+    atLeast(key).atMost(key).clear();
+    return exists;
+  }
 
   /**
    * Replaces the value of a key.
