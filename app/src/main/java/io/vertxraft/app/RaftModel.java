@@ -252,7 +252,7 @@ public interface RaftModel<S> {
    *
    * <p>A member does not start while the last leading release has the component without {@linkplain
    * #retire(Class, String) retiring} it. Once this release has led, such a release does not start
-   * until the values are deleted.
+   * until the values are deleted. After a rename, it also needs a release without this declaration.
    *
    * @param owner the record that had the component. For the state's own class, the component is a
    *     container

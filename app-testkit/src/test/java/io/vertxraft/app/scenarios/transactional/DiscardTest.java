@@ -111,10 +111,10 @@ class DiscardTest {
 
     last.deleteDiscarded();
 
-    assertThat(last.then(BothLines.class).state().orders().values())
+    assertThat(last.then(RETIRING).state().orders().values())
         .hasSize(600)
         .containsOnly(List.of(new Both("tea", 0, 5)));
-    assertThat(last.then(TextLines.class).state().orders().values())
+    assertThat(last.then(LastLines.class).then(TextLines.class).state().orders().values())
         .containsOnly(List.of(new Text("tea", null, 5)));
   }
 
@@ -127,7 +127,7 @@ class DiscardTest {
             .then(RETIRING)
             .write(s -> s.orders().put(0L, List.of(new Both("tea", 7, 7))));
 
-    assertThat(returned.then(LAST).deleteDiscarded().then(BothLines.class).state().orders().get(0L))
+    assertThat(returned.then(LAST).deleteDiscarded().then(RETIRING).state().orders().get(0L))
         .containsExactly(new Both("tea", 0, 7));
   }
 
@@ -183,7 +183,7 @@ class DiscardTest {
           new RowCorrection(rows).apply("orders", "1", RowCorrection.digest(missed), corrected);
         });
 
-    assertThat(last.deleteDiscarded().then(BothLines.class).state().orders().get(1L))
+    assertThat(last.deleteDiscarded().then(RETIRING).state().orders().get(1L))
         .containsExactly(new Both("tea", 0, 9));
   }
 
@@ -207,7 +207,7 @@ class DiscardTest {
 
     Release<Renamed> stated =
         renamed.then(RaftModel.transactional(Renamed.class).discard(Renamed.class, "orders"));
-    assertThat(stated.deleteDiscarded().then(Two.class).state().orders().values()).isEmpty();
+    assertThat(stated.deleteDiscarded().then(two).state().orders().values()).isEmpty();
   }
 
   @Test

@@ -28,6 +28,9 @@ class RetireTest {
   private static final RaftModel<LastRows> THIRD =
       RaftModel.transactional(LastRows.class).discard(Last.class, "points", "credit");
 
+  private static final RaftModel<LastRows> REMOVING =
+      RaftModel.transactional(LastRows.class).discard(Last.class, "points");
+
   private static Release<BothRows> first() {
     return new Release<>(FIRST).write(s -> s.rows().put(1L, new Both(5, 5)));
   }
@@ -42,7 +45,7 @@ class RetireTest {
   }
 
   @Test
-  void aNameStaysOutdatedUnderLaterLeadersUntilItsValuesAreDeleted() {
+  void aRenamedNameStaysOutdatedUntilItsValuesAndItsDiscardAreGone() {
     Release<LastRows> third = first().then(SECOND).then(THIRD);
 
     for (Release<?> later : List.of(third, third.then(SECOND), third.then(LastRows.class))) {
@@ -50,7 +53,22 @@ class RetireTest {
           .hasMessageContaining(".rows[*].points without retiring it")
           .hasMessageContaining("deploy that release, or one that retires it");
     }
-    assertThat(third.deleteDiscarded().then(THIRD).then(FIRST).state().rows().get(1L))
+    third.deleteDiscarded();
+    assertThatThrownBy(() -> third.then(FIRST)).hasMessageContaining("values are outdated");
+    assertThatThrownBy(() -> third.then(REMOVING).deleteDiscarded().then(FIRST))
+        .hasMessageContaining("values are outdated");
+    assertThatThrownBy(() -> third.then(LastRows.class).then(THIRD).then(FIRST))
+        .hasMessageContaining("values are outdated");
+    assertThat(third.then(LastRows.class).then(FIRST).state().rows().get(1L))
+        .isEqualTo(new Both(0, 5));
+  }
+
+  @Test
+  void aRemovedNameIsFreeOnceItsValuesAreDeleted() {
+    Release<LastRows> removed = first().then(SECOND).then(REMOVING);
+    assertThatThrownBy(() -> removed.then(FIRST)).hasMessageContaining("values are outdated");
+
+    assertThat(removed.deleteDiscarded().then(REMOVING).then(FIRST).state().rows().get(1L))
         .isEqualTo(new Both(0, 5));
   }
 
@@ -70,7 +88,8 @@ class RetireTest {
 
     assertThat(third.test.deleteDiscarded()).isOne();
 
-    assertThatThrownBy(() -> third.then(FIRST)).hasMessageContaining("values are outdated");
+    assertThatThrownBy(() -> third.then(LastRows.class).then(FIRST))
+        .hasMessageContaining("values are outdated");
   }
 
   @Test
@@ -79,7 +98,9 @@ class RetireTest {
 
     assertThatThrownBy(() -> third.then(FIRST)).hasMessageContaining("values are outdated");
     assertThat(third.then(LastRows.class).then(FIRST).state().rows().size()).isOne();
-    assertThat(third.deleteDiscarded().then(FIRST).state().rows().size()).isOne();
+    Release<LastRows> removed = new Release<>(REMOVING).write(s -> {});
+    assertThatThrownBy(() -> removed.then(FIRST)).hasMessageContaining("values are outdated");
+    assertThat(removed.deleteDiscarded().then(FIRST).state().rows()).isEmpty();
   }
 
   @Test
@@ -107,6 +128,16 @@ class RetireTest {
         .isOne();
     assertThatThrownBy(() -> first().then(two.retire(Old.class, "points")).then(reduced))
         .hasMessageContaining("discard .rows[*].points");
+  }
+
+  @Test
+  void aLeaderThatLacksANewMapRemovesNoRetiredNameInIt() {
+    record Archived(StateMap<Long, Both> rows, StateMap<Long, Both> archive) {}
+    RaftModel<Archived> archived = RaftModel.transactional(Archived.class);
+
+    Release<BothRows> back = first().then(archived.retire(Both.class, "points")).then(SECOND);
+
+    assertThat(back.then(archived).state().rows().size()).isOne();
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.vertxraft.app.scenarios.transactional.RetireTest.BothRows;
 import io.vertxraft.app.scenarios.transactional.RetireTest.Last;
 import io.vertxraft.app.scenarios.transactional.RetireTest.LastRows;
 import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.tools.harness.Await;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,14 +26,14 @@ class SkippedReleaseTest {
   private static final RaftModel<BothRows> FIRST = reading(Both::points);
   private static final RaftModel<BothRows> SECOND =
       reading(Both::credit).retire(Both.class, "points", "credit");
-  private static final RaftModel<LastRows> THIRD =
+  private static final RaftModel<LastRows> LACKING =
       RaftModel.transactional(LastRows.class)
-          .discard(Last.class, "points", "credit")
           .write(
               "earn",
               Earn.class,
               (s, w, ctx) ->
                   s.rows().update(1L, old -> new Last(old.credit() + w.amount())).credit());
+  private static final RaftModel<LastRows> THIRD = LACKING.discard(Last.class, "points", "credit");
 
   @RegisterExtension final TestCluster cluster = TestCluster.of(3, FIRST);
 
@@ -79,6 +80,9 @@ class SkippedReleaseTest {
   void theThirdReleaseIsRefusedUntilTheSecondHasLedAlsoIfItsMemberWasDownThen() {
     assertThatThrownBy(() -> deploy("n3", THIRD)).hasMessageContaining("without retiring it");
     assertThat(earnOn("n1", 1)).isEqualTo(11);
+    assertThat(cluster.member("n3").node().status().await().getAttributes())
+        .as("no advice to delete the values")
+        .doesNotContainKey(Observation.NOTICE);
     deploy("n3", FIRST);
 
     deploy("n2", SECOND);
@@ -106,7 +110,8 @@ class SkippedReleaseTest {
   void aNameIsUsedAgainAfterItsDeletionWithoutStoppingAMember() {
     cluster.nodeIds().forEach(id -> deploy(id, SECOND));
     earnOn("n1", 0);
-    cluster.nodeIds().forEach(id -> deploy(id, THIRD));
+    RaftModel<LastRows> removing = LACKING.discard(Last.class, "points");
+    cluster.nodeIds().forEach(id -> deploy(id, removing));
     assertThat(cluster.member("n1").deleteDiscarded().await()).isZero();
     RaftModel<BothRows> reusing = reading(Both::credit);
 
@@ -116,7 +121,7 @@ class SkippedReleaseTest {
     deploy("n2", reusing);
     assertThat(earnOn("n3", 1)).isEqualTo(12);
     assertThat(earnOn("n2", 1)).isEqualTo(13);
-    assertThatThrownBy(() -> deploy("n3", THIRD)).hasMessageContaining("without retiring it");
+    assertThatThrownBy(() -> deploy("n3", removing)).hasMessageContaining("without retiring it");
   }
 
   /** Otherwise its election would stop a majority that has been rolled back. */

@@ -39,10 +39,7 @@ final class NameUses {
   private static final String RETIRED_FOR = "retired for ";
   private static final String LACKED = "lacked";
 
-  /**
-   * A release that removes it has led. That holds under later leaders, until the values are
-   * deleted.
-   */
+  /** A release that removes it has led. That holds under later leaders, until the name is freed. */
   private static final String OUTDATED = "outdated";
 
   private final Map<String, String> recorded;
@@ -79,7 +76,7 @@ final class NameUses {
     return of(name).startsWith(RETIRED);
   }
 
-  private boolean isRead(TypePath name) {
+  boolean isRead(TypePath name) {
     return of(name).equals(READ) || of(name).equals(REUSED);
   }
 
@@ -94,7 +91,7 @@ final class NameUses {
         .filter(path -> path.owner() != null)
         .forEach(
             name -> {
-              String use = useBy(schema, name, stored.get(name));
+              String use = useBy(schema, stored, name);
               if (!use.equals(recorded.getOrDefault(PREFIX + name, READ))) {
                 uses.put(PREFIX + name, use);
               }
@@ -102,19 +99,19 @@ final class NameUses {
     return uses;
   }
 
-  /** The kind is null for a name that no leader has declared. */
-  private String useBy(Schema<?> schema, TypePath name, StoredKind kind) {
+  private String useBy(Schema<?> schema, Map<TypePath, StoredKind> stored, TypePath name) {
+    StoredKind kind = stored.get(name);
+    boolean hasValues = kind != null && kind.hasValues();
     boolean isOutdated = of(name).equals(OUTDATED);
     boolean isReused = of(name).equals(REUSED);
     if (schema.discards(name) && isReused) {
       return REUSED;
     } else if (schema.discards(name)) {
-      return isOutdated || kind == null || kind.hasValues() ? OUTDATED : LACKED;
+      return isOutdated || kind == null || hasValues || isRenamed(stored, name) ? OUTDATED : LACKED;
     } else if (!schema.paths().containsKey(name)) {
-      // A removal without discard follows a retirement too. Without values, the name is free.
-      return (isOutdated || isRetired(name)) && kind != null && kind.hasValues()
-          ? OUTDATED
-          : LACKED;
+      // A release that omits the discard removes a retired name too. Without values, it is free.
+      boolean isRemoved = isRetired(name) && (name.isContainer() || schema.isRecord(name.owner()));
+      return hasValues && (isOutdated || isRemoved) ? OUTDATED : LACKED;
     } else if (isOutdated) {
       return OUTDATED;
     } else if (!schema.retires(name)) {
@@ -124,15 +121,19 @@ final class NameUses {
     return replacement == null ? RETIRED : RETIRED_FOR + replacement.name();
   }
 
+  /** Even after the deletion, a release that reads it would copy it over its replacement. */
+  private static boolean isRenamed(Map<TypePath, StoredKind> stored, TypePath name) {
+    return stored.keySet().stream().anyMatch(name::isReplacedAt);
+  }
+
   /** Returns the declarations that free the names which these classes discard. */
-  SortedMap<String, String> afterDeletion(Schema<?> schema) {
+  SortedMap<String, String> afterDeletion(Schema<?> schema, Map<TypePath, StoredKind> stored) {
     SortedMap<String, String> freed = new TreeMap<>();
-    recorded.forEach(
-        (path, use) -> {
-          if (use.equals(OUTDATED) && schema.discards(path.substring(PREFIX.length()))) {
-            freed.put(path, LACKED);
-          }
-        });
+    for (TypePath name : stored.keySet()) {
+      if (of(name).equals(OUTDATED) && schema.discards(name) && !isRenamed(stored, name)) {
+        freed.put(PREFIX + name, LACKED);
+      }
+    }
     return freed;
   }
 
@@ -182,8 +183,7 @@ final class NameUses {
     if (use.equals(OUTDATED)) {
       return format(
           "the classes have %s without retiring it, but a release that has removed it has led, so"
-              + " its values are outdated: deploy that release, or one that retires it. The name is"
-              + " free again after a discard and raftctl delete-discarded",
+              + " its values are outdated: deploy that release, or one that retires it",
           name);
     } else if (!use.startsWith(RETIRED_FOR)) {
       return null;

@@ -154,7 +154,7 @@ public final class StoredTypes {
   Map<String, String> afterDeletion() {
     Map<String, String> kinds = new LinkedHashMap<>();
     undeleted().forEach(path -> kinds.put(path.text(), StoredKind.DISCARDED.text()));
-    kinds.putAll(uses.afterDeletion(schema));
+    kinds.putAll(uses.afterDeletion(schema, stored));
     return kinds;
   }
 
@@ -168,9 +168,12 @@ public final class StoredTypes {
     return uses.isRetired(TypePath.parse(path));
   }
 
-  /** Returns the discarded components and containers of which values may remain. */
+  /** Returns the discarded components and containers that may have values which no leader reads. */
   public List<String> remaining() {
-    return schema.discards().keySet().stream().filter(this::hasValues).map(TypePath::text).toList();
+    return schema.discards().keySet().stream()
+        .filter(path -> hasValues(path) && !uses.isRead(path))
+        .map(TypePath::text)
+        .toList();
   }
 
   /** Returns the components and containers that a leader has declared as discarded. */
@@ -194,7 +197,8 @@ public final class StoredTypes {
       if (hasValues(path) && !Schema.isSameForm(stored.get(path).kind(), own.getValue())) {
         return format(
             "%s has changed from %s to %s: restore the type, and add a component or container with"
-                + " a new name. A discarded name is free again after raftctl delete-discarded",
+                + " a new name. A discarded name is free for another type after raftctl"
+                + " delete-discarded, and then a snapshot on every member",
             path, stored.get(path).kind(), own.getValue());
       }
     }

@@ -55,6 +55,11 @@ public record TypePath(String text, String container, String owner)
     return parse(text + "=(" + other.name() + ")");
   }
 
+  /** Returns whether a path is one that {@link #replacedBy} returns for this one. */
+  public boolean isReplacedAt(TypePath marker) {
+    return marker.text.startsWith(text + "=(");
+  }
+
   /** Returns whether this is the other path, or continues it. */
   public boolean isWithin(TypePath other) {
     return text.startsWith(other.text) && (equals(other) || beginsStep(text, other.text.length()));
