@@ -8,11 +8,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftNode;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.testkit.FreePorts;
@@ -101,6 +103,22 @@ class HostedDeletionTest {
     hosts.get("n1").group(group).apply(new Fill(missed)).await();
   }
 
+  /** Waits until the latest use that a leader has declared is a retirement. */
+  private void awaitRetirement(String group, String id) {
+    Await.until(
+        "group " + group + " has retired the points",
+        () -> {
+          RaftNode replica = hosts.get(id).host().replica(group);
+          return replica != null
+              && replica.readLog(1, 10_000, 1 << 24).await().stream()
+                  .flatMap(entry -> entry.commands().stream())
+                  .map(command -> Payloads.describe(command).toString())
+                  .filter(effects -> effects.contains(".(use).accounts[*].points"))
+                  .reduce("", (earlier, later) -> later)
+                  .contains("retired");
+        });
+  }
+
   private String notice(String id) {
     return hosts.get(id).host().status().await().attributes().get(Observation.NOTICE);
   }
@@ -113,6 +131,7 @@ class HostedDeletionTest {
     create("c", 2, "n3");
     // The groups are idle throughout this release.
     IDS.forEach(id -> deploy(RETIRING, id));
+    Map.of("a", "n1", "b", "n2", "c", "n3").forEach(this::awaitRetirement);
     deploy(LAST, "n1", "n2");
     AppGroups first = hosts.get("n1");
 
