@@ -3,6 +3,7 @@ package io.vertxraft.app.testkit;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -59,7 +60,8 @@ public final class AppSimulation<S> {
     simulation.commands(
         random -> {
           Write<?> write = writes.apply(random);
-          return Frame.of(model.registered(Kind.WRITE, write), write).toBuffer();
+          return Frame.of(model.registered(Kind.WRITE, KeyedWrite.withoutKey(write)), write)
+              .toBuffer();
         });
     return this;
   }

@@ -9,6 +9,7 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.OperatorCalls;
@@ -76,15 +77,18 @@ public final class TestModel<S> {
    *     version, or if a field of the write that is not {@code transient} loses its value in JSON
    */
   public <R> R apply(Write<R> write) {
-    Registered<S> registered = model.registered(Kind.WRITE, write);
+    Registered<S> registered = model.registered(Kind.WRITE, KeyedWrite.withoutKey(write));
     Frame frame = Frame.of(registered, write);
-    int needed = model.at(version) == model ? registered.since() : model.versionFor(frame);
+    int needed =
+        model.at(version) == model && !KeyedWrite.isIn(frame)
+            ? registered.since()
+            : model.versionFor(frame);
     if (needed > version) {
       throw new AssertionError(
           format(
               "%s needs version %d, but the group is at version %d", registered, needed, version));
     }
-    requireComplete(registered, write);
+    requireComplete(registered, KeyedWrite.withoutKey(write));
     return Replies.decode(registered, execute(frame, sessionId));
   }
 
@@ -311,7 +315,8 @@ public final class TestModel<S> {
         .forEach(
             event -> events.add(model.tagged(Kind.EVENT, event.tag()).decode(event.payload())));
     if (log != null) {
-      log.add(call);
+      // The release check repeats the calls, and needs their handlers to run.
+      log.add(call.withoutKey());
     }
     return call;
   }

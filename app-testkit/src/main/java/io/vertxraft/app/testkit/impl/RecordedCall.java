@@ -11,6 +11,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.app.impl.model.EventLog;
 import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.OperatorCalls;
@@ -49,6 +50,12 @@ public record RecordedCall(
   public RecordedCall at(long newIndex, long newTimeMs) {
     return new RecordedCall(
         newIndex, newTimeMs, sessionId, version, formatVersion, write, reply, events);
+  }
+
+  /** Returns this call without an idempotency key. */
+  public RecordedCall withoutKey() {
+    Frame plain = write == null ? null : KeyedWrite.withoutKey(write);
+    return new RecordedCall(index, timeMs, sessionId, version, formatVersion, plain, reply, events);
   }
 
   /**

@@ -24,6 +24,7 @@ import io.vertxraft.app.impl.json.WriteLimits;
 import io.vertxraft.app.impl.model.EventLog;
 import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -95,7 +96,7 @@ public final class ModelClient implements RemoteApp {
     Registered<?> registered;
     Buffer command;
     try {
-      registered = model.registered(Kind.WRITE, write);
+      registered = model.registered(Kind.WRITE, KeyedWrite.withoutKey(write));
       command = encode(registered, write, 0);
     } catch (RuntimeException e) {
       return failed(e);
@@ -123,7 +124,7 @@ public final class ModelClient implements RemoteApp {
     long bytes = 0;
     try {
       for (Write<?> write : writes) {
-        Registered<?> registered = model.registered(Kind.WRITE, write);
+        Registered<?> registered = model.registered(Kind.WRITE, KeyedWrite.withoutKey(write));
         types.add(registered);
         Buffer command = encode(registered, write, bytes);
         commands.add(command);

@@ -88,6 +88,7 @@ public final class JsonFormat {
   private final WriteLimits limits = new WriteLimits();
 
   private ObjectReader sortingReader;
+  private WriteContent content;
 
   /** Derives the mappers from one that is not modified. */
   public JsonFormat(ObjectMapper mapper) {
@@ -269,6 +270,18 @@ public final class JsonFormat {
   public IntFunction<Codec.Step<Object, Buffer>> limitedEncoder(JavaType type) {
     JsonMapping<Object> checked = inputs.forType(type);
     return bytesMax -> value -> checked.encode(value, limits.output(bytesMax));
+  }
+
+  /** Returns a text that is equal for equal writes; see {@link WriteContent}. */
+  public String contentOf(Object write) {
+    return content().of(write);
+  }
+
+  private synchronized WriteContent content() {
+    if (content == null) {
+      content = new WriteContent(inputs.extendedMapper());
+    }
+    return content;
   }
 
   /** Removes values and map keys from the failures of a decoder. */

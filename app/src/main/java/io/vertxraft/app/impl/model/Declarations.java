@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 final class Declarations {
   /** Every transport carries such an entry. */
-  private static final int DECLARATION_BYTES = 16 * 1024;
+  static final int ENTRY_BYTES = 16 * 1024;
 
   private static final String TAG = "(types)";
 
@@ -54,7 +54,7 @@ final class Declarations {
   private Map<String, String> declareSome(Map<String, String> kinds, EffectsWriter out) {
     Map<String, String> declared = new TreeMap<>();
     Iterator<Map.Entry<String, String>> rest = kinds.entrySet().iterator();
-    while (rest.hasNext() && out.length() < DECLARATION_BYTES) {
+    while (rest.hasNext() && out.length() < ENTRY_BYTES) {
       Map.Entry<String, String> each = rest.next();
       out.declare(each.getKey(), each.getValue());
       declared.put(each.getKey(), each.getValue());

@@ -11,6 +11,7 @@ import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.service.IdempotencyKeys;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
@@ -20,7 +21,9 @@ import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs the handlers of a transactional model on the leader's fork of a replica, and returns their
@@ -52,6 +55,7 @@ final class Evaluator<S> {
   private final Replica<S> fork;
   private final Model<S> model;
   private final Declarations declarations;
+  private final IdempotencyKeys keys;
   private final StateSize size;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
@@ -74,6 +78,7 @@ final class Evaluator<S> {
     this.fork = applied.fork();
     this.model = applied.model();
     this.declarations = new Declarations(fork);
+    this.keys = new IdempotencyKeys(fork.managed());
     this.size = new StateSize(fork, applied.events().bytes(), account);
     this.latest = fork.managed().version();
   }
@@ -116,8 +121,10 @@ final class Evaluator<S> {
 
   /** Returns when the next timer is due, which is later for one that this fork holds back. */
   long wakeAtMs() {
-    return Math.max(
-        applied.timers().nextDueMs(), Math.min(fork.timers().nextDueMs(), deferredUntilMs));
+    long timerMs =
+        Math.max(
+            applied.timers().nextDueMs(), Math.min(fork.timers().nextDueMs(), deferredUntilMs));
+    return Math.min(timerMs, applied.nextKeyDueMs());
   }
 
   /** Describes the timer that this fork holds back, or returns null; callable on any thread. */
@@ -145,15 +152,25 @@ final class Evaluator<S> {
     return effects == null ? null : pending(effects);
   }
 
-  /** Returns a declaration that must precede a call, or else fires a timer; or returns null. */
+  /** Returns a declaration that must precede a call, or else does what is due; or returns null. */
   Buffer evaluateDue(Moment at) {
     enter(at);
     byte[] declaration = declarations.beforeCall();
     if (declaration != null) {
       return pending(declaration);
+    } else if (keys.nextDueMs() <= at.timeMs()) {
+      return pending(removeKeys(at));
     }
     Timer timer = fork.timers().pollDue(at.timeMs());
     return timer == null ? null : pending(fire(timer, at));
+  }
+
+  private byte[] removeKeys(Moment at) {
+    EffectsWriter out = EffectsWriter.unlimited("(keys)");
+    while (keys.nextDueMs() <= at.timeMs() && out.length() < Declarations.ENTRY_BYTES) {
+      keys.removeNext(out);
+    }
+    return out.finish(fork.revisions(), NO_REPLY);
   }
 
   private byte[] fire(Timer timer, Moment at) {
@@ -217,17 +234,13 @@ final class Evaluator<S> {
   Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
     enter(at);
     Frame frame = Frame.parse(command);
-    tag = frame.tag();
-    EffectsWriter out = new EffectsWriter(tag, bytesMax, at.entryBytesMax());
-    Outcome outcome =
-        run(
-            new HandlerCall(fork, at, sessionId, false, out),
-            out,
-            call -> {
-              Registered<S> write = model.tagged(Kind.WRITE, frame.tag());
-              Object reply = handle(write, frame.payload(), at, call);
-              return Replies.encode(write, reply, at.formatVersion());
-            });
+    Outcome outcome;
+    if (KeyedWrite.isIn(frame)) {
+      outcome = runOnce(KeyedWrite.parse(frame), at, sessionId, bytesMax);
+    } else {
+      tag = frame.tag();
+      outcome = run(at, sessionId, bytesMax, (call, out) -> replyTo(frame, at, call));
+    }
     if (outcome.effects() != null) {
       return pending(outcome.effects().array());
     }
@@ -240,6 +253,42 @@ final class Evaluator<S> {
         new EffectsWriter(tag, bytesMax, at.entryBytesMax())
             .finish(fork.revisions(), refusal.toReply());
     return pending(effects == null ? Effects.ofTooLarge(at.entryBytesMax()) : effects);
+  }
+
+  private Buffer replyTo(Frame frame, Moment at, HandlerCall call) {
+    Registered<S> write = model.tagged(Kind.WRITE, frame.tag());
+    return Replies.encode(write, handle(write, frame.payload(), at, call), at.formatVersion());
+  }
+
+  /**
+   * Runs a write unless its key is retained. A refusal is retained too, or a delayed attempt could
+   * succeed after its caller was refused.
+   */
+  private Outcome runOnce(KeyedWrite keyed, Moment at, long sessionId, int bytesMax) {
+    tag = keyed.write().tag();
+    Outcome outcome =
+        run(
+            at,
+            sessionId,
+            bytesMax,
+            (call, out) -> once(keyed, at, out, () -> replyTo(keyed.write(), at, call)));
+    if (outcome.cause() instanceof CommandRefusedException refusal
+        && !refusal.kind().equals(WriteHandler.FAILED)
+        && !StateSize.isFull(refusal)
+        && !keys.isRetained(keyed.key())) {
+      return run(at, sessionId, bytesMax, (call, out) -> once(keyed, at, out, refusal::toReply));
+    }
+    return outcome;
+  }
+
+  private Buffer once(KeyedWrite keyed, Moment at, EffectsWriter out, Supplier<Buffer> first) {
+    String digest = keyed.digest(model.tagged(Kind.WRITE, tag));
+    Buffer reply = keys.replyTo(keyed.key(), digest);
+    if (reply == null) {
+      reply = first.get();
+      keys.add(keyed.key(), digest, reply, at.timeMs() + keyed.retentionMs(), out);
+    }
+    return reply;
   }
 
   private CommandRefusedException refusalOfFailure(Outcome outcome, Moment at) {
@@ -256,6 +305,16 @@ final class Evaluator<S> {
       fork.managed().mergeFor(json.callerOf(payload, decoded));
     }
     return write.handler().handle(fork.state(), decoded, call);
+  }
+
+  private Outcome run(
+      Moment at,
+      long sessionId,
+      int bytesMax,
+      BiFunction<HandlerCall, EffectsWriter, Buffer> write) {
+    EffectsWriter out = new EffectsWriter(tag, bytesMax, at.entryBytesMax());
+    return run(
+        new HandlerCall(fork, at, sessionId, false, out), out, call -> write.apply(call, out));
   }
 
   private Outcome run(HandlerCall call, EffectsWriter out, Function<HandlerCall, Buffer> handler) {

@@ -581,6 +581,9 @@ public final class Model<S> implements RaftModel<S> {
    * @throws RuntimeException if this model cannot decode the write
    */
   public int versionFor(Frame frame) {
+    if (KeyedWrite.isIn(frame)) {
+      return versionFor(KeyedWrite.parse(frame));
+    }
     Registered<S> write = tagged(Kind.WRITE, frame.tag());
     write.decode(frame.payload());
     if (conversion == null || write.since() >= conversion.version()) {
@@ -593,6 +596,17 @@ public final class Model<S> implements RaftModel<S> {
     } catch (CodecException ofAnotherForm) {
       return conversion.version();
     }
+  }
+
+  /** No predecessor supports keys. */
+  private int versionFor(KeyedWrite keyed) {
+    if (!isTransactional()) {
+      throw new IllegalArgumentException(
+          "only a transactional model supports idempotency keys: send the write without one");
+    } else if (KeyedWrite.isIn(keyed.write())) {
+      throw new IllegalArgumentException("the write has two idempotency keys: keep one");
+    }
+    return Math.max(versionFor(keyed.write()), conversion == null ? 0 : conversion.version());
   }
 
   /** Returns the model that runs while the group has a version: this one, or a predecessor. */

@@ -402,7 +402,9 @@ public final class ModelStateMachine<S>
   @Override
   public long wakeAtMs() {
     Evaluator<?> evaluator = transactions == null ? null : transactions.evaluator();
-    return evaluator == null ? replica.timers().nextDueMs() : evaluator.wakeAtMs();
+    return evaluator == null
+        ? Math.min(replica.timers().nextDueMs(), replica.nextKeyDueMs())
+        : evaluator.wakeAtMs();
   }
 
   /** Always true, because the answer must not change when a version adds a handler. */

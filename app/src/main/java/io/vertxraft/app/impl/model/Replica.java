@@ -9,6 +9,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.ReadBudget;
+import io.vertxraft.app.impl.service.IdempotencyKeys;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.Thrown;
 import java.util.Collection;
@@ -192,6 +193,12 @@ final class Replica<S> {
   long storedBytes() {
     ManagedState<S> rows = managed;
     return (rows == null ? 0 : rows.heapBytes()) + timers.heapBytes();
+  }
+
+  /** Returns when the next idempotency key is removed, or {@link Long#MAX_VALUE}. */
+  long nextKeyDueMs() {
+    ManagedState<S> rows = managed;
+    return rows == null ? Long.MAX_VALUE : new IdempotencyKeys(rows).nextDueMs();
   }
 
   Revisions revisions() {

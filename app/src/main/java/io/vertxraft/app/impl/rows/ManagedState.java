@@ -70,8 +70,8 @@ public final class ManagedState<S> implements RowChanges {
   /** Null unless the current write may meet unknown components. */
   private RowMerge merge;
 
-  /** The tables before the current write; null between writes. */
-  private Table[] beforeWrite;
+  /** The rows before the current write; null between writes. */
+  private Version beforeWrite;
 
   /** Kept, because a handler might catch the exception. */
   private IllegalStateException unreadable;
@@ -240,7 +240,7 @@ public final class ManagedState<S> implements RowChanges {
   public void begin(RowChanges changes) {
     recorder = changes;
     merge = types != null && types.hasUnknown() ? new RowMerge(new CallerClasses()) : null;
-    beforeWrite = tables;
+    beforeWrite = version();
     unreadable = null;
   }
 
@@ -270,7 +270,7 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Undoes the changes. */
   public void rollBack() {
-    tables = beforeWrite;
+    adopt(beforeWrite);
     end();
     if (mutations != null) {
       mutations.clear();

@@ -1,0 +1,193 @@
+package io.vertxraft.app.scenarios.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.Idempotent;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateMap;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.member.HttpOutcome;
+import io.vertxraft.app.scenarios.keys.Till.Add;
+import io.vertxraft.app.scenarios.keys.Till.Balance;
+import io.vertxraft.app.testkit.AppSimulation;
+import io.vertxraft.app.testkit.TestModel;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What a key guarantees, in virtual time. */
+class IdempotencyKeysTest {
+  private final TestModel<Till> till = TestModel.of(Till.MODEL);
+
+  private long add(String key, long amount) {
+    return till.apply(Idempotent.of(key, new Add("request", amount)));
+  }
+
+  private static Consumer<Throwable> isRefusal(String kind) {
+    return thrown ->
+        assertThat(thrown)
+            .isInstanceOfSatisfying(
+                CommandRefusedException.class, each -> assertThat(each.kind()).isEqualTo(kind));
+  }
+
+  @Test
+  void aRepetitionGetsTheFirstReplyAlsoAfterARestart() {
+    assertThat(add("a", 5)).isEqualTo(5);
+    assertThat(add("b", 5)).isEqualTo(10);
+    till.restart();
+
+    assertThat(add("a", 5)).isEqualTo(5);
+    assertThat(till.read(new Balance())).isEqualTo(10);
+  }
+
+  @Test
+  void aRefusalIsRetainedWithoutTheChangesOfItsHandler() {
+    assertThatThrownBy(() -> add("a", -5)).satisfies(isRefusal("OVERDRAWN"));
+    assertThat(till.state().effects()).isEmpty();
+    add("b", 100);
+
+    assertThatThrownBy(() -> add("a", -5)).hasMessage("the balance would be -5");
+    assertThat(till.read(new Balance())).isEqualTo(100);
+  }
+
+  @Test
+  void aFailedHandlerLeavesTheKeyUnused() {
+    add("a", 1);
+    assertThatThrownBy(() -> add("b", Long.MAX_VALUE)).hasMessageContaining("overflow");
+    add("c", -1);
+
+    assertThat(add("b", Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void anotherWriteWithTheKeyIsRefusedAndChangesNothing() {
+    add("a", 5);
+
+    assertThatThrownBy(() -> add("a", 6))
+        .satisfies(isRefusal(Idempotent.KEY_REUSED))
+        .satisfies(refusal -> assertThat(HttpOutcome.of(refusal).status()).isEqualTo(422));
+    assertThat(add("a", 5)).isEqualTo(5);
+  }
+
+  @Test
+  void aKeyIsRetainedForItsWholeTimeAndThenRemoved() {
+    till.advance(Duration.ofMillis(999));
+    add("day", 1);
+    Idempotent<Long> brief =
+        Idempotent.of("brief", new Add("", 1)).retainedFor(Duration.ofHours(1));
+    till.apply(brief);
+
+    assertThat(till.advance(Duration.ofHours(1)).apply(brief)).isEqualTo(2);
+    assertThat(till.advance(Duration.ofSeconds(1)).apply(brief)).isEqualTo(3);
+    till.advance(Duration.ofHours(23).minusSeconds(1));
+    assertThat(add("day", 1)).isEqualTo(1);
+    till.advance(Duration.ofSeconds(1));
+    assertThat(add("day", 1)).isEqualTo(4);
+  }
+
+  @Test
+  void moreKeysThanOneEntryHoldsAreRemovedTogether() {
+    IntStream.range(0, 100).forEach(i -> add("ä".repeat(250) + i, 1));
+
+    till.advance(Duration.ofHours(25));
+
+    assertThat(add("ä".repeat(250) + 99, 1)).isEqualTo(101);
+  }
+
+  @Test
+  void anInvalidKeyIsTheCallersFault() {
+    for (String key : Arrays.asList(null, "", "k".repeat(256))) {
+      assertThatThrownBy(() -> add(key, 1))
+          .hasMessageContaining("expected 1 to 255 characters")
+          .satisfies(failure -> assertThat(HttpOutcome.of(failure).status()).isEqualTo(400));
+    }
+    assertThat(add("\0\ud800" + "k".repeat(253), 1))
+        .isEqualTo(add("\0\ud800" + "k".repeat(253), 1));
+    assertThatThrownBy(() -> Idempotent.of("a", new Add("", 1)).retainedFor(Duration.ZERO))
+        .hasMessageContaining("expected 1 second to 3650 days");
+  }
+
+  record Patch(Integer limit, Map<String, Long> counts, JsonObject document)
+      implements Write<Long> {}
+
+  record WiderPatch(
+      List<String> tags,
+      JsonObject document,
+      long version,
+      boolean urgent,
+      Optional<String> note,
+      Map<String, Long> counts,
+      Integer limit)
+      implements Write<Long> {}
+
+  private static <W extends Write<Long>> RaftModel<Till> counting(Class<W> write) {
+    return RaftModel.transactional(Till.class)
+        .write("patch", write, (s, w, ctx) -> s.balance().merge(1L, Long::sum));
+  }
+
+  @Test
+  void aWriteIsTheSameInAnotherOrderAndWithFurtherUnsetComponents() {
+    TestModel<Till> first = TestModel.of(counting(Patch.class));
+    Map<String, Long> counts = Map.of("a", 1L, "b", 0L);
+    first.apply(Idempotent.of("k", new Patch(7, counts, JsonObject.of("x", 1, "y", 2))));
+    TestModel<Till> next = first.upgradeTo(counting(WiderPatch.class));
+    JsonObject reversed = JsonObject.of("y", 2, "x", 1);
+
+    WiderPatch same =
+        new WiderPatch(List.of(), reversed, 0, false, Optional.empty(), new TreeMap<>(counts), 7);
+    WiderPatch other = new WiderPatch(List.of(), reversed, 0, true, Optional.empty(), counts, 7);
+
+    assertThat(next.apply(Idempotent.of("k", same))).isOne();
+    assertThatThrownBy(() -> next.apply(Idempotent.of("k", other)))
+        .satisfies(isRefusal(Idempotent.KEY_REUSED));
+  }
+
+  @Test
+  void aZeroThatIsDataDistinguishesWrites() {
+    TestModel<Till> test = TestModel.of(counting(Patch.class));
+    test.apply(Idempotent.of("k", new Patch(null, Map.of("a", 1L), JsonObject.of("x", 1))));
+
+    for (Patch other :
+        List.of(
+            new Patch(0, Map.of("a", 1L), JsonObject.of("x", 1)),
+            new Patch(null, Map.of("a", 1L, "b", 0L), JsonObject.of("x", 1)),
+            new Patch(null, Map.of("a", 1L), JsonObject.of("x", 1, "y", false)))) {
+      assertThatThrownBy(() -> test.apply(Idempotent.of("k", other)))
+          .satisfies(isRefusal(Idempotent.KEY_REUSED));
+    }
+  }
+
+  @Test
+  void theReleaseCheckSeesTheHandlersOfKeyedWrites() {
+    add("a", 5);
+    till.read(new Balance());
+    record Reduced(StateMap<String, Long> effects) {}
+
+    till.release().check(Till.MODEL).assertSafe();
+    assertThat(till.release().check(RaftModel.transactional(Reduced.class)).toString())
+        .contains("reads .balance in query 'balance'")
+        .doesNotContain("$keyed");
+  }
+
+  @Test
+  void noKeyTakesEffectTwiceThroughCrashesAndPartitions() {
+    AppSimulation.of(Till.MODEL)
+        .writes(
+            random -> {
+              String key = "k" + random.below(200);
+              return Idempotent.of(key, new Add(key, random.below(4) == 0 ? -3 : 1));
+            })
+        .invariant(state -> assertThat(state.effects().values()).allMatch(count -> count == 1))
+        .seeds(1, 3)
+        .run();
+  }
+}

@@ -1,0 +1,74 @@
+package io.vertxraft.app.impl.json;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/**
+ * Returns a text that is equal for equal writes, also of another release whose records have further
+ * components that are unset. Thread-safe.
+ */
+@SuppressWarnings("serial")
+final class WriteContent {
+  private static final ObjectMapper SORTING =
+      new ObjectMapper(JsonText.textFactory())
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .configure(JsonNodeFeature.WRITE_PROPERTIES_SORTED, true);
+
+  private final ObjectMapper mapper;
+
+  /** Derives the text from the mapper of writes, which is not modified. */
+  WriteContent(ObjectMapper writes) {
+    SimpleModule module = new SimpleModule("vertx-raft-content");
+    this.mapper = writes.copy().registerModule(module.setSerializerModifier(new WithoutUnset()));
+  }
+
+  String of(Object write) {
+    try {
+      return SORTING.writeValueAsString(SORTING.readTree(mapper.writeValueAsString(write)));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static final class WithoutUnset extends BeanSerializerModifier {
+    @Override
+    public List<BeanPropertyWriter> changeProperties(
+        SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
+      properties.replaceAll(each -> each.isUnwrapping() ? each : new IfSet(each));
+      return properties;
+    }
+  }
+
+  /** Jackson's own inclusion would also omit a boxed 0, and annotations can override it. */
+  private static final class IfSet extends BeanPropertyWriter {
+    IfSet(BeanPropertyWriter always) {
+      super(always);
+    }
+
+    @Override
+    public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
+        throws Exception {
+      Object value = get(bean);
+      boolean isUnset =
+          getType().isPrimitive()
+              ? value.equals(ClassUtil.defaultValue(getType().getRawClass()))
+              : value == null
+                  || provider.findValueSerializer(value.getClass()).isEmpty(provider, value);
+      if (!isUnset) {
+        super.serializeAsField(bean, out, provider);
+      }
+    }
+  }
+}
