@@ -11,15 +11,29 @@ import java.time.Duration;
  * any restart.
  *
  * <pre>{@code
- * app.apply(Idempotent.of(tenant + "/" + header, new Charge(account, cents)));
+ * app.apply(Idempotent.of(request.getHeader("Idempotency-Key"), new Charge(account, cents)));
  * }</pre>
  *
- * <p>A call with the same key and another write is refused with {@link #KEY_REUSED}. A call that is
- * rejected, or whose handler {@linkplain WriteHandler#FAILED fails}, leaves its key unused. Only a
- * transactional model supports keys; any other rejects the call.
+ * <p>All callers of a group share its keys, so give those of different tenants a prefix, once you
+ * have checked that the header is present.
+ *
+ * <p>A call with the same key and another write is refused with {@link #KEY_REUSED}, for which
+ * {@link HttpFailures} responds with 422. Writes are compared by their JSON, without the order of
+ * maps and sets, and without components that are null, a primitive 0 or false, or an empty {@code
+ * Optional}. So let the handler, not the caller, add the time or a new id. A release that adds a
+ * component with another default, or changes a record that is a map's key, changes the write. An
+ * application's codec must give equal bytes.
+ *
+ * <p>A call that is rejected, or whose handler {@linkplain WriteHandler#FAILED fails}, leaves its
+ * key as it was: an earlier call may have used it. Only a transactional model supports keys, and
+ * only once the leader has this library.
+ *
+ * <p>Keys and their replies count towards the state limit, so at the limit, send a small deletion
+ * without a key. A reply can take at most two fifths of {@code commandBytesMax}.
  *
  * @param key 1 to 255 characters; otherwise the call fails like one that cannot be encoded
- * @param retention how long the key is retained at least, in log time and from its first use
+ * @param retention how long the key is retained at least, from its first use; the time without a
+ *     leader does not count
  * @param <R> the type of the reply
  */
 public record Idempotent<R>(String key, Write<R> write, Duration retention) implements Write<R> {
@@ -31,7 +45,10 @@ public record Idempotent<R>(String key, Write<R> write, Duration retention) impl
   /** Checks the retention. */
   public Idempotent {
     requireNonNull(write, "write");
-    if (retention.compareTo(Duration.ofSeconds(1)) < 0 || retention.compareTo(RETENTION_MAX) > 0) {
+    if (write instanceof Idempotent) {
+      throw new IllegalArgumentException("the write already has an idempotency key: keep one");
+    } else if (retention.compareTo(Duration.ofSeconds(1)) < 0
+        || retention.compareTo(RETENTION_MAX) > 0) {
       throw new IllegalArgumentException(
           format("retention is %s; expected 1 second to 3650 days", retention));
     }

@@ -22,6 +22,11 @@ public record RowIndex(List<Container> containers, Map<String, String> types) {
   /** The name of the container that holds the pending timers; no component can have it. */
   public static final String TIMERS = "raft.timers";
 
+  /** The containers of the idempotency keys. No types are declared for them. */
+  public static final String KEYS = "raft.keys";
+
+  public static final String KEY_EXPIRIES = "raft.keys.due";
+
   private static final int FORMAT = 1;
 
   /**

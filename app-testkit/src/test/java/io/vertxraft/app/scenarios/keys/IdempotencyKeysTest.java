@@ -9,16 +9,22 @@ import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.app.impl.member.HttpOutcome;
+import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.scenarios.keys.Till.Add;
 import io.vertxraft.app.scenarios.keys.Till.Balance;
 import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestModel;
+import io.vertxraft.impl.rows.RowFilter;
+import io.vertxraft.impl.rows.RowIndex;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -120,7 +126,7 @@ class IdempotencyKeysTest {
       implements Write<Long> {}
 
   record WiderPatch(
-      List<String> tags,
+      List<String> more,
       JsonObject document,
       long version,
       boolean urgent,
@@ -143,8 +149,8 @@ class IdempotencyKeysTest {
     JsonObject reversed = JsonObject.of("y", 2, "x", 1);
 
     WiderPatch same =
-        new WiderPatch(List.of(), reversed, 0, false, Optional.empty(), new TreeMap<>(counts), 7);
-    WiderPatch other = new WiderPatch(List.of(), reversed, 0, true, Optional.empty(), counts, 7);
+        new WiderPatch(null, reversed, 0, false, Optional.empty(), new TreeMap<>(counts), 7);
+    WiderPatch other = new WiderPatch(null, reversed, 0, true, Optional.empty(), counts, 7);
 
     assertThat(next.apply(Idempotent.of("k", same))).isOne();
     assertThatThrownBy(() -> next.apply(Idempotent.of("k", other)))
@@ -164,6 +170,67 @@ class IdempotencyKeysTest {
       assertThatThrownBy(() -> test.apply(Idempotent.of("k", other)))
           .satisfies(isRefusal(Idempotent.KEY_REUSED));
     }
+  }
+
+  record Edit(String nick, Set<String> tags) implements Write<Long> {}
+
+  @Test
+  void anEmptyValueIsNotUnsetAndASetHasNoOrder() {
+    TestModel<Till> test = TestModel.of(counting(Edit.class));
+    test.apply(Idempotent.of("unset", new Edit(null, null)));
+    test.apply(Idempotent.of("set", new Edit("?", new LinkedHashSet<>(List.of("a", "b")))));
+    Set<String> reversed = new LinkedHashSet<>(List.of("b", "a"));
+
+    assertThat(test.apply(Idempotent.of("set", new Edit("?", reversed)))).isEqualTo(2);
+    for (Idempotent<Long> other :
+        List.of(
+            Idempotent.of("unset", new Edit("", null)),
+            Idempotent.of("unset", new Edit(null, Set.of())),
+            Idempotent.of("set", new Edit("\ud83d", reversed)))) {
+      assertThatThrownBy(() -> test.apply(other)).satisfies(isRefusal(Idempotent.KEY_REUSED));
+    }
+  }
+
+  @Test
+  void aRefusalOfTheDataIsRetained() {
+    RaftModel<Till> sized =
+        Till.MODEL.write(
+            "edit",
+            Edit.class,
+            (s, w, ctx) ->
+                s.effects()
+                    .merge("k".repeat(s.balance().get() == null ? 5_000 : 1), 1L, Long::sum));
+    TestModel<Till> test = TestModel.of(sized);
+    Idempotent<Long> edit = Idempotent.of("k", new Edit(null, null));
+    assertThatThrownBy(() -> test.apply(edit)).hasMessageContaining("invalid key for effects");
+    test.apply(new Add("", 1));
+
+    assertThatThrownBy(() -> test.apply(edit)).hasMessageContaining("invalid key for effects");
+  }
+
+  @Test
+  void aWriteWaitsForTheRemovalOfOnlySomeKeys() {
+    IntStream.range(0, 1_000).forEach(i -> add("k" + (1_000 + i), 1));
+    till.advance(Duration.ofHours(24).plusSeconds(1));
+
+    assertThat(add("k1999", 1)).as("still retained").isEqualTo(1_000);
+    assertThat(add("k1000", 1)).isEqualTo(1_001);
+    assertThat(
+            till.advance(Duration.ofMillis(1)).apply(Idempotent.of("k1999", new Add("request", 1))))
+        .isEqualTo(1_002);
+  }
+
+  @Test
+  void anOperatorCanListAndFindKeys() {
+    add("a", 1);
+    add("b", 1);
+    RowBrowser rows = new RowBrowser(Model.of(Till.MODEL).schema().rowsOf(till.state()), List.of());
+
+    assertThat(rows.page(RowIndex.KEY_EXPIRIES, RowFilter.of(new JsonObject())).encode())
+        .contains("000000086401000a", "000000086401000b");
+    assertThat(
+            rows.page(RowIndex.KEYS, RowFilter.of(JsonObject.of("key", "b"))).getJsonArray("rows"))
+        .hasSize(1);
   }
 
   @Test

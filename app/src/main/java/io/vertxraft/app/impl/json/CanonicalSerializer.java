@@ -147,7 +147,9 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     if (size < 2 || !(container instanceof Set || container instanceof Map)) {
       return false;
     }
-    if (use == Use.LEGACY_INPUT) {
+    if (use == Use.CONTENT) {
+      return true;
+    } else if (use == Use.LEGACY_INPUT) {
       boolean isSorted = container instanceof SortedMap || container instanceof SortedSet;
       return !(type.getRawClass().isInstance(container)
               && loaded.isOrdered()

@@ -37,7 +37,9 @@ final class Containers extends SimpleModule {
     /** Writes and queries, whose maps and sets arrive in the order of the sender's. */
     INPUT,
     /** Writes under format version 0, which arrive sorted. */
-    LEGACY_INPUT
+    LEGACY_INPUT,
+    /** The {@link WriteContent}, in which every map and set is sorted. */
+    CONTENT
   }
 
   private final Use use;

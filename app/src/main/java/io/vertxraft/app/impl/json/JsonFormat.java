@@ -279,7 +279,11 @@ public final class JsonFormat {
 
   private synchronized WriteContent content() {
     if (content == null) {
-      content = new WriteContent(inputs.extendedMapper());
+      ObjectMapper all = current(StoredAnnotations.writingUnset(base.copy(), stored));
+      content =
+          new WriteContent(
+              mapping(all.registerModule(sortedProperties()), new Containers(Use.CONTENT))
+                  .extendedMapper());
     }
     return content;
   }

@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,16 +15,21 @@ import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
- * Returns a text that is equal for equal writes, also of another release whose records have further
- * components that are unset. Thread-safe.
+ * Returns an ASCII text that is equal for equal writes, also of another release whose records have
+ * further components that are unset. Thread-safe.
  */
 @SuppressWarnings("serial")
 final class WriteContent {
   private static final ObjectMapper SORTING =
       new ObjectMapper(JsonText.textFactory())
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .configure(JsonWriteFeature.ESCAPE_NON_ASCII.mappedFeature(), true)
           .configure(JsonNodeFeature.WRITE_PROPERTIES_SORTED, true);
 
   private final ObjectMapper mapper;
@@ -51,8 +57,12 @@ final class WriteContent {
     }
   }
 
-  /** Jackson's own inclusion would also omit a boxed 0, and annotations can override it. */
+  /** Omits what a row omits. Jackson's own inclusion also omits a boxed 0 and an empty text. */
   private static final class IfSet extends BeanPropertyWriter {
+    private static final List<Object> EMPTY =
+        List.of(
+            Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty());
+
     IfSet(BeanPropertyWriter always) {
       super(always);
     }
@@ -64,8 +74,7 @@ final class WriteContent {
       boolean isUnset =
           getType().isPrimitive()
               ? value.equals(ClassUtil.defaultValue(getType().getRawClass()))
-              : value == null
-                  || provider.findValueSerializer(value.getClass()).isEmpty(provider, value);
+              : value == null || EMPTY.contains(value);
       if (!isUnset) {
         super.serializeAsField(bean, out, provider);
       }

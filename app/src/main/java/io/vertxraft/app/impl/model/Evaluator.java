@@ -21,7 +21,6 @@ import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,6 +34,8 @@ import java.util.function.Supplier;
 final class Evaluator<S> {
   /** How long a timer waits after it is undone: for a corrected release, or for space. */
   static final long POSTPONED_MS = 60_000;
+
+  private static final int KEYS_REMOVED_MIN = 256;
 
   private static final Logger LOG = Logs.of(Evaluator.class);
   private static final Buffer NO_REPLY = Buffer.buffer(0);
@@ -66,6 +67,10 @@ final class Evaluator<S> {
   private long emittedBytes;
 
   private volatile String tag = "";
+
+  private Moment removingAt;
+  private long keysAdded;
+  private long keysRemovable;
 
   /** The log time until which this fork alone holds a timer back. */
   private long deferredUntilMs;
@@ -158,18 +163,35 @@ final class Evaluator<S> {
     byte[] declaration = declarations.beforeCall();
     if (declaration != null) {
       return pending(declaration);
-    } else if (keys.nextDueMs() <= at.timeMs()) {
-      return pending(removeKeys(at));
+    }
+    byte[] removal = removeKeys(at);
+    if (removal != null) {
+      return pending(removal);
     }
     Timer timer = fork.timers().pollDue(at.timeMs());
     return timer == null ? null : pending(fire(timer, at));
   }
 
+  /**
+   * Returns the next removal of keys, or null. Writes wait for all that is due at one moment, so
+   * each moment removes only some: more than have been added since the last one.
+   */
+  @SuppressWarnings("ReferenceEquality")
   private byte[] removeKeys(Moment at) {
-    EffectsWriter out = EffectsWriter.unlimited("(keys)");
-    while (keys.nextDueMs() <= at.timeMs() && out.length() < Declarations.ENTRY_BYTES) {
-      keys.removeNext(out);
+    if (at != removingAt) {
+      removingAt = at;
+      keysRemovable = KEYS_REMOVED_MIN + 2 * keysAdded;
+      keysAdded = 0;
     }
+    if (keysRemovable == 0 || keys.nextDueMs() > at.timeMs()) {
+      return null;
+    }
+    EffectsWriter out = EffectsWriter.unlimited("(keys)");
+    do {
+      keys.removeNext(out);
+    } while (--keysRemovable > 0
+        && keys.nextDueMs() <= at.timeMs()
+        && out.length() < Declarations.ENTRY_BYTES);
     return out.finish(fork.revisions(), NO_REPLY);
   }
 
@@ -234,21 +256,20 @@ final class Evaluator<S> {
   Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
     enter(at);
     Frame frame = Frame.parse(command);
-    Outcome outcome;
-    if (KeyedWrite.isIn(frame)) {
-      outcome = runOnce(KeyedWrite.parse(frame), at, sessionId, bytesMax);
-    } else {
-      tag = frame.tag();
-      outcome = run(at, sessionId, bytesMax, (call, out) -> replyTo(frame, at, call));
+    KeyedWrite keyed = KeyedWrite.isIn(frame) ? KeyedWrite.parse(frame) : null;
+    Frame write = keyed == null ? frame : keyed.write();
+    tag = write.tag();
+    Outcome outcome = run(keyed, at, sessionId, bytesMax, call -> replyTo(write, at, call));
+    CommandRefusedException refusal = refusalIn(outcome, at);
+    if (keyed != null && refusal != null && isFinal(refusal) && !keys.isRetained(keyed.key())) {
+      // Otherwise a delayed attempt could succeed after its caller was refused.
+      Buffer reply = refusal.toReply();
+      outcome = run(keyed, at, sessionId, bytesMax, call -> reply);
+      refusal = refusalIn(outcome, at);
     }
-    if (outcome.effects() != null) {
+    if (refusal == null) {
       return pending(outcome.effects().array());
     }
-    OutOfMemory.rethrowFrom(outcome.cause());
-    CommandRefusedException refusal =
-        outcome.cause() instanceof CommandRefusedException refused
-            ? refused
-            : refusalOfFailure(outcome, at);
     byte[] effects =
         new EffectsWriter(tag, bytesMax, at.entryBytesMax())
             .finish(fork.revisions(), refusal.toReply());
@@ -260,25 +281,21 @@ final class Evaluator<S> {
     return Replies.encode(write, handle(write, frame.payload(), at, call), at.formatVersion());
   }
 
-  /**
-   * Runs a write unless its key is retained. A refusal is retained too, or a delayed attempt could
-   * succeed after its caller was refused.
-   */
-  private Outcome runOnce(KeyedWrite keyed, Moment at, long sessionId, int bytesMax) {
-    tag = keyed.write().tag();
-    Outcome outcome =
-        run(
-            at,
-            sessionId,
-            bytesMax,
-            (call, out) -> once(keyed, at, out, () -> replyTo(keyed.write(), at, call)));
-    if (outcome.cause() instanceof CommandRefusedException refusal
-        && !refusal.kind().equals(WriteHandler.FAILED)
-        && !StateSize.isFull(refusal)
-        && !keys.isRetained(keyed.key())) {
-      return run(at, sessionId, bytesMax, (call, out) -> once(keyed, at, out, refusal::toReply));
+  /** Returns null if the write has taken effect. */
+  private CommandRefusedException refusalIn(Outcome outcome, Moment at) {
+    if (outcome.effects() != null) {
+      return null;
     }
-    return outcome;
+    OutOfMemory.rethrowFrom(outcome.cause());
+    return outcome.cause() instanceof CommandRefusedException refused
+        ? refused
+        : refusalOfFailure(outcome, at);
+  }
+
+  /** Returns whether a refusal tells the caller not to retry. */
+  private static boolean isFinal(CommandRefusedException refusal) {
+    return DataRefusals.includes(refusal)
+        || !(refusal.kind().equals(WriteHandler.FAILED) || StateSize.isFull(refusal));
   }
 
   private Buffer once(KeyedWrite keyed, Moment at, EffectsWriter out, Supplier<Buffer> first) {
@@ -287,6 +304,7 @@ final class Evaluator<S> {
     if (reply == null) {
       reply = first.get();
       keys.add(keyed.key(), digest, reply, at.timeMs() + keyed.retentionMs(), out);
+      keysAdded++;
     }
     return reply;
   }
@@ -307,14 +325,18 @@ final class Evaluator<S> {
     return write.handler().handle(fork.state(), decoded, call);
   }
 
+  /** Runs a write; with a key, only if that is not retained. */
   private Outcome run(
+      KeyedWrite keyed,
       Moment at,
       long sessionId,
       int bytesMax,
-      BiFunction<HandlerCall, EffectsWriter, Buffer> write) {
+      Function<HandlerCall, Buffer> write) {
     EffectsWriter out = new EffectsWriter(tag, bytesMax, at.entryBytesMax());
     return run(
-        new HandlerCall(fork, at, sessionId, false, out), out, call -> write.apply(call, out));
+        new HandlerCall(fork, at, sessionId, false, out),
+        out,
+        keyed == null ? write : call -> once(keyed, at, out, () -> write.apply(call)));
   }
 
   private Outcome run(HandlerCall call, EffectsWriter out, Function<HandlerCall, Buffer> handler) {

@@ -20,6 +20,10 @@ import java.util.List;
  */
 public record KeyedWrite(String key, long retentionMs, Frame write) {
   private static final String TAG = "$keyed";
+
+  /** An earlier library takes it for a version that it lacks, which is a reason to retry. */
+  private static final int SINCE = 0xffff;
+
   private static final int KEY_CHARS_MAX = 255;
   private static final int DIGEST_BYTES = 16;
 
@@ -50,7 +54,7 @@ public record KeyedWrite(String key, long retentionMs, Frame write) {
     }
     byte[] head = new KeyBytes().add(key).add(keyed.retention().toMillis()).toArray();
     Buffer payload = Buffer.buffer().appendUnsignedShort(head.length).appendBytes(head);
-    return new Frame(write.since(), TAG, payload.appendBuffer(write.toBuffer()));
+    return new Frame(SINCE, TAG, payload.appendBuffer(write.toBuffer()));
   }
 
   public static boolean isIn(Frame frame) {

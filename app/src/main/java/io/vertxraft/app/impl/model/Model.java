@@ -581,9 +581,10 @@ public final class Model<S> implements RaftModel<S> {
    * @throws RuntimeException if this model cannot decode the write
    */
   public int versionFor(Frame frame) {
-    if (KeyedWrite.isIn(frame)) {
-      return versionFor(KeyedWrite.parse(frame));
-    }
+    return KeyedWrite.isIn(frame) ? versionFor(KeyedWrite.parse(frame)) : versionForWrite(frame);
+  }
+
+  private int versionForWrite(Frame frame) {
     Registered<S> write = tagged(Kind.WRITE, frame.tag());
     write.decode(frame.payload());
     if (conversion == null || write.since() >= conversion.version()) {
@@ -603,10 +604,8 @@ public final class Model<S> implements RaftModel<S> {
     if (!isTransactional()) {
       throw new IllegalArgumentException(
           "only a transactional model supports idempotency keys: send the write without one");
-    } else if (KeyedWrite.isIn(keyed.write())) {
-      throw new IllegalArgumentException("the write has two idempotency keys: keep one");
     }
-    return Math.max(versionFor(keyed.write()), conversion == null ? 0 : conversion.version());
+    return Math.max(versionForWrite(keyed.write()), conversion == null ? 0 : conversion.version());
   }
 
   /** Returns the model that runs while the group has a version: this one, or a predecessor. */

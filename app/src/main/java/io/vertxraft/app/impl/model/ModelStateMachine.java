@@ -449,11 +449,12 @@ public final class ModelStateMachine<S>
   public CommandValidator commandValidator() {
     return command -> {
       Frame frame = Frame.parse(command);
-      if (frame.since() > model.version()) {
+      int since = KeyedWrite.withoutKey(frame).since();
+      if (since > model.version()) {
         // Core rejects it, and names the members that need an upgrade.
-        return frame.since();
+        return since;
       }
-      return Math.max(model.versionFor(frame), frame.since());
+      return Math.max(model.versionFor(frame), since);
     };
   }
 

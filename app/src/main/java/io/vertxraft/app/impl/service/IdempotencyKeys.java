@@ -9,8 +9,8 @@ import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.impl.rows.KeyBytes;
+import io.vertxraft.impl.rows.RowIndex;
 import java.util.Base64;
-import java.util.List;
 
 /**
  * The retained idempotency keys of a state. They are rows of containers that no release declares,
@@ -18,18 +18,27 @@ import java.util.List;
  */
 public record IdempotencyKeys(ManagedState<?> state) {
   /** By key: the digest of the write, a space and its encoded reply, as one JSON string. */
-  private static final String OUTCOMES = "raft.keys";
+  private static final String OUTCOMES = RowIndex.KEYS;
 
-  /** By the log time of the removal and the key. */
-  private static final String EXPIRIES = "raft.keys.due";
+  /**
+   * By the log time of the removal, padded with zeros, and the key. That is one text, because
+   * earlier tools print no other key of an undeclared container.
+   */
+  private static final String EXPIRIES = RowIndex.KEY_EXPIRIES;
 
   private static final byte[] PRESENT = "true".getBytes(UTF_8);
+
+  private static final int TIME_DIGITS = 15;
 
   /** The keys of one interval are removed together. */
   private static final long INTERVAL_MS = 1_000;
 
   private static byte[] rowKey(String key) {
     return new KeyBytes().add(key).toArray();
+  }
+
+  private static String textOf(byte[] rowKey) {
+    return (String) KeyBytes.parts(rowKey).get(0);
   }
 
   /**
@@ -60,20 +69,22 @@ public record IdempotencyKeys(ManagedState<?> state) {
     String outcome = digest + " " + Base64.getEncoder().encodeToString(reply.getBytes());
     long dueMs = (untilMs / INTERVAL_MS + 1) * INTERVAL_MS;
     put(OUTCOMES, rowKey(key), ('"' + outcome + '"').getBytes(UTF_8), effects);
-    put(EXPIRIES, new KeyBytes().add(dueMs).add(key).toArray(), PRESENT, effects);
+    String time = Long.toString(dueMs);
+    put(EXPIRIES, rowKey("0".repeat(TIME_DIGITS - time.length()) + time + key), PRESENT, effects);
   }
 
   /** Returns the log time at which the next key is removed, or {@link Long#MAX_VALUE}. */
   public long nextDueMs() {
     RowTree<byte[]> expiries = state.table(EXPIRIES).rows();
-    return expiries.isEmpty() ? Long.MAX_VALUE : (Long) KeyBytes.parts(expiries.keyAt(0)).get(0);
+    return expiries.isEmpty()
+        ? Long.MAX_VALUE
+        : Long.parseLong(textOf(expiries.keyAt(0)), 0, TIME_DIGITS, 10);
   }
 
   /** Removes the key that is due next. */
   public void removeNext(RowChanges effects) {
     byte[] first = state.table(EXPIRIES).rows().keyAt(0);
-    List<Object> parts = KeyBytes.parts(first);
-    put(OUTCOMES, rowKey((String) parts.get(1)), null, effects);
+    put(OUTCOMES, rowKey(textOf(first).substring(TIME_DIGITS)), null, effects);
     put(EXPIRIES, first, null, effects);
   }
 
