@@ -409,7 +409,13 @@ class EvolutionTest {
   void theReleaseCheckSaysWhatThePreviousReleaseDoesToEachAddedComponent() {
     ModelRelease release = new Release<>(Old.State.class).write(s -> {}).test.release();
 
-    assertThat(release.check(RaftModel.transactional(New.State.class)).changes())
+    assertThat(
+            release
+                .check(RaftModel.transactional(New.State.class))
+                .accept("state.accounts[*].status(Lost)")
+                .accept("state.closed[*].status(Lost)")
+                .assertSafe()
+                .changes())
         .filteredOn(change -> change.startsWith("notice: the previous release keeps"))
         .hasSize(13)
         .anyMatch(notice -> notice.matches(".*rows of .byNote, and does not update them"))
