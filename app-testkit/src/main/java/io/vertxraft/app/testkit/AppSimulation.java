@@ -3,10 +3,8 @@ package io.vertxraft.app.testkit;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Frame;
-import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
-import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.testkit.run.Profile;
 import io.vertxraft.testkit.run.RaftSimulation;
@@ -60,8 +58,7 @@ public final class AppSimulation<S> {
     simulation.commands(
         random -> {
           Write<?> write = writes.apply(random);
-          return Frame.of(model.registered(Kind.WRITE, KeyedWrite.withoutKey(write)), write)
-              .toBuffer();
+          return Frame.of(model.writeOf(write), write).toBuffer();
         });
     return this;
   }

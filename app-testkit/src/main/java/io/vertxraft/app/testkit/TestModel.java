@@ -77,7 +77,7 @@ public final class TestModel<S> {
    *     version, or if a field of the write that is not {@code transient} loses its value in JSON
    */
   public <R> R apply(Write<R> write) {
-    Registered<S> registered = model.registered(Kind.WRITE, KeyedWrite.withoutKey(write));
+    Registered<S> registered = model.writeOf(write);
     Frame frame = Frame.of(registered, write);
     int needed =
         model.at(version) == model && !KeyedWrite.isIn(frame)

@@ -178,13 +178,15 @@ final class TransactionalCheck {
       changes.add(
           "notice: the check could not establish whether each write maintains what the other"
               + " release reads, because "
-              + (facts == null
-                  ? EARLIER_LIBRARY
-                  : format(
-                      "%s has other results when it is repeated: use the time and the random numbers of its"
-                          + " context, or record the release with a fixed clock and seed",
-                      facts.unrepeatable())));
+              + (facts == null ? EARLIER_LIBRARY : unrepeatable()));
     }
+  }
+
+  private String unrepeatable() {
+    return format(
+        "%s has other results when it is repeated: use the time and the random numbers of its"
+            + " context, or record the release with a fixed clock and seed",
+        facts.unrepeatable());
   }
 
   /**

@@ -24,7 +24,6 @@ import io.vertxraft.app.impl.json.WriteLimits;
 import io.vertxraft.app.impl.model.EventLog;
 import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
-import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -96,7 +95,7 @@ public final class ModelClient implements RemoteApp {
     Registered<?> registered;
     Buffer command;
     try {
-      registered = model.registered(Kind.WRITE, KeyedWrite.withoutKey(write));
+      registered = model.writeOf(write);
       command = encode(registered, write, 0);
     } catch (RuntimeException e) {
       return failed(e);
@@ -124,7 +123,7 @@ public final class ModelClient implements RemoteApp {
     long bytes = 0;
     try {
       for (Write<?> write : writes) {
-        Registered<?> registered = model.registered(Kind.WRITE, KeyedWrite.withoutKey(write));
+        Registered<?> registered = model.writeOf(write);
         types.add(registered);
         Buffer command = encode(registered, write, bytes);
         commands.add(command);

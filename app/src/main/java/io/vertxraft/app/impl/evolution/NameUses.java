@@ -89,6 +89,7 @@ final class NameUses {
     Stream.of(stored, schema.paths(), schema.discards())
         .flatMap(paths -> paths.keySet().stream())
         .filter(path -> path.owner() != null)
+        .distinct()
         .forEach(
             name -> {
               String use = useBy(schema, stored, name);

@@ -35,8 +35,6 @@ final class Evaluator<S> {
   /** How long a timer waits after it is undone: for a corrected release, or for space. */
   static final long POSTPONED_MS = 60_000;
 
-  private static final int KEYS_REMOVED_MIN = 256;
-
   private static final Logger LOG = Logs.of(Evaluator.class);
   private static final Buffer NO_REPLY = Buffer.buffer(0);
 
@@ -57,6 +55,7 @@ final class Evaluator<S> {
   private final Model<S> model;
   private final Declarations declarations;
   private final IdempotencyKeys keys;
+  private final KeyRemovals keyRemovals;
   private final StateSize size;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
@@ -67,10 +66,6 @@ final class Evaluator<S> {
   private long emittedBytes;
 
   private volatile String tag = "";
-
-  private Moment removingAt;
-  private long keysAdded;
-  private long keysRemovable;
 
   /** The log time until which this fork alone holds a timer back. */
   private long deferredUntilMs;
@@ -84,6 +79,7 @@ final class Evaluator<S> {
     this.model = applied.model();
     this.declarations = new Declarations(fork);
     this.keys = new IdempotencyKeys(fork.managed());
+    this.keyRemovals = new KeyRemovals(keys, fork.revisions());
     this.size = new StateSize(fork, applied.events().bytes(), account);
     this.latest = fork.managed().version();
   }
@@ -126,10 +122,8 @@ final class Evaluator<S> {
 
   /** Returns when the next timer is due, which is later for one that this fork holds back. */
   long wakeAtMs() {
-    long timerMs =
-        Math.max(
-            applied.timers().nextDueMs(), Math.min(fork.timers().nextDueMs(), deferredUntilMs));
-    return Math.min(timerMs, applied.nextKeyDueMs());
+    return Math.max(
+        applied.timers().nextDueMs(), Math.min(fork.timers().nextDueMs(), deferredUntilMs));
   }
 
   /** Describes the timer that this fork holds back, or returns null; callable on any thread. */
@@ -164,35 +158,12 @@ final class Evaluator<S> {
     if (declaration != null) {
       return pending(declaration);
     }
-    byte[] removal = removeKeys(at);
+    byte[] removal = keyRemovals.next(at);
     if (removal != null) {
       return pending(removal);
     }
     Timer timer = fork.timers().pollDue(at.timeMs());
     return timer == null ? null : pending(fire(timer, at));
-  }
-
-  /**
-   * Returns the next removal of keys, or null. Writes wait for all that is due at one moment, so
-   * each moment removes only some: more than have been added since the last one.
-   */
-  @SuppressWarnings("ReferenceEquality")
-  private byte[] removeKeys(Moment at) {
-    if (at != removingAt) {
-      removingAt = at;
-      keysRemovable = KEYS_REMOVED_MIN + 2 * keysAdded;
-      keysAdded = 0;
-    }
-    if (keysRemovable == 0 || keys.nextDueMs() > at.timeMs()) {
-      return null;
-    }
-    EffectsWriter out = EffectsWriter.unlimited("(keys)");
-    do {
-      keys.removeNext(out);
-    } while (--keysRemovable > 0
-        && keys.nextDueMs() <= at.timeMs()
-        && out.length() < Declarations.ENTRY_BYTES);
-    return out.finish(fork.revisions(), NO_REPLY);
   }
 
   private byte[] fire(Timer timer, Moment at) {
@@ -304,7 +275,7 @@ final class Evaluator<S> {
     if (reply == null) {
       reply = first.get();
       keys.add(keyed.key(), digest, reply, at.timeMs() + keyed.retentionMs(), out);
-      keysAdded++;
+      keyRemovals.added();
     }
     return reply;
   }

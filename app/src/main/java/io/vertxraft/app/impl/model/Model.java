@@ -599,6 +599,11 @@ public final class Model<S> implements RaftModel<S> {
     }
   }
 
+  /** Returns the registration of a caller's write, which may have an idempotency key. */
+  public Registered<S> writeOf(Write<?> write) {
+    return registered(Kind.WRITE, KeyedWrite.withoutKey(write));
+  }
+
   /** No predecessor supports keys. */
   private int versionFor(KeyedWrite keyed) {
     if (!isTransactional()) {

@@ -402,9 +402,8 @@ public final class ModelStateMachine<S>
   @Override
   public long wakeAtMs() {
     Evaluator<?> evaluator = transactions == null ? null : transactions.evaluator();
-    return evaluator == null
-        ? Math.min(replica.timers().nextDueMs(), replica.nextKeyDueMs())
-        : evaluator.wakeAtMs();
+    long timerMs = evaluator == null ? replica.timers().nextDueMs() : evaluator.wakeAtMs();
+    return Math.min(timerMs, replica.nextKeyDueMs());
   }
 
   /** Always true, because the answer must not change when a version adds a handler. */
