@@ -8,6 +8,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.client.CallTerms;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.Envelope;
@@ -63,17 +64,25 @@ final class ClientRequests {
    * the request is malformed, or the state machine's failure for a query.
    */
   Future<Buffer> execute(ClientRequest request) {
+    return execute(request, CallStages.NONE);
+  }
+
+  /** Like {@link #execute(ClientRequest)}, and records the stages of a command or query. */
+  Future<Buffer> execute(ClientRequest request, CallStages stages) {
     try {
       return switch (request.kind()) {
         case READ ->
             reads.offerAttempt(
-                Consistency.parse(request.consistency()), request.body(), request.timeoutMs());
+                Consistency.parse(request.consistency()),
+                request.body(),
+                request.timeoutMs(),
+                stages);
         case RESOLVE -> reads.offer(new Read.Place(request.sequence(), request.acknowledged()));
         case FEED, WATCH -> CallerFutures.bind(scheduler, feeds.serve(request));
         case MEMBERS -> CallerFutures.bind(scheduler, memberPolls.serve(request));
         default ->
             proposals.offer(
-                entry(request), request.timeoutMs(), request.term(), CallTerms.of(request));
+                entry(request), request.timeoutMs(), request.term(), CallTerms.of(request), stages);
       };
     } catch (RaftException e) {
       return CallerFutures.failed(scheduler, e);

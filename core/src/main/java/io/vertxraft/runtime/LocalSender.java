@@ -3,8 +3,10 @@ package io.vertxraft.runtime;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.NodeState;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.client.PendingBytes;
 import io.vertxraft.impl.client.RequestSender;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.spi.ClientRequest;
 import java.util.function.Supplier;
@@ -15,6 +17,7 @@ final class LocalSender implements RequestSender {
   private final Supplier<GroupMember> member;
   private final int commandBytesMax;
   private final PendingBytes pendingBytes = new PendingBytes();
+  private final CallObservers observers = CallObservers.ofMember();
 
   LocalSender(ClientRequests requests, Supplier<GroupMember> member, int commandBytesMax) {
     this.commandBytesMax = commandBytesMax;
@@ -24,9 +27,19 @@ final class LocalSender implements RequestSender {
 
   @Override
   public Future<Buffer> execute(ClientRequest request) {
+    return execute(request, null, CallStages.NONE);
+  }
+
+  @Override
+  public Future<Buffer> execute(ClientRequest request, String memberId, CallStages stages) {
     // No connection can be lost here, so only the node's own timeout limits a read.
     boolean isRead = request.kind() == ClientRequest.Kind.READ;
-    return requests.execute(isRead ? request.within(Integer.MAX_VALUE) : request);
+    return requests.execute(isRead ? request.within(Integer.MAX_VALUE) : request, stages);
+  }
+
+  @Override
+  public CallObservers callObservers() {
+    return observers;
   }
 
   @Override

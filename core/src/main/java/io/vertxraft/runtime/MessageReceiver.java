@@ -13,6 +13,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.client.CallTerms;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.peer.PeerList;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.CorruptEntryException;
@@ -236,7 +237,8 @@ final class MessageReceiver {
     if (!parts.core().takesCommandsOf(from, origin)) {
       refuseNonMember(from, request);
     } else {
-      passOn(from, request)
+      CallStages stages = CallStages.begin(parts.scheduler());
+      passOn(from, request, stages)
           .onComplete(
               done ->
                   peers
@@ -244,8 +246,8 @@ final class MessageReceiver {
                       .send(
                           from,
                           done.succeeded()
-                              ? ForwardReplies.applied(request.requestId(), done.result())
-                              : ForwardReplies.failed(request.requestId(), done.cause())));
+                              ? ForwardReplies.applied(request.requestId(), done.result(), stages)
+                              : ForwardReplies.failed(request.requestId(), done.cause(), stages)));
     }
   }
 
@@ -269,7 +271,7 @@ final class MessageReceiver {
     }
   }
 
-  private Future<Buffer> passOn(String from, ForwardRequest request) {
+  private Future<Buffer> passOn(String from, ForwardRequest request, CallStages stages) {
     try {
       if (request.type() == EntryType.CONFIGURATION) {
         return peers.membership().passedOn(request.command());
@@ -292,7 +294,11 @@ final class MessageReceiver {
       }
       byte[] entry = encoder.passedOn(request.type(), request.command());
       return proposals.passedOn(
-          from, entry, request.term(), new CallTerms(request.callTimeoutMs(), request.overflows()));
+          from,
+          entry,
+          request.term(),
+          new CallTerms(request.callTimeoutMs(), request.overflows()),
+          stages);
     } catch (RaftException | CorruptEntryException e) {
       return Future.failedFuture(e);
     }

@@ -41,11 +41,13 @@ import io.vertxraft.StateUpdate;
 import io.vertxraft.WatchUpdate;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.client.BoundedCommands;
 import io.vertxraft.impl.client.ClientSession;
 import io.vertxraft.impl.client.JoinedBuffers;
 import io.vertxraft.impl.client.NetworkClient;
 import io.vertxraft.impl.client.Replies;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
@@ -82,7 +84,7 @@ import java.util.function.Supplier;
  * {@link NodeLifecycle} runs the member. It depends on neither Vert.x contexts nor real time, so
  * the simulator runs the same code.
  */
-public final class NodeRuntime implements RaftNode, BoundedCommands {
+public final class NodeRuntime implements RaftNode, BoundedCommands, CallObservers.Source {
   private final StateMachine stateMachine;
   private final RaftOptions options;
   private final RaftScheduler scheduler;
@@ -366,15 +368,21 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
                           options.getGroupId(), Origin.text(request.group()), Origin.text(group)))
                   .ofGroup(group)));
     }
+    CallStages stages = CallStages.begin(scheduler);
     return clientRequests
-        .execute(request)
+        .execute(request, stages)
         .transform(
             done ->
                 Future.succeededFuture(
                     (done.succeeded()
-                            ? Replies.ok(leaderId(), done.result())
-                            : Replies.failed(leaderId(), done.cause()))
+                            ? Replies.ok(leaderId(), done.result(), stages)
+                            : Replies.failed(leaderId(), done.cause(), stages))
                         .ofGroup(group)));
+  }
+
+  @Override
+  public CallObservers callObservers() {
+    return sender.callObservers();
   }
 
   /** Returns the leader's id, or null if it is unknown; may be called on any thread. */

@@ -10,7 +10,8 @@ import java.util.Set;
  *
  * @param outcome the outcome of the request
  * @param reason the name of the failure reason; empty on success
- * @param message a human-readable description of the failure; empty on success
+ * @param message a human-readable description of the failure. On success it is empty, or holds
+ *     timings for tracing, which a channel should pass on
  * @param leaderId the leader known to the member, or null
  * @param term the term of the command's entry, if known for an {@link Outcome#UNKNOWN} outcome;
  *     otherwise 0

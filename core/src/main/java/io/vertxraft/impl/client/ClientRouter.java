@@ -6,6 +6,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -68,15 +69,21 @@ final class ClientRouter implements RequestSender {
 
   @Override
   public Future<Buffer> execute(ClientRequest request, String memberId) {
+    return execute(request, memberId, CallStages.NONE);
+  }
+
+  @Override
+  public Future<Buffer> execute(ClientRequest request, String memberId, CallStages stages) {
     Promise<Buffer> promise = Promise.promise();
     String target = memberId == null ? leaderId : memberId;
     channel
         .send(target, request.ofGroup(group), request.timeoutMs())
-        .onComplete(answer -> answered(target, answer, promise));
+        .onComplete(answer -> answered(target, answer, stages, promise));
     return promise.future();
   }
 
-  private void answered(String target, AsyncResult<ClientReply> answer, Promise<Buffer> promise) {
+  private void answered(
+      String target, AsyncResult<ClientReply> answer, CallStages stages, Promise<Buffer> promise) {
     if (answer.failed()) {
       // The target may be down.
       leaderId = null;
@@ -100,6 +107,7 @@ final class ClientRouter implements RequestSender {
               null));
       return;
     }
+    stages.takeFrom(reply.message());
     switch (reply.outcome()) {
       case OK -> promise.complete(reply.body());
       case FAILED -> promise.fail(new VertxException(reply.message(), true));

@@ -16,6 +16,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateUpdate;
 import io.vertxraft.WatchUpdate;
 import io.vertxraft.impl.calls.CallLimits;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.reads.GatedReads;
 import io.vertxraft.impl.reads.ReadGate;
@@ -30,7 +31,8 @@ import java.util.function.Function;
  * The client of one group of a {@link HostClient}. It has no state: each call uses the group's
  * current link, and each stream or session keeps the link on which it was opened. Thread-safe.
  */
-public final class GroupClient implements RaftClient, BoundedCommands, GatedReads, CallLimits {
+public final class GroupClient
+    implements RaftClient, BoundedCommands, GatedReads, CallLimits, CallObservers.Source {
   private static final long ROOM_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final RaftScheduler scheduler;
@@ -110,6 +112,11 @@ public final class GroupClient implements RaftClient, BoundedCommands, GatedRead
   @Override
   public Runnable hold(long bytes) {
     return owner.heldCommands.hold(bytes);
+  }
+
+  @Override
+  public CallObservers callObservers() {
+    return owner.callObservers();
   }
 
   @Override

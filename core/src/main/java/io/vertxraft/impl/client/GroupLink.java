@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -62,6 +63,11 @@ final class GroupLink implements RequestSender {
 
   @Override
   public Future<Buffer> execute(ClientRequest request, String memberId) {
+    return execute(request, memberId, CallStages.NONE);
+  }
+
+  @Override
+  public Future<Buffer> execute(ClientRequest request, String memberId, CallStages stages) {
     if (owner.isDisconnected()) {
       scheduler.execute(this::abandon);
       return Future.failedFuture(
@@ -71,7 +77,7 @@ final class GroupLink implements RequestSender {
       router.assumeLeader(owner.activate(this));
       timer = scheduler.schedule(checkNanos, this::check);
     }
-    return router.execute(request, memberId).andThen(this::answered);
+    return router.execute(request, memberId, stages).andThen(this::answered);
   }
 
   private void answered(AsyncResult<Buffer> answer) {

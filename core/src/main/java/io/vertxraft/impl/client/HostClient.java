@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.RaftHostClient;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.reads.GatedReads;
 import io.vertxraft.impl.reads.ReadGate;
@@ -24,7 +25,7 @@ import java.util.function.Function;
  * A client of many groups over one channel. Each group in use has a {@link GroupLink}, which is
  * dropped when idle. Confined to the client's context, except where stated.
  */
-public final class HostClient implements RaftHostClient {
+public final class HostClient implements RaftHostClient, CallObservers.Source {
   /** The capacity of each cache. A group that is evicted loses its session and its leader hint. */
   static final int GROUPS_MAX = 16_384;
 
@@ -40,6 +41,7 @@ public final class HostClient implements RaftHostClient {
   private final SessionOptions options;
   private final HostChannel channel;
   private final Function<String, ReadGate> gates;
+  private final CallObservers observers;
   private final NodeDiscovery discovery;
   private final Promise<Void> ended = Promise.promise();
 
@@ -64,7 +66,13 @@ public final class HostClient implements RaftHostClient {
    * @throws IllegalArgumentException if an option is invalid
    */
   public HostClient(RaftScheduler scheduler, SessionOptions options, HostChannel channel) {
-    this(scheduler, options, channel, groupId -> null, new PendingBytes());
+    this(
+        scheduler,
+        options,
+        channel,
+        groupId -> null,
+        new PendingBytes(),
+        CallObservers.ofRemoteClient());
   }
 
   /**
@@ -78,7 +86,9 @@ public final class HostClient implements RaftHostClient {
       SessionOptions options,
       HostChannel channel,
       Function<String, ReadGate> gates,
-      PendingBytes pendingBytes) {
+      PendingBytes pendingBytes,
+      CallObservers observers) {
+    this.observers = observers;
     this.pendingBytes = pendingBytes;
     this.gates = gates;
     this.scheduler = scheduler;
@@ -93,6 +103,11 @@ public final class HostClient implements RaftHostClient {
   public GroupClient group(String groupId) {
     GroupIdentity.requireId("groupId", groupId);
     return new GroupClient(scheduler, this, groupId);
+  }
+
+  @Override
+  public CallObservers callObservers() {
+    return observers;
   }
 
   long timeoutMs() {

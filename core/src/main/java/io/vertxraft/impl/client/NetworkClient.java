@@ -12,6 +12,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.impl.calls.CallLimits;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.RequestTrace;
@@ -33,7 +34,12 @@ import java.util.function.Supplier;
  * A client that uses a {@link ClientChannel} or a local member. Confined to the client's context.
  */
 public final class NetworkClient
-    implements RaftClient, BoundedCommands, FeedClient, GatedReads, CallLimits {
+    implements RaftClient,
+        BoundedCommands,
+        FeedClient,
+        GatedReads,
+        CallLimits,
+        CallObservers.Source {
   private static final String CLOSED = "the client is closed";
   private static final ApplyOptions ANY = new ApplyOptions();
 
@@ -51,6 +57,7 @@ public final class NetworkClient
   private final CallBudget budget;
   private final CallBudget heldCommands;
   private final QueryBudget queries;
+  private final CallObservers observers;
   private final OpenQuestions questions = new OpenQuestions();
   private final Set<ClientSession> sessions = new LinkedHashSet<>();
 
@@ -116,6 +123,12 @@ public final class NetworkClient
     this.budget = CallBudget.ofCommands(this.options, shared);
     this.heldCommands = CallBudget.ofBytes(this.options, shared);
     this.queries = new QueryBudget(scheduler, this.options, shared);
+    this.observers = link.callObservers();
+  }
+
+  @Override
+  public CallObservers callObservers() {
+    return observers;
   }
 
   @Override
@@ -300,22 +313,25 @@ public final class NetworkClient
     Runnable release = () -> budget.release(bytes);
     // A direct call saves a task, but must not overtake one that is waiting for the session.
     boolean isDirect = session != null && session.isOpen() && detours.get() == 0 && !closeCalled;
+    RequestTrace trace = RequestTrace.capture(scheduler);
     Future<Buffer> reply =
-        isDirect ? session.submit(submission, release) : submitOnContext(submission, release);
+        isDirect
+            ? session.submit(submission, release)
+            : submitOnContext(submission, release, trace);
     return reply.recover(
         cause -> {
           if (cause instanceof Rejected rejected
               && rejected.reason() == Rejected.Reason.SESSION_EXPIRED) {
             // Definitely not applied, so it is safe to retry in a new session.
             budget.acquire(bytes);
-            return submitOnContext(submission, release);
+            return submitOnContext(submission, release, trace);
           }
           return Future.failedFuture(cause);
         });
   }
 
-  private Future<Buffer> submitOnContext(Submission submission, Runnable release) {
-    RequestTrace trace = RequestTrace.capture(scheduler);
+  private Future<Buffer> submitOnContext(
+      Submission submission, Runnable release, RequestTrace trace) {
     detours.incrementAndGet();
     return onContext(
         release,

@@ -5,6 +5,7 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientReply.Outcome;
 
@@ -20,7 +21,12 @@ public final class Replies {
    * @param leaderId the leader known to the member, or null
    */
   public static ClientReply ok(String leaderId, Buffer body) {
-    return new ClientReply(Outcome.OK, "", "", leaderId, 0, 0, body);
+    return ok(leaderId, body, CallStages.NONE);
+  }
+
+  /** Like {@link #ok(String, Buffer)}, with the stages of the request. */
+  public static ClientReply ok(String leaderId, Buffer body, CallStages stages) {
+    return new ClientReply(Outcome.OK, "", stages.toMessage(), leaderId, 0, 0, body);
   }
 
   /**
@@ -29,9 +35,14 @@ public final class Replies {
    * @param leaderId the leader known to the member, or null
    */
   public static ClientReply failed(String leaderId, Throwable cause) {
+    return failed(leaderId, cause, CallStages.NONE);
+  }
+
+  /** Like {@link #failed(String, Throwable)}, with the stages of a refused command. */
+  public static ClientReply failed(String leaderId, Throwable cause, CallStages stages) {
     if (cause instanceof CommandRefusedException refusal) {
       // A refusal is the application's reply, so the request itself has succeeded.
-      return ok(leaderId, refusal.toReply());
+      return ok(leaderId, refusal.toReply(), stages);
     }
     String message = String.valueOf(cause.getMessage());
     if (cause instanceof Rejected rejected) {

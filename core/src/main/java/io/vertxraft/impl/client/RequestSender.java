@@ -2,6 +2,8 @@ package io.vertxraft.impl.client;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.calls.CallObservers;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.reads.GatedReads;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.spi.ClientRequest;
@@ -20,6 +22,16 @@ public interface RequestSender {
   /** Makes one attempt at the given member if possible; null leaves the choice to the sender. */
   default Future<Buffer> execute(ClientRequest request, String memberId) {
     return execute(request);
+  }
+
+  /** Like {@link #execute(ClientRequest, String)}, and records the stages that it learns of. */
+  default Future<Buffer> execute(ClientRequest request, String memberId, CallStages stages) {
+    return execute(request, memberId);
+  }
+
+  /** Returns the observers of this sender's node or host, if it has one. */
+  default CallObservers callObservers() {
+    return CallObservers.ofRemoteClient();
   }
 
   /**

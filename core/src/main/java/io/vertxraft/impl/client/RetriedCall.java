@@ -35,6 +35,7 @@ abstract class RetriedCall {
     this.trace = RequestTrace.capture(caller);
     this.caller = caller;
     this.deadline = deadline;
+    trace.span().queued();
   }
 
   /** Returns the request for the next attempt. */

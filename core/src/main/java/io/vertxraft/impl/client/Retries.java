@@ -61,7 +61,7 @@ final class Retries {
     call.attempts++;
     ClientRequest request = call.request(Math.min(leftMs, options.getAttemptTimeoutMs()));
     call.trace
-        .run(() -> link.execute(request, call.memberId))
+        .run(() -> link.execute(request, call.memberId, call.trace.span().attempt()))
         .onComplete(answer -> answered(call, answer));
   }
 

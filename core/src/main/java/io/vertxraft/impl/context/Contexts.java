@@ -81,6 +81,11 @@ public final class Contexts {
     return ((VertxInternal) vertx).closeFuture().isClosed();
   }
 
+  /** Returns whether Vert.x has a tracer. */
+  public static boolean hasTracer(Vertx vertx) {
+    return ((VertxInternal) vertx).tracer() != null;
+  }
+
   /** Finds a file as Vert.x does, which also searches the class path. Blocks. */
   public static Path file(Vertx vertx, String path) {
     return ((VertxInternal) vertx).fileResolver().resolve(path).toPath();

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * cannot send on the caller's context, which may be a worker that blocks.
  */
 public final class RequestTrace {
-  private static final RequestTrace NONE = new RequestTrace(null, List.of());
+  private static final RequestTrace NONE = new RequestTrace(null, List.of(), CallSpan.NONE);
 
   private record Local<T>(ContextLocal<T> key, T value) {
     static <T> Local<T> of(ContextLocal<T> key, ContextInternal context) {
@@ -30,10 +30,12 @@ public final class RequestTrace {
 
   private final VertxInternal vertx;
   private final List<Local<?>> locals;
+  private final CallSpan span;
 
-  private RequestTrace(VertxInternal vertx, List<Local<?>> locals) {
+  private RequestTrace(VertxInternal vertx, List<Local<?>> locals, CallSpan span) {
     this.vertx = vertx;
     this.locals = locals;
+    this.span = span;
   }
 
   /**
@@ -53,7 +55,15 @@ public final class RequestTrace {
         locals.add(local);
       }
     }
-    return locals.isEmpty() ? NONE : new RequestTrace(caller.owner(), locals);
+    CallSpan span = CallSpan.current();
+    return locals.isEmpty() && span == CallSpan.NONE
+        ? NONE
+        : new RequestTrace(caller.owner(), locals, span);
+  }
+
+  /** Returns the span of the typed call, to which the client reports its attempts. */
+  public CallSpan span() {
+    return span;
   }
 
   /** Runs {@code send} now, inside this trace. The handlers of the result run outside it again. */
@@ -64,6 +74,6 @@ public final class RequestTrace {
     }
     ContextInternal traced = own.duplicate(false);
     locals.forEach(local -> local.putInto(traced));
-    return CallerFutures.bindTo(own.unwrap(), Contexts.as(traced, send));
+    return CallerFutures.bindTo(own.unwrap(), Contexts.as(traced, () -> span.around(send)));
   }
 }

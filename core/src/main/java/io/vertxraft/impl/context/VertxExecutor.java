@@ -25,4 +25,9 @@ public interface VertxExecutor extends Executor {
   default void executeAfterIo(Runnable task) {
     execute(task);
   }
+
+  /** Returns whether this is the scheduler of a member or client whose Vert.x has a tracer. */
+  default boolean hasTracer() {
+    return false;
+  }
 }

@@ -11,6 +11,12 @@ public interface ObservedState {
   /** Reports nothing. */
   ObservedState NONE = new ObservedState() {};
 
+  /** A host. */
+  interface Source {
+    /** Returns the states of its replicas; may be called on any thread. */
+    List<ObservedState> observedStates();
+  }
+
   /** An exception that a handler has thrown, with the text of its alarm. */
   record Failure(String text, Throwable cause) {}
 

@@ -10,6 +10,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateUpdate;
 import io.vertxraft.impl.context.BatchTrigger;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
@@ -88,10 +89,12 @@ public final class PendingReads {
    * still working on the query just before that, the read fails for good, because every other
    * member would take as long.
    */
-  public Future<Buffer> offerAttempt(Consistency consistency, Buffer query, long timeoutMs) {
+  public Future<Buffer> offerAttempt(
+      Consistency consistency, Buffer query, long timeoutMs, CallStages stages) {
     Read read = read(consistency, query, null);
     read.attemptNanos = Math.min(timeoutNanos, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
     read.isOfClient = true;
+    read.stages = stages;
     read.askedAt = scheduler.nanoTime();
     return offer(read);
   }

@@ -103,11 +103,17 @@ final class WaitingQueries {
   private void ask(List<Read> due) {
     List<Answer> answers = new ArrayList<>(due.size());
     for (Read read : due) {
+      read.stages.handling();
       Future<Buffer> result = redacted(read, query(read));
       if (result.isComplete()) {
+        read.stages.handled();
         answers.add(new Answer(read, result));
       } else {
-        result.onComplete(done -> handBack(List.of(new Answer(read, result))));
+        result.onComplete(
+            done -> {
+              read.stages.handled();
+              handBack(List.of(new Answer(read, result)));
+            });
         if (read.attemptNanos > 0) {
           scheduler.execute(() -> limit(read, result));
         }

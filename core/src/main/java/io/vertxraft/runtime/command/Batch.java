@@ -2,6 +2,7 @@ package io.vertxraft.runtime.command;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.client.JoinedBuffers;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.Envelope;
@@ -31,6 +32,7 @@ final class Batch {
   private final List<byte[]> due = new ArrayList<>();
   private final List<byte[]> results = new ArrayList<>();
   private final boolean hasBackgroundWork;
+  private List<CallStages> stages = List.of();
   private boolean hasMoreDue;
   private int calls;
   private long bytes;
@@ -50,6 +52,11 @@ final class Batch {
     this.commands = commands;
     this.hasMoreDue = isDue || !commands.isEmpty();
     this.hasBackgroundWork = hasBackgroundWork;
+  }
+
+  /** Has the handlers timed, in the stages of each command. */
+  void measure(List<CallStages> ofCommands) {
+    stages = ofCommands;
   }
 
   /** Runs at least one timer or command, however long it and the background work take. */
@@ -90,6 +97,8 @@ final class Batch {
   }
 
   private byte[] evaluate(EvaluatingState state, Envelope envelope) {
+    CallStages measured = stages.isEmpty() ? CallStages.NONE : stages.get(results.size());
+    measured.handling();
     List<CommandBodies.Part> parts = CommandBodies.commandsOf(envelope);
     List<Buffer> all = new ArrayList<>(parts.size());
     // Each command keeps enough room for its refusal.
@@ -106,6 +115,7 @@ final class Batch {
       count(effects);
       all.add(effects);
     }
+    measured.handled();
     return encoder.effects(
         envelope.several() ? JoinedBuffers.of(all) : all.get(0),
         envelope.several(),

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.command;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.process.OutOfMemory;
@@ -263,6 +264,9 @@ public final class Evaluations {
       commands.add(each.isSkipped ? null : each.command);
     }
     Batch started = new Batch(moment, encoder, commands, isDue, hasBackgroundWork());
+    if (CallStages.areMeasured(parts.scheduler())) {
+      started.measure(queue.stream().limit(commands.size()).map(e -> e.proposal.stages).toList());
+    }
     batch = started;
     isDue = false;
     parts.stateMachineContext().call(() -> run(started, restarts));

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.command;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.protocol.ForwardReply;
 
 /** Converts the outcomes of forwarded commands to and from their wire format. */
@@ -11,14 +12,19 @@ public final class ForwardReplies {
 
   private ForwardReplies() {}
 
-  public static ForwardReply applied(long requestId, Buffer reply) {
+  public static ForwardReply applied(long requestId, Buffer reply, CallStages stages) {
     return new ForwardReply(
-        requestId, ForwardReply.Outcome.APPLIED, "", "", null, reply.getBytes());
+        requestId, ForwardReply.Outcome.APPLIED, "", stages.toMessage(), null, reply.getBytes());
   }
 
   public static ForwardReply failed(long requestId, Throwable cause) {
+    return failed(requestId, cause, CallStages.NONE);
+  }
+
+  /** Like {@link #failed(long, Throwable)}, with the stages of a refused command. */
+  public static ForwardReply failed(long requestId, Throwable cause, CallStages stages) {
     if (cause instanceof CommandRefusedException refusal) {
-      return applied(requestId, refusal.toReply());
+      return applied(requestId, refusal.toReply(), stages);
     }
     ForwardReply.Outcome outcome = ForwardReply.Outcome.FATAL;
     String reason = "";

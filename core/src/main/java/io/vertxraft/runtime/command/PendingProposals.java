@@ -16,6 +16,7 @@ import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.impl.context.BatchTrigger;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.runtime.context.CallQueue;
@@ -154,28 +155,33 @@ public final class PendingProposals {
    * @param term see {@link Proposal.Conditions#requiredTerm}
    */
   public Future<Buffer> offer(byte[] entry, long timeoutMs, long term) {
-    return offer(entry, timeoutMs, term, CallTerms.UNKNOWN);
+    return offer(entry, timeoutMs, term, CallTerms.UNKNOWN, CallStages.NONE);
   }
 
   /** Submits one attempt of a call; may be called on any thread. */
-  public Future<Buffer> offer(byte[] entry, long timeoutMs, long term, CallTerms call) {
+  public Future<Buffer> offer(
+      byte[] entry, long timeoutMs, long term, CallTerms call, CallStages stages) {
     if (timeoutMs == 0 && term == 0 && call.timeoutMs() == 0) {
-      return offer(entry, usual);
+      return offer(entry, usual, stages);
     }
     long allowed =
         timeoutMs == 0
             ? usual.allowedNanos()
             : Math.max(1, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
-    return offer(entry, new Proposal.Conditions(allowed, term, false, call, usual.source()));
+    return offer(
+        entry, new Proposal.Conditions(allowed, term, false, call, usual.source()), stages);
   }
 
   /** Submits an entry that another member has forwarded to the leader of {@code term}. */
-  public Future<Buffer> passedOn(String from, byte[] entry, long term, CallTerms call) {
+  public Future<Buffer> passedOn(
+      String from, byte[] entry, long term, CallTerms call, CallStages stages) {
     return offer(
-        entry, new Proposal.Conditions(usual.allowedNanos(), term, true, call, backlog.of(from)));
+        entry,
+        new Proposal.Conditions(usual.allowedNanos(), term, true, call, backlog.of(from)),
+        stages);
   }
 
-  private Future<Buffer> offer(byte[] entry, Proposal.Conditions conditions) {
+  private Future<Buffer> offer(byte[] entry, Proposal.Conditions conditions, CallStages stages) {
     RaftException refused = refusal;
     if (refused != null) {
       return CallerFutures.failed(scheduler, refused);
@@ -190,6 +196,7 @@ public final class PendingProposals {
     long now = scheduler.nanoTime();
     Proposal proposal =
         new Proposal(entry, scheduler.callerContext(), now, conditions, requiredVersion);
+    proposal.stages = stages;
     // A stream needs its rejection now. A session's command may be a retry, which only admit()
     // knows.
     boolean isDecidedNow = proposal.commands > 0 && proposal.id == null;
@@ -275,6 +282,7 @@ public final class PendingProposals {
     for (Proposal proposal : batch) {
       proposal.index = index++;
       proposal.term = term;
+      proposal.stages.appended();
       appended.add(proposal);
     }
   }
@@ -394,6 +402,7 @@ public final class PendingProposals {
     appended.poll();
     release(head);
     if (head.term == term) {
+      head.stages.applied();
       return head;
     }
     // Another leader's entry has replaced it; the loss of leadership has already failed it.

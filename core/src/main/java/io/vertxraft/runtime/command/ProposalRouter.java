@@ -378,6 +378,7 @@ public final class ProposalRouter {
           if (lost != null) {
             proposals.fail(proposal, lost);
           } else if (reply.outcome() == ForwardReply.Outcome.APPLIED) {
+            proposal.stages.takeFrom(reply.message());
             proposals.succeed(proposal, Buffer.buffer(reply.reply()));
           } else {
             RaftException failure =

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
 import java.util.concurrent.Executor;
 
@@ -11,6 +12,9 @@ import java.util.concurrent.Executor;
 public abstract class PendingCall {
   final Executor caller;
   public final long deadline;
+
+  /** Set before the call is queued. */
+  public CallStages stages = CallStages.NONE;
 
   /** The previous call, while this one is in the {@link CallQueue}. */
   PendingCall before;

@@ -69,6 +69,11 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   }
 
   @Override
+  public boolean hasTracer() {
+    return Contexts.hasTracer(vertx);
+  }
+
+  @Override
   public long clockEpoch() {
     return clockGap.epoch();
   }

@@ -24,6 +24,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.backup.ChunkReader;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.client.Replies;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.host.HostNotes;
@@ -33,10 +34,12 @@ import io.vertxraft.impl.net.PortGuard;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.RegisteredNodes;
+import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.context.HostBudgets;
+import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.runtime.host.balancing.HostOperations;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.link.HostCalls;
@@ -77,7 +80,13 @@ import java.util.function.Function;
  * It depends on neither Vert.x contexts nor real time, so the simulator runs the same code.
  */
 public final class HostRuntime
-    implements RaftHost, GroupOverview.Source, RegisteredNodes, ShardRegistry, HostNotes {
+    implements RaftHost,
+        GroupOverview.Source,
+        RegisteredNodes,
+        ShardRegistry,
+        HostNotes,
+        CallObservers.Source,
+        ObservedState.Source {
   /** The components of a host that has opened its catalogue and listens. */
   private record Running(
       HostParts parts, GroupRouter router, GroupLifecycle lifecycle, HostOperations operations) {}
@@ -395,6 +404,21 @@ public final class HostRuntime
   @Override
   public RaftHostClient client(SessionOptions sessionOptions) {
     return access.client(sessionOptions);
+  }
+
+  @Override
+  public CallObservers callObservers() {
+    return access.callObservers();
+  }
+
+  @Override
+  public List<ObservedState> observedStates() {
+    return replicas.all().values().stream()
+        .map(Replica::node)
+        .filter(Objects::nonNull)
+        .map(node -> Wrapped.find(node.stateMachine(), ObservedState.class))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.client.HostClient;
 import io.vertxraft.impl.client.PendingBytes;
 import io.vertxraft.impl.context.CloseHook;
@@ -50,6 +51,7 @@ public final class HostAccess {
   private final HostClient detour;
 
   private final PendingBytes pendingBytes = new PendingBytes();
+  private final CallObservers observers = CallObservers.ofMember();
   private final IntSupplier relayedBytesMax;
   private final Runnable failed;
   private boolean isClosed;
@@ -139,8 +141,14 @@ public final class HostAccess {
     return client;
   }
 
+  /** Returns the observers that all clients of this host share. */
+  public CallObservers callObservers() {
+    return observers;
+  }
+
   private HostClient open(SessionOptions options) {
-    HostClient client = new HostClient(scheduler, options, new Channel(), this::gate, pendingBytes);
+    HostClient client =
+        new HostClient(scheduler, options, new Channel(), this::gate, pendingBytes, observers);
     scheduler.execute(
         () -> {
           clients.add(client);
