@@ -48,6 +48,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-opentelemetry</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.vertxraft</groupId>
           <artifactId>vertx-raft-harness</artifactId>
           <scope>test</scope>

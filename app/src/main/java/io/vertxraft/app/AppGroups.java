@@ -21,6 +21,7 @@ import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.metrics.impl.CallMeters;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -69,6 +70,7 @@ public final class AppGroups {
     this.subscriptions = member == null ? new Subscriptions() : member.subscriptions();
     this.member = member;
     this.deployment = deployment;
+    CallMeters.bindRemote(vertx, client);
   }
 
   /**

@@ -21,6 +21,7 @@ import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.metrics.impl.CallMeters;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
@@ -127,6 +128,7 @@ public final class RaftApp<S> implements Deployable, AppClient {
     Model<?> definition = Model.of(model);
     session.validate();
     RaftClient client = RaftClient.create(vertx, session, GrpcClientChannel.create(vertx, channel));
+    CallMeters.bindRemote(vertx, client);
     return new ModelClient(vertx, definition, client);
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.metrics.Metric.flag;
 import static io.vertxraft.metrics.Metric.gauge;
 import static io.vertxraft.metrics.Metric.seconds;
 
+import io.micrometer.core.instrument.Tags;
 import io.vertxraft.FollowerStatus;
 import io.vertxraft.LatencyStatus;
 import io.vertxraft.NodeState;
@@ -18,6 +19,7 @@ import io.vertxraft.WitnessStatus;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.ServingLeader;
+import io.vertxraft.metrics.StateMeters.Figure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,6 +190,15 @@ final class Catalogue {
           "state", p -> ratio(p.getStateBytes(), p.getStateBytesMax()),
           "disk", p -> 1 - ratio(p.getDiskFreeBytes(), p.getDiskTotalBytes()),
           "descriptors", p -> ratio(p.getOpenFiles(), p.getOpenFilesMax()));
+
+  /** Metrics of each container and index. Kubernetes has taken the label {@code container}. */
+  static final StateMeters.Parts CONTAINERS =
+      new StateMeters.Parts(
+          part ->
+              Tags.of("name", part.getString("name"), "index_of", part.getString("indexOf", "")),
+          List.of(
+              Figure.sum("container.rows", "Rows of a container, or entries of an index", "rows"),
+              Figure.sum("container.bytes", "Size of its encoded keys and values", "bytes")));
 
   /** Metrics of the member's snapshots. */
   static final List<Metric<SnapshotStatus>> SNAPSHOTS =

@@ -8,6 +8,7 @@ import static io.vertxraft.metrics.Metric.gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.vertx.core.json.JsonArray;
 import io.vertxraft.DrainReport;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
@@ -16,6 +17,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.RegistryStatus;
+import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -114,6 +116,7 @@ final class HostMeters {
   private final Map<String, Meter> peers = new HashMap<>();
   private final Map<String, Meter> causes = new HashMap<>();
   private final Map<String, Meter> alarms = new HashMap<>();
+  private final StateMeters containers;
   private volatile HostStatus status;
   private volatile long takenNanos = System.nanoTime();
 
@@ -128,6 +131,18 @@ final class HostMeters {
     this.registry = registry;
     this.tags = Tags.of("cluster", clusterId, "node", first.nodeId());
     this.status = first;
+    this.containers = new StateMeters(registry, "raft.host.", tags, Catalogue.CONTAINERS);
+  }
+
+  Tags tags() {
+    return tags;
+  }
+
+  /** Publishes the sums over the replicas, which takes time if there are thousands. */
+  void takeStates(List<ObservedState> states) {
+    JsonArray sizes = new JsonArray();
+    states.forEach(state -> state.containers().forEach(part -> sizes.add(part.toJson())));
+    containers.take(sizes);
   }
 
   synchronized void register() {
@@ -260,6 +275,7 @@ final class HostMeters {
 
   synchronized void remove() {
     removed = true;
+    containers.remove();
     for (Collection<Meter> some :
         List.of(fixed, peers.values(), causes.values(), alarms.values())) {
       some.forEach(registry::remove);

@@ -34,6 +34,7 @@ final class Meters {
   private final List<Meter> ofMember = new ArrayList<>();
   private final Map<String, List<Meter>> ofPeers = new HashMap<>();
   private final Map<RaftEventType, Counter> events = new EnumMap<>(RaftEventType.class);
+  private final StateMeters containers;
   private boolean removed;
 
   Meters(MeterRegistry registry, Sample sample) {
@@ -45,6 +46,11 @@ final class Meters {
             "cluster", String.valueOf(status.getClusterId()),
             "group", String.valueOf(status.getGroupId()),
             "node", String.valueOf(status.getNodeId()));
+    this.containers = new StateMeters(registry, "raft.", tags, Catalogue.CONTAINERS);
+  }
+
+  Tags tags() {
+    return tags;
   }
 
   /** Registers the meters that do not depend on the membership. */
@@ -147,11 +153,12 @@ final class Meters {
     }
   }
 
-  /** Registers meters for added peers and removes those of removed peers. */
+  /** Registers meters for added peers and containers, and removes those of removed ones. */
   synchronized void follow(RaftStatus status) {
     if (removed) {
       return;
     }
+    containers.take(status.getContainers());
     Set<String> peers = new HashSet<>();
     for (Member member : status.getMembers()) {
       if (!member.getNodeId().equals(status.getNodeId())) {
@@ -170,6 +177,7 @@ final class Meters {
 
   synchronized void remove() {
     removed = true;
+    containers.remove();
     ofMember.forEach(registry::remove);
     ofPeers.values().forEach(meters -> meters.forEach(registry::remove));
     ofMember.clear();

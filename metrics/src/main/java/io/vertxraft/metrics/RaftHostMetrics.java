@@ -12,6 +12,9 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.state.ObservedState;
+import io.vertxraft.metrics.impl.CallMeters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,18 +35,21 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RaftHostMetrics {
   private static final long NO_TIMER = -1;
+  private static final long STATES_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Vertx vertx;
   private final RaftHost host;
   private final MeterRegistry registry;
   private final RaftMetricsOptions options;
   private final HostMeters meters;
+  private final CallMeters calls;
   private final LedGroupsWatch ledGroups;
   private final MissingGroups missing;
   private final Map<String, Bound> groups = new HashMap<>();
   private final long timer;
   private final Promise<Void> closed = Promise.promise();
   private Future<Void> periodic = Future.succeededFuture();
+  private volatile long statesTakenAt = System.nanoTime();
 
   /** The group whose replica reports on the process and the disk, which all replicas share. */
   private volatile String sampledGroup;
@@ -64,6 +70,7 @@ public final class RaftHostMetrics {
     this.options = options;
     this.meters = new HostMeters(registry, host.options().getClusterId(), first, missing);
     meters.register();
+    this.calls = CallMeters.bind(registry, meters.tags(), host);
     long intervalMs = options.getSampleIntervalMs();
     this.timer = intervalMs == 0 ? NO_TIMER : vertx.setPeriodic(intervalMs, id -> tick());
     CloseHook.addToCallingVerticle(this::close, closed.future());
@@ -72,8 +79,22 @@ public final class RaftHostMetrics {
   private void tick() {
     // Bounds the requests that wait for a blocked host.
     if (periodic.isComplete()) {
-      periodic = sampleHost();
+      boolean areStatesDue = System.nanoTime() - statesTakenAt >= STATES_INTERVAL_NANOS;
+      periodic = areStatesDue ? sampleHost().compose(v -> sampleStates()) : sampleHost();
     }
+  }
+
+  /** Visits every replica, so it runs less often than other samples, and off the event loop. */
+  private Future<Void> sampleStates() {
+    statesTakenAt = System.nanoTime();
+    return host instanceof ObservedState.Source source && !closed.future().isComplete()
+        ? Contexts.compute(
+            vertx,
+            () -> {
+              meters.takeStates(source.observedStates());
+              return null;
+            })
+        : Future.succeededFuture();
   }
 
   /**
@@ -86,7 +107,7 @@ public final class RaftHostMetrics {
     return sampleHost()
         .compose(
             v -> {
-              List<Future<?>> all = new ArrayList<>(List.of(Future.succeededFuture()));
+              List<Future<?>> all = new ArrayList<>(List.of(sampleStates().otherwiseEmpty()));
               bound()
                   .forEach(
                       group ->
@@ -173,6 +194,7 @@ public final class RaftHostMetrics {
       vertx.cancelTimer(timer);
     }
     meters.remove();
+    calls.remove();
     groups.values().forEach(group -> group.metrics().onSuccess(RaftMetrics::close));
     groups.clear();
     closed.tryComplete();

@@ -15,6 +15,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.metrics.impl.CallMeters;
 import java.util.function.Function;
 
 /**
@@ -22,10 +23,10 @@ import java.util.function.Function;
  * elections. The manual's metrics page lists them. Each has the tags {@code cluster}, {@code group}
  * and {@code node}.
  *
- * <p>There is no per-command overhead. All metrics are read from one {@link RaftNode#status()}
- * sample, taken periodically, after each event and on {@link #refresh()}. {@code
- * raft.status.age.seconds} is the sample's age; it keeps growing if the member's context is
- * blocked.
+ * <p>Only the typed calls of an application are timed one by one. All other metrics are read from
+ * one {@link RaftNode#status()} sample, taken periodically, after each event and on {@link
+ * #refresh()}. {@code raft.status.age.seconds} is the sample's age; it keeps growing if the
+ * member's context is blocked.
  *
  * <p>The metrics are removed when the node is closed, or when the verticle that bound them is
  * undeployed or fails to start, so that a new node with the same id can be bound.
@@ -39,6 +40,7 @@ public final class RaftMetrics {
   private final RaftNode node;
   private final Sample sample;
   private final Meters meters;
+  private final CallMeters calls;
   private final ReadStream<RaftEvent> events;
   private final long timer;
   private final Promise<Void> closed = Promise.promise();
@@ -51,6 +53,7 @@ public final class RaftMetrics {
     this.meters = new Meters(registry, sample);
     meters.register();
     meters.follow(first);
+    this.calls = CallMeters.bind(registry, meters.tags(), node);
     this.events = node.events();
     this.timer = intervalMs == 0 ? NO_TIMER : vertx.setPeriodic(intervalMs, id -> refresh());
     // Free the meter names for a new node with the same id.
@@ -174,6 +177,7 @@ public final class RaftMetrics {
     }
     events.handler(null);
     meters.remove();
+    calls.remove();
     closed.tryComplete();
   }
 }

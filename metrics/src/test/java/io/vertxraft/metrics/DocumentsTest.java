@@ -2,11 +2,14 @@ package io.vertxraft.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.calls.CallObservers.Outcome;
+import io.vertxraft.metrics.impl.CallMeters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,7 @@ class DocumentsTest {
             vertx, new Scripted(Scripted.leader()).node(), registry, new RaftMetricsOptions())
         .await();
     RaftMetrics.bind(vertx, new ScriptedHost(1).host(), registry, new RaftMetricsOptions()).await();
+    CallMeters.bind(registry, Tags.empty(), this).ended(true, "deposit", Outcome.OK, 1);
     for (String line : registry.scrape().lines().filter(l -> !l.startsWith("#")).toList()) {
       names.add(line.substring(0, line.indexOf('{')));
       Matcher label = LABELS.matcher(line);
@@ -62,9 +66,9 @@ class DocumentsTest {
   void the_guide_lists_every_metric_and_no_other() throws IOException {
     Set<String> listed = new TreeSet<>();
     for (String line : Files.readAllLines(DOCS.resolve("guide/metrics.md"))) {
-      Matcher row = Pattern.compile("^\\| `(raft_[a-z_]+)` \\|.*").matcher(line);
+      Matcher row = Pattern.compile("^\\| (`raft_[^|]+)\\|.*").matcher(line);
       if (row.matches()) {
-        listed.add(row.group(1));
+        listed.addAll(namesIn(row.group(1)));
       }
     }
     assertThat(listed).isEqualTo(names);
@@ -101,7 +105,7 @@ class DocumentsTest {
         String expression = ((JsonObject) target).getString("expr");
         assertThat(namesIn(expression)).as(expression).isNotEmpty();
         asked.addAll(namesIn(expression));
-        Matcher label = LABELS.matcher(expression);
+        Matcher label = LABELS.matcher(expression.replace("jvm_memory_used_bytes{area=", ""));
         while (label.find()) {
           assertThat(labels).as(expression).contains(label.group(1));
         }

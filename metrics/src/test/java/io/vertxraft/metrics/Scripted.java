@@ -2,6 +2,7 @@ package io.vertxraft.metrics;
 
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.FollowerStatus;
 import io.vertxraft.LatencyStatus;
@@ -17,6 +18,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotActivity;
 import io.vertxraft.SnapshotStatus;
 import io.vertxraft.StageStatus;
+import io.vertxraft.impl.state.ObservedState;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A member whose report and events a test writes by hand; it does nothing else. */
 final class Scripted {
+  static final ObservedState.Container CONTAINER = new ObservedState.Container("orders", 5, 500);
+
   final AtomicInteger questions = new AtomicInteger();
   final Map<String, RaftStatus> peers = new ConcurrentHashMap<>();
   volatile RaftStatus status;
@@ -52,6 +56,7 @@ final class Scripted {
         .setAppliedIndex(980)
         .setCommandsApplied(950)
         .setElectionsStarted(2)
+        .setContainers(JsonArray.of(CONTAINER.toJson()))
         .setMembers(
             List.of(
                 new Member("n1", "127.0.0.1", 1),

@@ -13,7 +13,9 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.impl.state.ObservedState;
 import java.lang.reflect.Proxy;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +24,14 @@ import java.util.stream.IntStream;
 /** The host n1, whose status a test writes by hand. Its groups are g0, g1 and so on. */
 final class ScriptedHost {
   static final List<String> VOTERS = List.of("n1", "n2", "n3");
+
+  private static final ObservedState STATE =
+      new ObservedState() {
+        @Override
+        public List<Container> containers() {
+          return List.of(Scripted.CONTAINER);
+        }
+      };
 
   final Map<String, GroupInfo.Quorum> quorums = new ConcurrentHashMap<>();
   final Map<String, String> attributes = new ConcurrentHashMap<>();
@@ -49,13 +59,14 @@ final class ScriptedHost {
     return (RaftHost)
         Proxy.newProxyInstance(
             RaftHost.class.getClassLoader(),
-            new Class<?>[] {RaftHost.class, GroupOverview.Source.class},
+            new Class<?>[] {RaftHost.class, GroupOverview.Source.class, ObservedState.Source.class},
             (proxy, method, args) ->
                 switch (method.getName()) {
                   case "options" -> new RaftHostOptions().setClusterId("shop");
                   case "replica" -> replicas.get((String) args[0]);
                   case "status", "nodeStatus" -> Future.succeededFuture(status());
                   case "listGroups" -> Future.succeededFuture(list((GroupFilter) args[0]));
+                  case "observedStates" -> Collections.nCopies(replicas.size(), STATE);
                   case "lostGroups" -> Future.succeededFuture(lost);
                   case "overview" -> GroupOverview.of(plain(proxy), (Boolean) args[0]);
                   default -> throw new UnsupportedOperationException(method.getName());

@@ -13,6 +13,7 @@ import io.vertxraft.app.impl.model.UnencodableCall;
 import io.vertxraft.spring.Applications.Accounts;
 import io.vertxraft.spring.Applications.Bank;
 import io.vertxraft.spring.Applications.Deposit;
+import io.vertxraft.tools.harness.Await;
 import io.vertxraft.tools.harness.FreePorts;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -118,6 +119,14 @@ class RaftWebTest {
     assertThat(call(context, "/actuator/health/readiness").statusCode()).isEqualTo(200);
     assertThat(context.getBean(MeterRegistry.class).get("raft.term").gauge().value())
         .isNotNegative();
+    Await.until(
+        () ->
+            context
+                    .getBean(MeterRegistry.class)
+                    .find("raft.calls")
+                    .tags("tag", "deposit", "outcome", "REFUSED")
+                    .timer()
+                != null);
     context.getBean(Api.class).app().node().setReadOnly(true).await();
     assertProblem(call(context, "/deposit/1"), 503, "READ_ONLY");
   }

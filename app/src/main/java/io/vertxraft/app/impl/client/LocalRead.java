@@ -10,6 +10,8 @@ import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.PublishedRows;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.impl.context.Blocking;
+import io.vertxraft.impl.context.CallSpan;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerTurns;
 import io.vertxraft.impl.reads.GatedReads;
 import io.vertxraft.impl.reads.ReadGate;
@@ -29,6 +31,8 @@ import java.util.function.Function;
 final class LocalRead<R> {
   private final GatedReads client;
   private final ReadGate gate;
+  private final CallSpan span;
+  private final CallStages stages;
   private final Registered<?> type;
   private final Object query;
   private final Consistency consistency;
@@ -41,12 +45,15 @@ final class LocalRead<R> {
   private LocalRead(
       GatedReads client,
       ReadGate gate,
+      CallSpan span,
       PublishedRows<?> atStart,
       Registered<?> type,
       Object query,
       Consistency consistency) {
     this.client = client;
     this.gate = gate;
+    this.span = span;
+    this.stages = span.attempt();
     this.type = type;
     this.query = query;
     this.consistency = consistency;
@@ -56,10 +63,10 @@ final class LocalRead<R> {
 
   /** Returns a read; null unless a member in this process runs the query's handler now. */
   static <R> LocalRead<R> of(
-      GatedReads client, Registered<?> type, Object query, Consistency consistency) {
+      GatedReads client, CallSpan span, Registered<?> type, Object query, Consistency consistency) {
     ReadGate gate = client.gate();
     return gate != null && gate.published() instanceof PublishedRows<?> rows && rows.handles(type)
-        ? new LocalRead<>(client, gate, rows, type, query, consistency)
+        ? new LocalRead<>(client, gate, span, rows, type, query, consistency)
         : null;
   }
 
@@ -96,10 +103,14 @@ final class LocalRead<R> {
 
   /** Returns a complete future, or null. */
   private Future<Revised<R>> answer() {
+    stages.handling();
     // The confirmation says nothing about a snapshot that was loaded meanwhile.
-    return gate.published() instanceof PublishedRows<?> rows && rows.loads() == loadsAtStart
-        ? gate.query(() -> rows.answer(type, this::argument))
-        : null;
+    Future<Revised<R>> answer =
+        gate.published() instanceof PublishedRows<?> rows && rows.loads() == loadsAtStart
+            ? gate.query(() -> rows.answer(type, this::argument))
+            : null;
+    stages.handled();
+    return answer;
   }
 
   private Object argument() {
@@ -114,6 +125,8 @@ final class LocalRead<R> {
       return Future.failedFuture(rejection);
     }
     Frame frame = encoded == null ? Frame.of(type, query) : encoded;
-    return client.read(consistency, frame.toBuffer(), leftMs);
+    return span == CallSpan.NONE
+        ? client.read(consistency, frame.toBuffer(), leftMs)
+        : span.around(() -> client.read(consistency, frame.toBuffer(), leftMs));
   }
 }

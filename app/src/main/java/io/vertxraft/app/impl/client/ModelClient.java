@@ -29,7 +29,9 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.impl.calls.CallLimits;
+import io.vertxraft.impl.calls.CallObservers;
 import io.vertxraft.impl.context.Blocking;
+import io.vertxraft.impl.context.CallSpan;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.ContextExecutor;
@@ -55,6 +57,7 @@ public final class ModelClient implements RemoteApp {
   /** Null for an application's own implementation of a client. */
   private final CallLimits limits;
 
+  private final CallObservers observers;
   private final Supplier<Future<Void>> closer;
   private final Subscriptions.OfGroup subscriptions;
 
@@ -81,6 +84,7 @@ public final class ModelClient implements RemoteApp {
     this.client = client;
     this.writer = writer;
     this.limits = client instanceof CallLimits known ? known : null;
+    this.observers = CallObservers.of(client);
     this.closer = closer;
     this.subscriptions = subscriptions;
   }
@@ -93,18 +97,24 @@ public final class ModelClient implements RemoteApp {
   @Override
   public <R> Future<R> apply(Write<R> write, ApplyOptions options) {
     Registered<?> registered;
-    Buffer command;
     try {
       registered = model.writeOf(write);
-      command = encode(registered, write, 0);
     } catch (RuntimeException e) {
       return failed(e);
     }
+    ObservedCall call = ObservedCall.begin(observers, registered);
+    Buffer command;
+    try {
+      command = encode(registered, write, 0);
+    } catch (RuntimeException e) {
+      return call.endWith(failed(e));
+    }
     return CallbackThreads.forCaller(
-        afterSubscriptions(options, command.length(), rest -> writer.apply(command, rest))
-            .compose(
-                reply -> decoded(reply, () -> Replies.<R>decode(registered, reply)),
-                ModelClient::refused));
+        call.endWith(
+            afterSubscriptions(call, options, command.length(), rest -> writer.apply(command, rest))
+                .compose(
+                    reply -> decoded(reply, () -> Replies.<R>decode(registered, reply)),
+                    ModelClient::refused)));
   }
 
   private static <R> Future<R> refused(Throwable cause) {
@@ -119,22 +129,28 @@ public final class ModelClient implements RemoteApp {
       return CallerFutures.bind(Future.succeededFuture(List.of()));
     }
     List<Registered<?>> types = new ArrayList<>(writes.size());
+    try {
+      writes.forEach(write -> types.add(model.writeOf(write)));
+    } catch (RuntimeException e) {
+      return failed(e);
+    }
+    ObservedCall call = ObservedCall.begin(observers, types);
     List<Buffer> commands = new ArrayList<>(writes.size());
     long bytes = 0;
     try {
       for (Write<?> write : writes) {
-        Registered<?> registered = model.writeOf(write);
-        types.add(registered);
-        Buffer command = encode(registered, write, bytes);
+        Buffer command = encode(types.get(commands.size()), write, bytes);
         commands.add(command);
         bytes += command.length();
       }
     } catch (RuntimeException e) {
-      return failed(e);
+      return call.endWith(types, failed(e));
     }
     return CallbackThreads.forCaller(
-        afterSubscriptions(options, bytes, rest -> writer.applyAll(commands, rest))
-            .map(replies -> results(types, replies)));
+        call.endWith(
+            types,
+            afterSubscriptions(call, options, bytes, rest -> writer.applyAll(commands, rest))
+                .map(replies -> ModelClient.<R>results(types, replies))));
   }
 
   /** Encodes a write that follows {@code usedBytes} of others in its log entry. */
@@ -178,7 +194,11 @@ public final class ModelClient implements RemoteApp {
   }
 
   private <T> Future<T> afterSubscriptions(
-      ApplyOptions options, long bytes, Function<ApplyOptions, Future<T>> call) {
+      ObservedCall observed,
+      ApplyOptions options,
+      long bytes,
+      Function<ApplyOptions, Future<T>> send) {
+    Function<ApplyOptions, Future<T>> call = observed.reporting(send);
     Future<?> pending = subscriptions.pending();
     if (pending == null) {
       return call.apply(options);
@@ -229,37 +249,53 @@ public final class ModelClient implements RemoteApp {
   public <R> R readBlocking(Query<R> query, Consistency consistency) {
     Blocking.require("readBlocking", "read");
     Registered<?> type = model.registered(Kind.QUERY, query);
-    LocalRead<R> local = localRead(type, query, consistency);
-    Revised<R> reply =
-        local == null
-            ? Blocking.await(() -> ask(type, query, consistency))
-            : local.runBlocking(bytes -> revised(type, bytes));
+    ObservedCall call = ObservedCall.begin(observers, type);
+    Revised<R> reply;
+    try {
+      LocalRead<R> local = localRead(call, type, query, consistency);
+      reply =
+          local == null
+              ? Blocking.await(() -> ask(call, type, query, consistency))
+              : local.runBlocking(bytes -> revised(type, bytes));
+    } catch (Throwable failure) {
+      call.end(failure);
+      throw failure;
+    }
+    call.end(null);
     return reply.value();
   }
 
   private <R> Future<Revised<R>> readRevised(Query<R> query, Consistency consistency) {
+    ObservedCall call = ObservedCall.NONE;
     try {
       Registered<?> type = model.registered(Kind.QUERY, query);
+      call = ObservedCall.begin(observers, type);
       // Without a context, nothing could keep a callback that reads again from recursing.
       Context caller = Vertx.currentContext();
-      LocalRead<R> local = caller == null ? null : localRead(type, query, consistency);
-      return local == null
-          ? ask(type, query, consistency)
-          : local.run(caller, bytes -> revised(type, bytes));
+      LocalRead<R> local = caller == null ? null : localRead(call, type, query, consistency);
+      return call.endWith(
+          local == null
+              ? ask(call, type, query, consistency)
+              : local.run(caller, bytes -> revised(type, bytes)));
     } catch (RuntimeException e) {
-      return failed(e);
+      return call.endWith(failed(e));
     }
   }
 
-  private <R> LocalRead<R> localRead(Registered<?> type, Query<R> query, Consistency consistency) {
+  private <R> LocalRead<R> localRead(
+      ObservedCall call, Registered<?> type, Query<R> query, Consistency consistency) {
     return model.hasThreadSafeQueries() && client instanceof GatedReads gated
-        ? LocalRead.of(gated, type, query, consistency)
+        ? LocalRead.of(gated, call.span(), type, query, consistency)
         : null;
   }
 
-  private <R> Future<Revised<R>> ask(Registered<?> type, Query<R> query, Consistency consistency) {
-    return client
-        .read(consistency, Frame.of(type, query).toBuffer())
+  private <R> Future<Revised<R>> ask(
+      ObservedCall call, Registered<?> type, Query<R> query, Consistency consistency) {
+    Buffer frame = Frame.of(type, query).toBuffer();
+    CallSpan span = call.span();
+    return (span == CallSpan.NONE
+            ? client.read(consistency, frame)
+            : span.around(() -> client.read(consistency, frame)))
         .compose(bytes -> revised(type, bytes));
   }
 

@@ -50,7 +50,13 @@ public record EmbeddedPort(
 
   private PrometheusMeterRegistry registry() {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    member.add("the metrics", () -> Future.<Void>succeededFuture().andThen(v -> registry.close()));
+    Runnable unbind = JvmMeters.bind(registry);
+    member.add(
+        "the metrics",
+        () ->
+            Future.<Void>succeededFuture()
+                .andThen(v -> unbind.run())
+                .andThen(v -> registry.close()));
     return registry;
   }
 
