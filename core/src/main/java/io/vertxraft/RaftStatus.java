@@ -672,7 +672,7 @@ public class RaftStatus {
     return this;
   }
 
-  /** Returns the name, rows and encoded bytes of each map, value and index of a model, or null. */
+  /** Returns the name, rows, bytes and, for tasks, tags of each container of a model, or null. */
   public JsonArray getContainers() {
     return containers;
   }

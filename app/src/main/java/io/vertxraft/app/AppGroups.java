@@ -17,6 +17,7 @@ import io.vertxraft.app.impl.member.AppMember;
 import io.vertxraft.app.impl.member.Deletion;
 import io.vertxraft.app.impl.member.HostedModels;
 import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.service.TaskHandler;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.impl.context.CallbackThreads;
@@ -207,6 +208,30 @@ public final class AppGroups {
                 session ->
                     new ModelClient(
                         vertx, model, group, session, session::close, subscriptions.of(groupId))));
+  }
+
+  /** Calls {@link #worker(Class, WorkerOptions, TaskWorker)} with default options. */
+  public <T> AppGroups worker(Class<T> type, TaskWorker<T> worker) {
+    return worker(type, new WorkerOptions(), worker);
+  }
+
+  /**
+   * Like {@link RaftApp#worker(Class, WorkerOptions, TaskWorker)}, for all groups that this host
+   * leads. They share the concurrency, and take turns. Call it on every host.
+   *
+   * @return this
+   * @throws IllegalArgumentException if the model does not register the class as a {@linkplain
+   *     RaftModel#task task}
+   * @throws IllegalStateException if the class has a worker already, or unless {@code start} has
+   *     created this object
+   */
+  public <T> AppGroups worker(Class<T> type, WorkerOptions options, TaskWorker<T> worker) {
+    if (member == null) {
+      throw new IllegalStateException(
+          "these AppGroups have started no host, so they cannot run tasks: use AppGroups.start");
+    }
+    member.addWorker(new TaskHandler<>(model, type, options, worker));
+    return this;
   }
 
   /**

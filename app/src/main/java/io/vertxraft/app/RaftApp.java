@@ -17,6 +17,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.member.AppMember;
 import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.service.TaskHandler;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.impl.context.CallbackThreads;
@@ -25,7 +26,9 @@ import io.vertxraft.metrics.impl.CallMeters;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -56,6 +59,7 @@ public final class RaftApp<S> implements Deployable, AppClient {
   private final RaftStorage storage;
   private final Transport transport;
   private final List<Function<Long, Deployable>> leaderTasks = new ArrayList<>();
+  private final Map<String, TaskHandler<?>> workers = new HashMap<>();
 
   /** The member of the latest deployment, also after that has ended. */
   private volatile AppMember member;
@@ -180,6 +184,7 @@ public final class RaftApp<S> implements Deployable, AppClient {
       member = started;
       running = true;
       leaderTasks.forEach(started::whileLeader);
+      workers.values().forEach(started::addWorker);
     }
     return Future.succeededFuture();
   }
@@ -218,6 +223,34 @@ public final class RaftApp<S> implements Deployable, AppClient {
       leaderTasks.add(verticleOfTerm);
       if (running) {
         member.whileLeader(verticleOfTerm);
+      }
+    }
+    return this;
+  }
+
+  /** Calls {@link #worker(Class, WorkerOptions, TaskWorker)} with default options. */
+  public <T> RaftApp<S> worker(Class<T> type, TaskWorker<T> worker) {
+    return worker(type, new WorkerOptions(), worker);
+  }
+
+  /**
+   * Runs the {@linkplain WriteContext#enqueue tasks} of a class whenever this member leads and
+   * accepts writes. Call it on every member, before or after the deployment. A stop waits up to 10
+   * seconds for the running attempts.
+   *
+   * @param workerOptions copied
+   * @return this
+   * @throws IllegalArgumentException if the model does not register the class as a {@linkplain
+   *     RaftModel#task task}
+   * @throws IllegalStateException if the class has a worker already
+   */
+  public <T> RaftApp<S> worker(Class<T> type, WorkerOptions workerOptions, TaskWorker<T> worker) {
+    TaskHandler<T> handler = new TaskHandler<>(model, type, workerOptions, worker);
+    synchronized (leaderTasks) {
+      if (workers.putIfAbsent(handler.tag(), handler) != null) {
+        throw handler.duplicate();
+      } else if (running) {
+        member.addWorker(handler);
       }
     }
     return this;

@@ -162,6 +162,15 @@ public interface RaftModel<S> {
   RaftModel<S> event(String tag, Class<?> type);
 
   /**
+   * Only for {@link #transactional(Class) transactional} models: registers a class that handlers
+   * may {@linkplain WriteContext#enqueue enqueue}, and that a {@linkplain RaftApp#worker worker}
+   * runs. It is encoded like a write. A release without the tag or its worker keeps such tasks.
+   */
+  default RaftModel<S> task(String tag, Class<?> type) {
+    throw new UnsupportedOperationException("this model does not support tasks");
+  }
+
+  /**
    * Sets the handler for a session that was closed or has expired, for example to release its
    * locks. {@link WriteContext#sessionId()} identifies the session. The rules of {@link
    * WriteHandler} apply.

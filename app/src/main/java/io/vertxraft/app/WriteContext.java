@@ -1,7 +1,9 @@
 package io.vertxraft.app;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Random;
+import java.util.UUID;
 
 /**
  * Gives a handler time, randomness, timers and events that agree with the group's history. It is
@@ -34,6 +36,16 @@ public interface WriteContext {
    */
   long timeMs();
 
+  /**
+   * Only for transactional models: returns the leader's time of day, in whole milliseconds. It is
+   * constant during a call, and tests can control it. Like any wall clock, it may go back.
+   *
+   * @throws IllegalStateException in another model, whose handlers must be deterministic
+   */
+  default Instant now() {
+    throw new UnsupportedOperationException("this context does not support now");
+  }
+
   /** Returns the group's effective {@linkplain RaftModel#version version} at this write. */
   int version();
 
@@ -58,6 +70,19 @@ public interface WriteContext {
    * @return false if the timer has fired, was cancelled or never existed
    */
   boolean cancel(long timerId);
+
+  /**
+   * Only for transactional models: adds a task that exists if and only if this call commits. Its
+   * {@linkplain RaftApp#worker worker} then runs it on the leader.
+   *
+   * @param task of a {@linkplain RaftModel#task registered} class; it is encoded at once, and may
+   *     take a third of {@code commandBytesMax}
+   * @return its {@link Task#id()}
+   * @throws IllegalArgumentException if the class is not registered
+   */
+  default UUID enqueue(Object task) {
+    throw new UnsupportedOperationException("this context does not support tasks");
+  }
 
   /**
    * Publishes an event to the readers of {@link AppClient#events()}.

@@ -41,6 +41,7 @@ import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.command.Proposal;
 import io.vertxraft.runtime.command.ProposalRouter;
+import io.vertxraft.runtime.command.QuorumClock;
 import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.command.VersionGate;
 import io.vertxraft.runtime.context.BootstrapRequest;
@@ -316,8 +317,10 @@ final class GroupMember {
             logTime,
             logWriter::writesInFlight);
     if (evaluating != null && evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {
+      QuorumClock clock = new QuorumClock(scheduler, core, this::askStatus);
+      health.watchClock(clock::alarm);
       Evaluations.Links links =
-          new Evaluations.Links(health.stateMachine(), order::clear, failureSink);
+          new Evaluations.Links(health.stateMachine(), clock, order::clear, failureSink);
       created.evaluateWith(new Evaluations(parts, evaluating, applied, proposals, logTime, links));
     }
     return created;

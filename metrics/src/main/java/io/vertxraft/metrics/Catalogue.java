@@ -285,6 +285,7 @@ final class Catalogue {
           RaftAlarm.HANDLER_FAILED,
           RaftAlarm.COMPONENT_DROPPED,
           RaftAlarm.INDEX_DUPLICATES,
+          RaftAlarm.CLOCK_SKEW,
           RaftAlarm.STATE_DIVERGED,
           RaftAlarm.STATE_LIMIT,
           RaftAlarm.BACKLOG,

@@ -6,7 +6,6 @@ import io.vertxraft.app.impl.evolution.StatePart;
 import io.vertxraft.app.impl.evolution.StatePart.Evidence;
 import io.vertxraft.app.impl.evolution.Substitution;
 import io.vertxraft.app.impl.model.Model;
-import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.testkit.RecordedUse.Kind;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.app.testkit.impl.RecordedIndex;
@@ -63,7 +62,7 @@ record ReleaseFacts(
     }
     List<String> uncalled = new ArrayList<>();
     model.all().stream()
-        .filter(each -> each.kind() != Registered.Kind.EVENT)
+        .filter(each -> each.kind().isCall())
         .forEach(each -> uncalled.add(each.toString()));
     if (model.hasSessionEnd()) {
       uncalled.add(RecordedCall.SESSION_END);

@@ -72,7 +72,7 @@ public record KeyForm(String owner, List<Part> parts) {
   public static KeyForm of(String container, List<String> keyParts, Map<String, String> types) {
     if (container.equals(RowIndex.TIMERS)) {
       return TIMERS;
-    } else if (container.equals(RowIndex.KEYS) || container.equals(RowIndex.KEY_EXPIRIES)) {
+    } else if (RowIndex.WITH_TEXT_KEYS.contains(container)) {
       return new KeyForm(container, List.of(new Part("", KeyKind.STRING)));
     }
     String key = "." + container + "[key]";

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +27,17 @@ public record RowIndex(List<Container> containers, Map<String, String> types) {
   public static final String KEYS = "raft.keys";
 
   public static final String KEY_EXPIRIES = "raft.keys.due";
+
+  /** The containers of the tasks. No types are declared for them either. */
+  public static final String TASKS = "raft.tasks";
+
+  public static final String TASK_QUEUE = "raft.tasks.due";
+
+  public static final String FAILED_TASKS = "raft.tasks.failed";
+
+  /** The library's containers whose keys are texts. */
+  public static final Set<String> WITH_TEXT_KEYS =
+      Set.of(KEYS, KEY_EXPIRIES, TASKS, TASK_QUEUE, FAILED_TASKS);
 
   private static final int FORMAT = 1;
 

@@ -24,6 +24,10 @@ public interface EvaluatingState {
    * @param timeMs the leader's log time
    * @param entryBytesMax the limit for all effects in one entry
    * @param lastIndex an index that precedes the entries of these calls, for reports
+   * @param wallMs the leader's wall clock
+   * @param passedWallMs a time that the wall clocks of the leader and of a quorum have passed;
+   *     {@link Long#MIN_VALUE} if none is known, or if no background work is allowed
+   * @param seed differs between groups and between the starts of a member; for unique ids
    */
   record Moment(
       long term,
@@ -31,7 +35,10 @@ public interface EvaluatingState {
       int applicationVersion,
       int formatVersion,
       int entryBytesMax,
-      long lastIndex) {}
+      long lastIndex,
+      long wallMs,
+      long passedWallMs,
+      long seed) {}
 
   /**
    * Returns whether commands are evaluated under an application version, and so under all higher
@@ -51,6 +58,21 @@ public interface EvaluatingState {
   default boolean hasBackgroundWork() {
     return false;
   }
+
+  /**
+   * Returns the wall-clock time from which the applied state has background work, or {@link
+   * Long#MAX_VALUE}; any thread may ask. The work is due once {@link Moment#passedWallMs} reaches
+   * it.
+   */
+  default long nextDeadlineMs() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
+   * Learns whether this member leads, has applied the entries of earlier terms, and accepts
+   * commands. Called on the node's context at each change, and must return at once.
+   */
+  default void servesAsLeader(boolean serves) {}
 
   /**
    * Does one short piece of that work on the fork. Commands run between two pieces.

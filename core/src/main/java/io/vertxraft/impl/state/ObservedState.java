@@ -1,6 +1,7 @@
 package io.vertxraft.impl.state;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
 import java.util.List;
 
 /**
@@ -24,8 +25,14 @@ public interface ObservedState {
    * The size of a part of the state; the bytes are those of its encoded keys and values.
    *
    * @param indexOf the map of an index; otherwise null
+   * @param tags null unless the rows are the waiting or the failed tasks
    */
-  record Container(String name, long rows, long bytes, String indexOf) {
+  record Container(String name, long rows, long bytes, String indexOf, List<Tasks> tags) {
+    /** Describes a container that holds no tasks. */
+    public Container(String name, long rows, long bytes, String indexOf) {
+      this(name, rows, bytes, indexOf, null);
+    }
+
     /** Describes a container that is no index. */
     public Container(String name, long rows, long bytes) {
       this(name, rows, bytes, null);
@@ -34,7 +41,21 @@ public interface ObservedState {
     /** Returns an element of {@code RaftStatus.getContainers()}. */
     public JsonObject toJson() {
       JsonObject json = JsonObject.of("name", name, "rows", rows, "bytes", bytes);
+      if (tags != null) {
+        json.put("tags", JsonLists.array(tags, Tasks::toJson));
+      }
       return indexOf == null ? json : json.put("indexOf", indexOf);
+    }
+  }
+
+  /**
+   * The waiting or the failed tasks with one tag.
+   *
+   * @param oldestAtMs the wall-clock time at which the oldest was enqueued; 0 without any
+   */
+  record Tasks(String tag, long rows, long oldestAtMs) {
+    JsonObject toJson() {
+      return JsonObject.of("tag", tag, "rows", rows, "oldestAtMs", oldestAtMs);
     }
   }
 

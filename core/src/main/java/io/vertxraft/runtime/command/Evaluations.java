@@ -3,6 +3,7 @@ package io.vertxraft.runtime.command;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.impl.logging.Logs;
@@ -21,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -45,7 +47,10 @@ import java.util.function.Consumer;
 public final class Evaluations {
   /** What the queue needs from the rest of the member. */
   public record Links(
-      StateMachineCalls calls, Runnable forgetSessionOrder, Consumer<Throwable> failed) {}
+      StateMachineCalls calls,
+      QuorumClock clock,
+      Runnable forgetSessionOrder,
+      Consumer<Throwable> failed) {}
 
   private static final Logger LOG = Logs.of(Evaluations.class);
   private static final long NO_CHAIN = -1;
@@ -81,6 +86,7 @@ public final class Evaluations {
   private final LogTime time;
   private final Links links;
   private final CommandEncoder encoder;
+  private final long seed;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
 
   /** The entries of the chain that are not applied yet. */
@@ -105,6 +111,7 @@ public final class Evaluations {
 
   private boolean isBatchDone;
   private boolean isDue;
+  private boolean serves;
 
   /**
    * Is never older than a queued command, and stays the same until the queue is empty, so that
@@ -130,6 +137,8 @@ public final class Evaluations {
     this.time = time;
     this.links = links;
     this.encoder = new CommandEncoder(parts.options());
+    long group = Objects.hash(parts.options().getClusterId(), parts.options().getGroupId());
+    this.seed = Digests.mix(Digests.mix(group) + parts.scheduler().nanoTime());
   }
 
   /**
@@ -148,6 +157,27 @@ public final class Evaluations {
     endpoint = newEndpoint;
     onProgress = progress;
     time.onWakeUp(this::wakeUp);
+    links.clock().onChange(this::clockChanged);
+  }
+
+  /** Lets the state and the clock follow this member's leadership. */
+  void turnEnded() {
+    serve(allowsBackground.getAsBoolean());
+  }
+
+  private void serve(boolean servesNow) {
+    if (serves != servesNow) {
+      serves = servesNow;
+      state.servesAsLeader(serves);
+    }
+    links.clock().await(serves ? state.nextDeadlineMs() : Long.MAX_VALUE);
+  }
+
+  private void clockChanged() {
+    if (serves) {
+      turnEnded();
+      onProgress.run();
+    }
   }
 
   private static boolean isOrdered(Envelope.Kind kind) {
@@ -229,7 +259,8 @@ public final class Evaluations {
   }
 
   private boolean hasBackgroundWork() {
-    return state.hasBackgroundWork() && allowsBackground.getAsBoolean();
+    return (state.hasBackgroundWork() || state.nextDeadlineMs() <= links.clock().passedMs())
+        && allowsBackground.getAsBoolean();
   }
 
   /** Without commands, each piece of background work waits until the previous one is applied. */
@@ -254,7 +285,10 @@ public final class Evaluations {
               applied.applicationVersion(),
               applied.formatVersion(),
               bytesMax,
-              core.log().lastIndex());
+              core.log().lastIndex(),
+              parts.scheduler().wallMillis(),
+              allowsBackground.getAsBoolean() ? links.clock().passedMs() : Long.MIN_VALUE,
+              seed);
     }
     List<Envelope> commands = new ArrayList<>();
     for (Queued each : queue) {
@@ -438,6 +472,7 @@ public final class Evaluations {
     }
     proposals.flush();
     breakChain();
+    serve(false);
     restartIndex = 0;
     isDue = false;
   }

@@ -294,6 +294,9 @@ public final class ProposalRouter {
     if (!stopped) {
       versions.raiseIfSupported();
       time.turnEnded();
+      if (evaluations != null) {
+        evaluations.turnEnded();
+      }
       if (core.isLeader()) {
         proposals.lead(timed == null ? null : timed.timers(), timed == null ? 0 : time.nowMs());
       }

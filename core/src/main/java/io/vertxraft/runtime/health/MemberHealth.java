@@ -84,6 +84,11 @@ public final class MemberHealth {
     monitor.watchSpace(disk, state);
   }
 
+  /** Sets the source of the text of the alarm {@code CLOCK_SKEW}, which is null without one. */
+  public void watchClock(Supplier<String> skew) {
+    monitor.watchClock(skew);
+  }
+
   /** Sets the source of the time that a write to the log takes, in nanoseconds. */
   public void watchWrites(LongSupplier nanos) {
     monitor.watchWrites(nanos);

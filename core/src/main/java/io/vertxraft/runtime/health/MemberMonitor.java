@@ -92,6 +92,7 @@ final class MemberMonitor {
   private Supplier<String> duplicates = () -> null;
   private Supplier<String> diskShortage = () -> null;
   private Supplier<String> largeState = () -> null;
+  private Supplier<String> clockSkew = () -> null;
   private Supplier<BacklogReport> backlog = () -> null;
   private LongSupplier writeNanos = () -> 0;
   private Predicate<String> doubles = member -> false;
@@ -164,6 +165,10 @@ final class MemberMonitor {
   void watchSpace(Supplier<String> disk, Supplier<String> state) {
     diskShortage = disk;
     largeState = state;
+  }
+
+  void watchClock(Supplier<String> skew) {
+    clockSkew = skew;
   }
 
   /**
@@ -706,6 +711,7 @@ final class MemberMonitor {
         "no value has been dropped for ten minutes",
         now);
     report(RaftAlarm.INDEX_DUPLICATES, observed.duplicates(), "no index has duplicates", now);
+    report(RaftAlarm.CLOCK_SKEW, clockSkew.get(), "no wrong clock delays an expiry", now);
   }
 
   private long electionTimeoutNanos() {

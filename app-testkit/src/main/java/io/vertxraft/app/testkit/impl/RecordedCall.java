@@ -92,7 +92,15 @@ public record RecordedCall(
 
   private Moment moment() {
     return new Moment(
-        1, timeMs, version, formatVersion, RaftOptions.DEFAULT_COMMAND_BYTES_MAX, index - 1);
+        1,
+        timeMs,
+        version,
+        formatVersion,
+        RaftOptions.DEFAULT_COMMAND_BYTES_MAX,
+        index - 1,
+        timeMs,
+        timeMs,
+        0);
   }
 
   /** Does what a leader does, and applies the bytes of the effects like a follower. */

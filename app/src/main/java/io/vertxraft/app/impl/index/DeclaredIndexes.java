@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.index;
 import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.vertxraft.app.Expires;
 import io.vertxraft.app.Index;
 import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.impl.rows.Rows;
@@ -19,11 +20,12 @@ import java.util.function.Function;
 /** The components of a state that are indexes. Immutable and thread-safe. */
 public final class DeclaredIndexes {
   /** An index, with its position among those of its map. */
-  private record Placed(IndexDefinition definition, int position) {}
+  public record Placed(IndexDefinition definition, int position) {}
 
   private final Map<String, Container> maps = new LinkedHashMap<>();
   private final Map<String, List<IndexDefinition>> byMap = new HashMap<>();
   private final Map<String, Placed> byName = new HashMap<>();
+  private final List<Placed> expiries = new ArrayList<>();
 
   /**
    * Resolves the declarations.
@@ -37,11 +39,36 @@ public final class DeclaredIndexes {
     for (int i = 0; i < state.size(); i++) {
       if (isIndex(state, i)) {
         IndexDefinition index = resolve(state, i, isTransactional);
-        List<IndexDefinition> ofMap = byMap.computeIfAbsent(index.map(), map -> new ArrayList<>());
-        byName.put(index.name(), new Placed(index, ofMap.size()));
-        ofMap.add(index);
+        byName.put(index.name(), place(index));
+      }
+      if (state.annotation(i, Expires.class) != null) {
+        expiries.add(place(resolveExpiry(state, i, isTransactional)));
       }
     }
+  }
+
+  private Placed place(IndexDefinition index) {
+    List<IndexDefinition> ofMap = byMap.computeIfAbsent(index.map(), map -> new ArrayList<>());
+    ofMap.add(index);
+    return new Placed(index, ofMap.size() - 1);
+  }
+
+  private IndexDefinition resolveExpiry(Components state, int component, boolean isTransactional) {
+    String map = state.name(component);
+    if (!isTransactional || !maps.containsKey(map)) {
+      throw new IllegalArgumentException(
+          format(
+              "%s has @Expires, which applies only to a StateMap of a transactional model: remove"
+                  + " the annotation",
+              map));
+    }
+    String by = state.annotation(component, Expires.class).by();
+    return IndexDefinition.ofExpiry(by, maps.get(map), state.type(component).containedType(1));
+  }
+
+  /** Returns the index of the deadlines of each map with {@link Expires}. */
+  public List<Placed> expiries() {
+    return expiries;
   }
 
   public static boolean isIndex(Components state, int component) {

@@ -12,6 +12,8 @@ import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.rows.InvalidData;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -78,6 +80,28 @@ public record IndexDefinition(
         declared.ignoreCase(),
         declared.includeNulls(),
         collections == 0 ? KeyBytes.BYTES_MAX : MULTI_VALUED_CHARS_MAX);
+  }
+
+  /**
+   * Returns the index that orders a map by its deadlines.
+   *
+   * @throws IllegalArgumentException if the component is no single instant
+   */
+  static IndexDefinition ofExpiry(String by, Container map, JavaType valueType) {
+    String name = map.name() + ".expiry";
+    IndexColumn column = new IndexColumn(name, by, map, valueType);
+    Class<?> type = column.type().rawClass();
+    if (column.isMultiValued() || (type != Instant.class && type != OffsetDateTime.class)) {
+      throw new IllegalArgumentException(
+          format(
+              "%s expires by '%s', which is a %s%s: name an Instant or an OffsetDateTime",
+              map.name(),
+              by,
+              column.isMultiValued() ? "collection of " : "",
+              type.getSimpleName()));
+    }
+    return new IndexDefinition(
+        name, map.name(), List.of(by), List.of(column), map.keyType(), false, false, false, 0);
   }
 
   /** Returns the values of each column in a row. */

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.micrometer.backends.BackendRegistries;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
@@ -15,6 +16,7 @@ import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.StateMachine;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
@@ -24,6 +26,7 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.impl.service.TaskHandler;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.memory.InMemoryNetwork;
@@ -59,9 +62,11 @@ public final class AppMember {
 
   private final Vertx vertx;
   private final Context context;
+  private final boolean hasTasks;
   private final Subscriptions subscriptions = new Subscriptions();
 
   private final Promise<Void> started = Promise.promise();
+  private final Workers workers = new Workers();
   private Model<?> model;
   private RaftAppOptions options;
   private MemberAssembly member;
@@ -74,6 +79,7 @@ public final class AppMember {
     this.vertx = context.owner();
     this.context = context;
     this.model = model;
+    this.hasTasks = !model.taskTags().isEmpty();
   }
 
   /** Returns a copy of the options for the only member of a temporary group. */
@@ -137,11 +143,14 @@ public final class AppMember {
     RaftHostOptions limits =
         Objects.requireNonNullElseGet(options.getMultiRaft(), RaftHostOptions::new);
     HostedModels models = new HostedModels(vertx, model, options.getRaft());
+    Function<String, StateMachine> withWorkers =
+        id -> withWorkers(id, models.apply(id), command -> host().group(id).apply(command));
     return open()
+        .compose(opened -> deployWorkers())
         .compose(
             opened ->
                 serve(
-                    () -> member.startHost(limits, models),
+                    () -> member.startHost(limits, withWorkers),
                     () ->
                         new HostBackend(host(), models::apply, never -> {}, options.getMetrics())))
         .compose(
@@ -174,9 +183,12 @@ public final class AppMember {
   }
 
   private Future<Void> startNode() {
-    return serve(
-            () -> member.startNode(new ModelStateMachine<>(model, openWorker())),
-            () -> new MemberBackend(node(), options.getMetrics()))
+    return deployWorkers()
+        .compose(
+            deployed ->
+                serve(
+                    () -> member.startNode(newStateMachine()),
+                    () -> new MemberBackend(node(), options.getMetrics())))
         .compose(
             serving -> {
               deletion().advertise(node()::advertise);
@@ -185,6 +197,30 @@ public final class AppMember {
               started.complete();
               return publishMetrics(() -> RaftMetrics.bind(vertx, node(), options.getMetrics()));
             });
+  }
+
+  private StateMachine newStateMachine() {
+    return withWorkers(
+        options.getRaft().getGroupId(),
+        new ModelStateMachine<>(model, openWorker()),
+        command -> node().apply(command));
+  }
+
+  private Future<?> deployWorkers() {
+    return hasTasks ? vertx.deployVerticle(workers) : Future.succeededFuture();
+  }
+
+  private StateMachine withWorkers(
+      String groupId, ModelStateMachine<?> machine, Function<Buffer, Future<?>> submit) {
+    if (hasTasks) {
+      workers.runner().attach(groupId, machine.tasks(), submit);
+    }
+    return machine;
+  }
+
+  /** Adds the worker of a tag; may be called on any thread once the member has started. */
+  public void addWorker(TaskHandler<?> handler) {
+    workers.runner().add(handler);
   }
 
   /** Starts the node or host, and around it the operations port if one is configured. */
@@ -249,12 +285,18 @@ public final class AppMember {
     return checkDeletion(force).compose(checked -> deletion().run(host(), force, this::clientOf));
   }
 
-  /** Finishes the calls in flight and ends the sessions. Without a quorum they expire instead. */
+  /**
+   * Finishes the running attempts and the calls in flight, and ends the sessions. Without a quorum
+   * they expire instead.
+   */
   private void closeFirst(Supplier<Future<Void>> calls) {
     long patienceMs = options.getRaft().getElectionTimeoutMs();
     member.add(
         "the sessions",
         () -> calls.get().timeout(patienceMs, TimeUnit.MILLISECONDS).otherwiseEmpty());
+    if (hasTasks) {
+      member.add("the workers", workers::drain);
+    }
   }
 
   /**

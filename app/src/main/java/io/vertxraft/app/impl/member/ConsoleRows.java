@@ -96,7 +96,7 @@ record ConsoleRows(
 
   private List<? extends Registered<?>> calls() {
     return model.all().stream()
-        .filter(each -> model.isTransactional() && each.kind() != Kind.EVENT)
+        .filter(each -> model.isTransactional() && each.kind().isCall())
         .filter(each -> !each.tag().startsWith("$"))
         .toList();
   }

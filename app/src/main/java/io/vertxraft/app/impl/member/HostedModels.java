@@ -28,7 +28,7 @@ public final class HostedModels implements Function<String, StateMachine> {
   }
 
   @Override
-  public StateMachine apply(String groupId) {
+  public ModelStateMachine<?> apply(String groupId) {
     return new ModelStateMachine<>(model, new SerialWorker(ordered, aside, queries))
         .retaining(RetainedRows.bytesMaxOfReplica());
   }

@@ -11,7 +11,10 @@ import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.service.Expiry;
 import io.vertxraft.app.impl.service.IdempotencyKeys;
+import io.vertxraft.app.impl.service.TaskRow;
+import io.vertxraft.app.impl.service.Tasks;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
@@ -35,6 +38,11 @@ final class Evaluator<S> {
   /** How long a timer waits after it is undone: for a corrected release, or for space. */
   static final long POSTPONED_MS = 60_000;
 
+  /** An idle leader has a moment for keys only at each tick, and for rows after each commit. */
+  private static final int KEYS_PER_MOMENT = 256;
+
+  private static final int ROWS_PER_MOMENT = 64;
+
   private static final Logger LOG = Logs.of(Evaluator.class);
   private static final Buffer NO_REPLY = Buffer.buffer(0);
 
@@ -55,7 +63,9 @@ final class Evaluator<S> {
   private final Model<S> model;
   private final Declarations declarations;
   private final IdempotencyKeys keys;
-  private final KeyRemovals keyRemovals;
+  private final Tasks tasks;
+  private final Removals keyRemovals;
+  private final Removals expiry;
   private final StateSize size;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
@@ -79,7 +89,10 @@ final class Evaluator<S> {
     this.model = applied.model();
     this.declarations = new Declarations(fork);
     this.keys = new IdempotencyKeys(fork.managed());
-    this.keyRemovals = new KeyRemovals(keys, fork.revisions());
+    this.tasks = new Tasks(fork.managed());
+    this.keyRemovals = new Removals("(keys)", keys, KEYS_PER_MOMENT, fork.revisions());
+    this.expiry =
+        new Removals("(expiry)", new Expiry(fork.managed()), ROWS_PER_MOMENT, fork.revisions());
     this.size = new StateSize(fork, applied.events().bytes(), account);
     this.latest = fork.managed().version();
   }
@@ -144,10 +157,11 @@ final class Evaluator<S> {
     return fork.managed().runningDeletion();
   }
 
-  /** Returns the next of the {@link Declarations}, or null. */
+  /** Returns the next of the {@link Declarations}, or removes expired rows; or returns null. */
   Buffer evaluateBackground(Moment at) {
     enter(at);
     byte[] effects = declarations.next(at.entryBytesMax());
+    effects = effects == null ? expiry.next(at) : effects;
     return effects == null ? null : pending(effects);
   }
 
@@ -159,6 +173,7 @@ final class Evaluator<S> {
       return pending(declaration);
     }
     byte[] removal = keyRemovals.next(at);
+    removal = removal == null ? expiry.next(at) : removal;
     if (removal != null) {
       return pending(removal);
     }
@@ -174,6 +189,7 @@ final class Evaluator<S> {
         run(
             new HandlerCall(fork, at, sessionId, sessionId == 0, out),
             out,
+            true,
             call -> {
               out.removeTimer(timer.id());
               if (sessionId != 0) {
@@ -227,6 +243,9 @@ final class Evaluator<S> {
   Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
     enter(at);
     Frame frame = Frame.parse(command);
+    if (AttemptEnd.isIn(frame)) {
+      return evaluate(AttemptEnd.parse(frame), at, bytesMax);
+    }
     KeyedWrite keyed = KeyedWrite.isIn(frame) ? KeyedWrite.parse(frame) : null;
     Frame write = keyed == null ? frame : keyed.write();
     tag = write.tag();
@@ -238,13 +257,55 @@ final class Evaluator<S> {
       outcome = run(keyed, at, sessionId, bytesMax, call -> reply);
       refusal = refusalIn(outcome, at);
     }
+    return refusal == null
+        ? pending(outcome.effects().array())
+        : onlyReply(refusal.toReply(), at, bytesMax);
+  }
+
+  private Buffer onlyReply(Buffer reply, Moment at, int bytesMax) {
+    byte[] effects =
+        new EffectsWriter(tag, bytesMax, at.entryBytesMax()).finish(fork.revisions(), reply);
+    return pending(effects == null ? Effects.ofTooLarge(at.entryBytesMax()) : effects);
+  }
+
+  /** Ends a task together with its result, or records a failure; unless another attempt has. */
+  private Buffer evaluate(AttemptEnd end, Moment at, int bytesMax) {
+    tag = end.result() == null ? AttemptEnd.TAG : end.result().tag();
+    TaskRow row = tasks.waiting(end.key());
+    if (row == null || (end.error() != null && end.attempt() != row.attempts() + 1)) {
+      return onlyReply(NO_REPLY, at, bytesMax);
+    }
+    EffectsWriter out = new EffectsWriter(tag, bytesMax, at.entryBytesMax());
+    // A failure is recorded in a full state too, or its task would hold up the others.
+    boolean isLimited = end.error() == null;
+    Outcome outcome =
+        run(
+            new HandlerCall(fork, at, 0, false, out),
+            out,
+            isLimited,
+            call -> conclude(end, row, at, call, out));
+    CommandRefusedException refusal = refusalIn(outcome, at);
     if (refusal == null) {
       return pending(outcome.effects().array());
+    } else if (end.error() != null) {
+      return onlyReply(refusal.toReply(), at, bytesMax);
     }
-    byte[] effects =
-        new EffectsWriter(tag, bytesMax, at.entryBytesMax())
-            .finish(fork.revisions(), refusal.toReply());
-    return pending(effects == null ? Effects.ofTooLarge(at.entryBytesMax()) : effects);
+    AttemptEnd failed =
+        end.failed(format("its result was refused: %s: %s", refusal.kind(), refusal.getMessage()));
+    return evaluate(isFinal(refusal) ? failed.last() : failed, at, bytesMax);
+  }
+
+  private Buffer conclude(
+      AttemptEnd end, TaskRow row, Moment at, HandlerCall call, EffectsWriter out) {
+    if (end.error() != null) {
+      tasks.fail(end.key(), row, end.error(), at.timeMs(), end.backoffMs(), out);
+    } else {
+      tasks.end(end.key(), row, out);
+    }
+    if (end.result() != null) {
+      handle(model.tagged(Kind.WRITE, tag), end.result().payload(), at, call);
+    }
+    return NO_REPLY;
   }
 
   private Buffer replyTo(Frame frame, Moment at, HandlerCall call) {
@@ -275,7 +336,6 @@ final class Evaluator<S> {
     if (reply == null) {
       reply = first.get();
       keys.add(keyed.key(), digest, reply, at.timeMs() + keyed.retentionMs(), out);
-      keyRemovals.added();
     }
     return reply;
   }
@@ -307,10 +367,16 @@ final class Evaluator<S> {
     return run(
         new HandlerCall(fork, at, sessionId, false, out),
         out,
+        true,
         keyed == null ? write : call -> once(keyed, at, out, () -> write.apply(call)));
   }
 
-  private Outcome run(HandlerCall call, EffectsWriter out, Function<HandlerCall, Buffer> handler) {
+  /** Runs a transaction, which the state limit refuses only if {@code isLimited}. */
+  private Outcome run(
+      HandlerCall call,
+      EffectsWriter out,
+      boolean isLimited,
+      Function<HandlerCall, Buffer> handler) {
     ManagedState<S> rows = fork.managed();
     rows.begin(out);
     Throwable cause = null;
@@ -319,7 +385,9 @@ final class Evaluator<S> {
       Buffer reply = handler.apply(call);
       byte[] effects = out.finish(fork.revisions(), reply);
       if (effects != null) {
-        size.requireRoom(out.emittedBytes());
+        if (isLimited) {
+          size.requireRoom(out.emittedBytes());
+        }
         isCommitting = true;
         Set<String> dropped = rows.commit();
         emittedBytes = out.emittedBytes();

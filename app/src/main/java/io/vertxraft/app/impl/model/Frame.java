@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.impl.format.CallMarks;
+import io.vertxraft.impl.rows.KeyBytes;
+import java.util.List;
 
 /**
  * A tagged value in the log or on the network: the format (1 byte), the version that it needs (2),
@@ -70,6 +72,31 @@ public record Frame(int since, String tag, Buffer payload, String ignored) {
         end < 0 ? label : label.substring(0, end),
         bytes.slice(payloadAt, bytes.length()),
         end < 0 ? null : label.substring(end + CallMarks.BEFORE_IGNORED.length()));
+  }
+
+  /**
+   * Returns a frame whose payload is the length of a head (2 bytes), that head and another frame.
+   *
+   * @param inner may be null
+   */
+  static Frame around(int since, String tag, KeyBytes head, Frame inner) {
+    byte[] bytes = head.toArray();
+    Buffer payload = Buffer.buffer().appendUnsignedShort(bytes.length).appendBytes(bytes);
+    return new Frame(since, tag, inner == null ? payload : payload.appendBuffer(inner.toBuffer()));
+  }
+
+  /** Returns the head of a frame from {@link #around}. */
+  List<Object> head() {
+    return KeyBytes.parts(payload.getBytes(Short.BYTES, innerAt()));
+  }
+
+  /** Returns the frame within one from {@link #around}, or null. */
+  Frame inner() {
+    return innerAt() == payload.length() ? null : parse(payload.slice(innerAt(), payload.length()));
+  }
+
+  private int innerAt() {
+    return Short.BYTES + payload.getUnsignedShort(0);
   }
 
   /** Returns the encoded frame. */

@@ -5,12 +5,16 @@ import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.app.impl.service.TaskRow;
+import io.vertxraft.app.impl.service.Tasks;
 import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 
 /** The context of one call of a handler. It can undo the call's timers and events. */
 final class HandlerCall implements WriteContext {
@@ -27,6 +31,9 @@ final class HandlerCall implements WriteContext {
   /** Null unless the leader evaluates the call for a transactional model. */
   private final EffectsWriter effects;
 
+  /** Null like {@link #effects}. */
+  private final Moment moment;
+
   private long revision;
   private Random random;
   private List<Runnable> undo;
@@ -40,7 +47,7 @@ final class HandlerCall implements WriteContext {
       long timeMs,
       long sessionId,
       boolean isTimer) {
-    this(replica, at, index, timeMs, sessionId, isTimer, null);
+    this(replica, at, index, timeMs, sessionId, isTimer, null, null);
   }
 
   /** Creates the context of a call on a fork, which records its timers and events. */
@@ -52,7 +59,8 @@ final class HandlerCall implements WriteContext {
         at.timeMs(),
         sessionId,
         isTimer,
-        effects);
+        effects,
+        at);
   }
 
   private HandlerCall(
@@ -62,8 +70,10 @@ final class HandlerCall implements WriteContext {
       long timeMs,
       long sessionId,
       boolean isTimer,
-      EffectsWriter effects) {
+      EffectsWriter effects,
+      Moment moment) {
     this.effects = effects;
+    this.moment = moment;
     this.replica = replica;
     this.at = at;
     this.index = index;
@@ -99,6 +109,16 @@ final class HandlerCall implements WriteContext {
   @Override
   public long timeMs() {
     return timeMs;
+  }
+
+  @Override
+  public Instant now() {
+    if (moment == null) {
+      throw new IllegalStateException(
+          "only a transactional handler may read the time of day, because any other runs on every"
+              + " member: use ctx.timeMs(), or pass the time in the write");
+    }
+    return Instant.ofEpochMilli(moment.wallMs());
   }
 
   @Override
@@ -152,6 +172,18 @@ final class HandlerCall implements WriteContext {
       effects.removeTimer(timerId);
     }
     return timer != null;
+  }
+
+  @Override
+  public UUID enqueue(Object task) {
+    requireOpen();
+    Registered<?> registered = replica.model().registered(Kind.TASK, task);
+    TaskRow row = TaskRow.of(registered, registered.encode(task, at.formatVersion()), timeMs);
+    UUID id = Tasks.newId(moment, replica.revisions().nextTimer());
+    // The record of a failure repeats the row, and must fit into an entry too.
+    new Tasks(replica.managed())
+        .add(registered.tag(), id, row, moment.entryBytesMax() / 3, effects);
+    return id;
   }
 
   @Override

@@ -2,8 +2,8 @@ package io.vertxraft.app.impl.model;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.json.StoredJson;
@@ -15,8 +15,7 @@ import java.util.List;
 
 /**
  * An {@link Idempotent} write on the network. Its frame has a tag of its own, so a member that
- * knows no keys rejects it. The payload is the length of a head (2 bytes), the head with the key
- * and the retention as {@link KeyBytes}, and the frame of the write.
+ * knows no keys rejects it. It lies {@linkplain Frame#around around} that of the write.
  */
 public record KeyedWrite(String key, long retentionMs, Frame write) {
   private static final String TAG = "$keyed";
@@ -52,9 +51,8 @@ public record KeyedWrite(String key, long retentionMs, Frame write) {
               KEY_CHARS_MAX),
           null);
     }
-    byte[] head = new KeyBytes().add(key).add(keyed.retention().toMillis()).toArray();
-    Buffer payload = Buffer.buffer().appendUnsignedShort(head.length).appendBytes(head);
-    return new Frame(SINCE, TAG, payload.appendBuffer(write.toBuffer()));
+    KeyBytes head = new KeyBytes().add(key).add(keyed.retention().toMillis());
+    return Frame.around(SINCE, TAG, head, write);
   }
 
   public static boolean isIn(Frame frame) {
@@ -62,13 +60,9 @@ public record KeyedWrite(String key, long retentionMs, Frame write) {
   }
 
   static KeyedWrite parse(Frame frame) {
-    Buffer payload = frame.payload();
-    int writeAt = Short.BYTES + payload.getUnsignedShort(0);
-    List<Object> head = KeyBytes.parts(payload.getBytes(Short.BYTES, writeAt));
+    List<Object> head = frame.head();
     return new KeyedWrite(
-        (String) head.get(0),
-        (Long) head.get(1),
-        Frame.parse(payload.slice(writeAt, payload.length())));
+        (String) head.get(0), (Long) head.get(1), requireNonNull(frame.inner(), "write"));
   }
 
   /** Identifies the write. With an application's codec, equal writes must have equal bytes. */

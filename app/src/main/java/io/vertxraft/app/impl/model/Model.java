@@ -263,6 +263,15 @@ public final class Model<S> implements RaftModel<S> {
     return register(Kind.EVENT, tag, type, null);
   }
 
+  @Override
+  public RaftModel<S> task(String tag, Class<?> type) {
+    if (!isTransactional()) {
+      throw new IllegalArgumentException(
+          "only a transactional model supports tasks: create it with RaftModel.transactional");
+    }
+    return register(Kind.TASK, tag, type, null);
+  }
+
   private Model<S> register(
       Kind kind, String tag, Class<?> type, WriteHandler<S, Object, Object> handler) {
     requireNew(kind, requireNonNull(tag, "tag"), requireNonNull(type, "type"));
@@ -273,9 +282,9 @@ public final class Model<S> implements RaftModel<S> {
           copy.deriveSchema();
           Encoding encoding = copy.encodingOf(resolved, kind != Kind.EVENT, what);
           Encoding reply =
-              kind == Kind.EVENT
-                  ? null
-                  : copy.encodingOf(replyType(kind, resolved, what), false, "the reply of " + what);
+              kind.isCall()
+                  ? copy.encodingOf(replyType(kind, resolved, what), false, "the reply of " + what)
+                  : null;
           copy.put(new Registered<>(kind, tag, type, 0, encoding, reply, handler));
         });
   }
@@ -532,8 +541,12 @@ public final class Model<S> implements RaftModel<S> {
     if (value == null) {
       throw new IllegalArgumentException(format("the %s is null", kind));
     }
-    Class<?> type =
-        value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+    return registeredClass(
+        kind, value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass());
+  }
+
+  /** Like {@link #registered}, given the class. */
+  public Registered<S> registeredClass(Kind kind, Class<?> type) {
     Registered<S> registered =
         type == OperatorCalls.Delete.class
             ? find(OperatorCalls.Delete.TAG)
@@ -542,7 +555,7 @@ public final class Model<S> implements RaftModel<S> {
       throw new IllegalArgumentException(
           format(
               "%s is not a registered %s: add .%2$s(tag, %s.class%s) to the model",
-              type.getName(), kind, type.getSimpleName(), kind == Kind.EVENT ? "" : ", handler"));
+              type.getName(), kind, type.getSimpleName(), kind.isCall() ? ", handler" : ""));
     }
     return registered;
   }
@@ -581,6 +594,10 @@ public final class Model<S> implements RaftModel<S> {
    * @throws RuntimeException if this model cannot decode the write
    */
   public int versionFor(Frame frame) {
+    if (AttemptEnd.isIn(frame) && isTransactional()) {
+      Frame result = AttemptEnd.parse(frame).result();
+      return Math.max(result == null ? 0 : versionForWrite(result), firstVersion());
+    }
     return KeyedWrite.isIn(frame) ? versionFor(KeyedWrite.parse(frame)) : versionForWrite(frame);
   }
 
@@ -610,7 +627,12 @@ public final class Model<S> implements RaftModel<S> {
       throw new IllegalArgumentException(
           "only a transactional model supports idempotency keys: send the write without one");
     }
-    return Math.max(versionForWrite(keyed.write()), conversion == null ? 0 : conversion.version());
+    return Math.max(versionForWrite(keyed.write()), firstVersion());
+  }
+
+  /** Returns the lowest version at which this model runs, and not a predecessor. */
+  private int firstVersion() {
+    return conversion == null ? 0 : conversion.version();
   }
 
   /** Returns the model that runs while the group has a version: this one, or a predecessor. */
@@ -625,7 +647,7 @@ public final class Model<S> implements RaftModel<S> {
    * switch was skipped, or if a test has lowered the version.
    */
   int nearestOwn(int groupVersion) {
-    return Math.min(version, Math.max(groupVersion, conversion == null ? 0 : conversion.version()));
+    return Math.min(version, Math.max(groupVersion, firstVersion()));
   }
 
   /**
@@ -648,7 +670,7 @@ public final class Model<S> implements RaftModel<S> {
     return tags;
   }
 
-  /** Returns the writes, queries and events. */
+  /** Returns the writes, queries, events and tasks. */
   public Collection<Registered<S>> all() {
     return byTag.values();
   }
@@ -705,6 +727,11 @@ public final class Model<S> implements RaftModel<S> {
   /** Returns whether any event is registered. */
   public boolean hasEvents() {
     return !byClass.get(Kind.EVENT).isEmpty();
+  }
+
+  /** Returns the tags of the tasks. */
+  public List<String> taskTags() {
+    return byClass.get(Kind.TASK).values().stream().map(Registered::tag).sorted().toList();
   }
 
   /** Returns the newest version that the model supports. */

@@ -16,6 +16,9 @@ import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.StateLoad;
+import io.vertxraft.app.impl.service.Expiry;
+import io.vertxraft.app.impl.service.TaskFeed;
+import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.CountedState;
@@ -25,6 +28,7 @@ import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.TimedState;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,6 +58,7 @@ public final class ModelStateMachine<S>
   private final Model<S> model;
   private final Worker worker;
   private final StartCheck startCheck = new StartCheck();
+  private final TaskFeed tasks = new TaskFeed();
   private volatile Replica<?> replica;
 
   /** Null during a load, while a predecessor runs, and unless the queries are thread-safe. */
@@ -69,6 +74,12 @@ public final class ModelStateMachine<S>
 
   /** The log index of the last command or snapshot. */
   private volatile long lastIndex;
+
+  /** The log time of the last command; a snapshot has none. */
+  private long lastTimeMs;
+
+  /** The earliest deadline of a row. */
+  private volatile long nextDeadlineMs = Long.MAX_VALUE;
 
   /** The last task that reads the state on the worker. */
   private Future<?> reading = Future.succeededFuture();
@@ -96,6 +107,26 @@ public final class ModelStateMachine<S>
     if (publishes() && running() == model) {
       published = PublishedRows.of(replica, loads);
     }
+    if (transactions != null) {
+      nextDeadlineMs = new Expiry(replica.managed()).nextDeadlineMs();
+      tasks.publish(TaskView.of(replica.managed(), lastTimeMs));
+    }
+  }
+
+  /** Returns the committed tasks; may be called on any thread. */
+  public TaskFeed tasks() {
+    return tasks;
+  }
+
+  @Override
+  public void servesAsLeader(boolean serves) {
+    tasks.leads(serves);
+  }
+
+  /** A release that does not fit the state must not delete from it. */
+  @Override
+  public long nextDeadlineMs() {
+    return startCheck.isDone() ? nextDeadlineMs : Long.MAX_VALUE;
   }
 
   @Override
@@ -200,7 +231,11 @@ public final class ModelStateMachine<S>
   @Override
   public String notice() {
     Transactions current = transactions;
-    return current == null ? null : current.notice();
+    List<String> notices = new ArrayList<>(tasks.notices());
+    if (current != null) {
+      notices.addAll(current.notices());
+    }
+    return notices.isEmpty() ? null : String.join("; ", notices);
   }
 
   @Override
@@ -212,7 +247,12 @@ public final class ModelStateMachine<S>
   @Override
   public List<Container> containers() {
     ManagedState<?> rows = replica.managed();
-    return rows == null ? List.of() : rows.sizes();
+    Map<String, Container> all = new LinkedHashMap<>();
+    if (rows != null) {
+      rows.sizes().forEach(each -> all.put(each.name(), each));
+      tasks.view().containers(model.taskTags()).forEach(each -> all.put(each.name(), each));
+    }
+    return List.copyOf(all.values());
   }
 
   @Override
@@ -311,6 +351,7 @@ public final class ModelStateMachine<S>
 
   private Reply apply(Command command) {
     lastIndex = command.index();
+    lastTimeMs = command.timeMs();
     replica.enter(command.term());
     if (transactions != null) {
       return Reply.encoded(transactions.apply(command, startCheck));
@@ -403,7 +444,7 @@ public final class ModelStateMachine<S>
   public long wakeAtMs() {
     Evaluator<?> evaluator = transactions == null ? null : transactions.evaluator();
     long timerMs = evaluator == null ? replica.timers().nextDueMs() : evaluator.wakeAtMs();
-    return Math.min(timerMs, replica.nextKeyDueMs());
+    return Math.min(timerMs, Math.min(replica.nextKeyDueMs(), tasks.view().nextDueMs()));
   }
 
   /** Always true, because the answer must not change when a version adds a handler. */
@@ -523,6 +564,8 @@ public final class ModelStateMachine<S>
     loads++;
     replica.dropState();
     transactions = null;
+    nextDeadlineMs = Long.MAX_VALUE;
+    tasks.publish(TaskView.EMPTY);
 
     return new ModelSnapshots(worker)
         .load(model, reader)

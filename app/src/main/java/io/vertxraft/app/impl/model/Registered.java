@@ -17,8 +17,8 @@ import java.util.Objects;
  * A class that a model knows.
  *
  * @param since the version that a write needs
- * @param reply null for an event
- * @param handler null for an event; that of a query gets no context
+ * @param reply null unless it is a call
+ * @param handler null unless it is a call; that of a query gets no context
  * @param <S> the type of the state
  */
 public record Registered<S>(
@@ -34,7 +34,13 @@ public record Registered<S>(
   public enum Kind {
     WRITE,
     QUERY,
-    EVENT;
+    EVENT,
+    TASK;
+
+    /** Returns whether callers send it, so that it has a handler and a reply. */
+    public boolean isCall() {
+      return this == WRITE || this == QUERY;
+    }
 
     @Override
     public String toString() {

@@ -46,15 +46,17 @@ final class Transactions {
         || (rows != null && !rows.types().undeclared().isEmpty());
   }
 
-  /** Returns what an operator should know, or null; may be called on any thread. */
-  String notice() {
+  /** Returns what an operator should know; may be called on any thread. */
+  List<String> notices() {
     Evaluator<?> current = evaluator;
     DiscardedValues deletion = current == null ? null : current.deletion();
     ManagedState<?> rows = replica.managed();
     List<String> remaining = rows == null ? List.of() : rows.types().remaining();
     if (deletion != null) {
-      return format(
-          "discarded values are being deleted: %d %% of the rows are done", deletion.percentDone());
+      return List.of(
+          format(
+              "discarded values are being deleted: %d %% of the rows are done",
+              deletion.percentDone()));
     }
     List<String> notices = new ArrayList<>();
     // Only the leader learns that the write has succeeded since.
@@ -72,7 +74,7 @@ final class Transactions {
               "the rows keep the discarded values of %.500s: run raftctl delete-discarded once you want no rollback",
               String.join(", ", remaining)));
     }
-    return notices.isEmpty() ? null : String.join("; ", notices);
+    return notices;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.rows;
 
+import io.vertxraft.app.impl.index.IndexDefinition;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
@@ -97,7 +98,20 @@ public final class Schema<S> {
     removals.stream()
         .filter(each -> each.replacement() != null)
         .forEach(schema::requireReplacement);
+    schema.expiries().forEach(expiry -> schema.requireRead(expiry.definition()));
     return schema;
+  }
+
+  /** The next release stops renewing a retired deadline, and a rollback would then remove rows. */
+  private void requireRead(IndexDefinition expiry) {
+    String map = "." + expiry.map();
+    String deadline = expiry.by().get(0);
+    if (retires(TypePath.parse(map + "[*]." + deadline)) && !retires(TypePath.parse(map))) {
+      throw new IllegalArgumentException(
+          format(
+              "%s expires by '%s', which this release retires: name its replacement in @Expires",
+              expiry.map(), deadline));
+    }
   }
 
   private void add(Removal removal) {
@@ -338,6 +352,11 @@ public final class Schema<S> {
 
   public List<Container> containers() {
     return containers;
+  }
+
+  /** See {@link DeclaredIndexes#expiries}. */
+  public List<DeclaredIndexes.Placed> expiries() {
+    return indexes.expiries();
   }
 
   Table[] emptyTables() {

@@ -7,38 +7,24 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowChanges;
-import io.vertxraft.app.impl.rows.RowTree;
-import io.vertxraft.impl.rows.KeyBytes;
 import io.vertxraft.impl.rows.RowIndex;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.util.Base64;
 
-/**
- * The retained idempotency keys of a state. They are rows of containers that no release declares,
- * so every release saves and counts them like those of another release.
- */
-public record IdempotencyKeys(ManagedState<?> state) {
-  /** By key: the digest of the write, a space and its encoded reply, as one JSON string. */
-  private static final String OUTCOMES = RowIndex.KEYS;
-
-  /**
-   * By the log time of the removal, padded with zeros, and the key. That is one text, because
-   * earlier tools print no other key of an undeclared container.
-   */
-  private static final String EXPIRIES = RowIndex.KEY_EXPIRIES;
-
-  private static final byte[] PRESENT = "true".getBytes(UTF_8);
-
-  private static final int TIME_DIGITS = 15;
-
+/** The retained idempotency keys of a state. */
+public final class IdempotencyKeys implements DueRows {
   /** The keys of one interval are removed together. */
   private static final long INTERVAL_MS = 1_000;
 
-  private static byte[] rowKey(String key) {
-    return new KeyBytes().add(key).toArray();
-  }
+  /** By key: the digest of the write, a space and its encoded reply, as one JSON string. */
+  private final TextRows outcomes;
 
-  private static String textOf(byte[] rowKey) {
-    return (String) KeyBytes.parts(rowKey).get(0);
+  /** By the log time of the removal and the key. */
+  private final TextRows expiries;
+
+  public IdempotencyKeys(ManagedState<?> state) {
+    this.outcomes = new TextRows(state, RowIndex.KEYS);
+    this.expiries = new TextRows(state, RowIndex.KEY_EXPIRIES);
   }
 
   /**
@@ -47,7 +33,7 @@ public record IdempotencyKeys(ManagedState<?> state) {
    * @throws CommandRefusedException if that was another write
    */
   public Buffer replyTo(String key, String digest) {
-    byte[] row = state.table(OUTCOMES).rows().get(rowKey(key));
+    byte[] row = outcomes.get(key);
     if (row == null) {
       return null;
     }
@@ -61,35 +47,41 @@ public record IdempotencyKeys(ManagedState<?> state) {
   }
 
   public boolean isRetained(String key) {
-    return state.table(OUTCOMES).rows().get(rowKey(key)) != null;
+    return outcomes.get(key) != null;
   }
 
   /** Retains a new key until a log time, as part of the current write. */
   public void add(String key, String digest, Buffer reply, long untilMs, RowChanges effects) {
     String outcome = digest + " " + Base64.getEncoder().encodeToString(reply.getBytes());
     long dueMs = (untilMs / INTERVAL_MS + 1) * INTERVAL_MS;
-    put(OUTCOMES, rowKey(key), ('"' + outcome + '"').getBytes(UTF_8), effects);
-    String time = Long.toString(dueMs);
-    put(EXPIRIES, rowKey("0".repeat(TIME_DIGITS - time.length()) + time + key), PRESENT, effects);
+    outcomes.put(key, ('"' + outcome + '"').getBytes(UTF_8), effects);
+    expiries.put(TextRows.padded(dueMs) + key, TextRows.PRESENT, effects);
   }
 
   /** Returns the log time at which the next key is removed, or {@link Long#MAX_VALUE}. */
   public long nextDueMs() {
-    RowTree<byte[]> expiries = state.table(EXPIRIES).rows();
-    return expiries.isEmpty()
-        ? Long.MAX_VALUE
-        : Long.parseLong(textOf(expiries.keyAt(0)), 0, TIME_DIGITS, 10);
+    String first = first();
+    return first == null ? Long.MAX_VALUE : TextRows.timeIn(first, 0);
   }
 
-  /** Removes the key that is due next. */
-  public void removeNext(RowChanges effects) {
-    byte[] first = state.table(EXPIRIES).rows().keyAt(0);
-    put(OUTCOMES, rowKey(textOf(first).substring(TIME_DIGITS)), null, effects);
-    put(EXPIRIES, first, null, effects);
+  private String first() {
+    byte[] key = expiries.table().rows().keyAt(0);
+    return key == null ? null : TextRows.textOf(key);
   }
 
-  private void put(String container, byte[] key, byte[] value, RowChanges effects) {
-    effects.put(container, key, value);
-    state.put(container, key, value);
+  @Override
+  public long weight() {
+    return DueRows.weightOf(outcomes.table());
+  }
+
+  @Override
+  public boolean removeNext(Moment at, RowChanges effects) {
+    String first = first();
+    if (first == null || TextRows.timeIn(first, 0) > at.timeMs()) {
+      return false;
+    }
+    outcomes.put(first.substring(TextRows.TIME_DIGITS), null, effects);
+    expiries.put(first, null, effects);
+    return true;
   }
 }

@@ -1,0 +1,34 @@
+package io.vertxraft.app;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Removes the rows of a {@link StateMap} after their deadline, in a {@linkplain
+ * RaftModel#transactional transactional} model.
+ *
+ * <pre>{@code
+ * record State(@Expires(by = "expiresAt") StateMap<UUID, Session> sessions) {}
+ * }</pre>
+ *
+ * <p>A row is removed only once the clocks of the leader and of a quorum have passed its deadline,
+ * usually within two seconds. Until then it is an ordinary row, so compare the deadline with the
+ * clock where that matters. The removal runs no handler and emits no event. Nothing is removed
+ * while the group is read-only.
+ *
+ * <p><b>Adding this annotation to an existing map deletes its overdue rows,</b> as soon as a member
+ * of that release leads.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.FIELD)
+public @interface Expires {
+  /**
+   * Returns the component that holds the deadline, named as in {@link Index#by}. It is an {@code
+   * Instant} or an {@code OffsetDateTime}, or an optional of one. A row in which it is null stays.
+   */
+  String by();
+}

@@ -1,0 +1,58 @@
+package io.vertxraft.app.impl.member;
+
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertxraft.app.impl.service.TaskRunner;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/** The verticle on whose event loop the workers of a member or host run. */
+final class Workers implements Deployable, TaskRunner.Loop {
+  /** How long a stop waits for the running attempts, as it does for a leader task. */
+  private static final long DRAIN_MS = 10_000;
+
+  private final TaskRunner runner = new TaskRunner(this);
+  private volatile Context context;
+  private Future<Void> drained;
+
+  /** Returns the runner, which may be used once this is deployed. */
+  TaskRunner runner() {
+    return runner;
+  }
+
+  @Override
+  public Future<?> deploy(Context own) {
+    context = own;
+    return Future.succeededFuture();
+  }
+
+  @Override
+  public Future<?> undeploy(Context own) {
+    return drain();
+  }
+
+  /** The next leader repeats an attempt that takes longer. */
+  synchronized Future<Void> drain() {
+    if (drained == null) {
+      drained = runner.drain().timeout(DRAIN_MS, TimeUnit.MILLISECONDS).otherwiseEmpty();
+    }
+    return drained;
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    context.runOnContext(now -> task.run());
+  }
+
+  @Override
+  public Runnable schedule(long delayMs, Runnable task) {
+    long id = context.owner().setTimer(delayMs, fired -> task.run());
+    return () -> context.owner().cancelTimer(id);
+  }
+
+  @Override
+  public long random(long bound) {
+    return ThreadLocalRandom.current().nextLong(bound);
+  }
+}

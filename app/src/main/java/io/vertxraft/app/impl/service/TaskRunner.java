@@ -1,0 +1,250 @@
+package io.vertxraft.app.impl.service;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.app.TaskWorker;
+import io.vertxraft.app.impl.model.AttemptEnd;
+import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.state.Thrown;
+import java.lang.System.Logger;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+/**
+ * Runs the due tasks of the groups that a process leads. It records nothing before an attempt, so a
+ * new leader simply starts what is still waiting. The groups take turns within the concurrency of
+ * each tag. Its methods may be called on any thread; its state is confined to its {@link Loop}.
+ */
+public final class TaskRunner {
+  /** The thread, timers and randomness of a runner, which a simulation replaces. */
+  public interface Loop extends Executor {
+    /** Runs a task on this loop after a delay, and returns what cancels it. */
+    Runnable schedule(long delayMs, Runnable task);
+
+    /** Returns a number from 0 up to, but excluding, a bound. */
+    long random(long bound);
+  }
+
+  private static final Logger LOG = Logs.of(TaskWorker.class);
+
+  /** The wait before a report is sent again. */
+  private static final long REPORT_PAUSE_MS = 200;
+
+  /** How long the further failures of a tag are not logged. */
+  private static final long QUIET_MS = 10_000;
+
+  /** The rejections that a result would get again. */
+  private static final Set<Rejected.Reason> OF_RESULT =
+      Set.of(
+          Rejected.Reason.TOO_LARGE,
+          Rejected.Reason.INVALID_COMMAND,
+          Rejected.Reason.VERSION_UNSUPPORTED);
+
+  private final Loop loop;
+  private final Map<String, Pool> pools = new ConcurrentSkipListMap<>();
+  private final Set<Group> led = new LinkedHashSet<>();
+  private final Promise<Void> drained = Promise.promise();
+  private volatile boolean isDraining;
+
+  public TaskRunner(Loop loop) {
+    this.loop = loop;
+  }
+
+  /**
+   * Adds the worker of a tag.
+   *
+   * @throws IllegalStateException if it has one
+   */
+  public void add(TaskHandler<?> handler) {
+    if (pools.putIfAbsent(handler.tag(), new Pool(handler)) != null) {
+      throw handler.duplicate();
+    }
+    loop.execute(() -> led.forEach(Group::changed));
+  }
+
+  /**
+   * Runs the tasks of a state machine whenever it leads.
+   *
+   * @param submit applies a command in its group; called on the loop
+   */
+  public void attach(String groupId, TaskFeed feed, Function<Buffer, Future<?>> submit) {
+    feed.connect(new Group(groupId, feed, submit)::changed, pools::containsKey);
+  }
+
+  /** Starts no further attempt, and completes when the running ones are reported. Idempotent. */
+  public Future<Void> drain() {
+    isDraining = true;
+    loop.execute(this::checkDrained);
+    return drained.future();
+  }
+
+  private void checkDrained() {
+    if (isDraining && pools.values().stream().allMatch(pool -> pool.running == 0)) {
+      drained.tryComplete();
+    }
+  }
+
+  private final class Group {
+    final String id;
+    final TaskFeed feed;
+    final Function<Buffer, Future<?>> submit;
+    final Set<UUID> running = new HashSet<>();
+    private final AtomicBoolean isChanged = new AtomicBoolean();
+
+    Group(String id, TaskFeed feed, Function<Buffer, Future<?>> submit) {
+      this.id = id;
+      this.feed = feed;
+      this.submit = submit;
+    }
+
+    /** Many changes lead to one look, which follows the last of them. */
+    void changed() {
+      if (!isDraining && isChanged.compareAndSet(false, true)) {
+        loop.execute(this::look);
+      }
+    }
+
+    private void look() {
+      isChanged.set(false);
+      if (feed.leads()) {
+        led.add(this);
+      } else {
+        led.remove(this);
+      }
+      for (Pool pool : pools.values()) {
+        pool.turns.add(this);
+        pool.fill();
+      }
+    }
+  }
+
+  private final class Pool {
+    final TaskHandler<?> handler;
+
+    /** The groups that may have due tasks. */
+    final Set<Group> turns = new LinkedHashSet<>();
+
+    int running;
+    private boolean isQuiet;
+
+    Pool(TaskHandler<?> handler) {
+      this.handler = handler;
+    }
+
+    void fill() {
+      int concurrency = handler.options().getConcurrency();
+      while (running < concurrency && !turns.isEmpty() && !isDraining) {
+        int share = Math.max(1, (concurrency - running) / turns.size());
+        Iterator<Group> first = turns.iterator();
+        Group group = first.next();
+        first.remove();
+        List<TaskView.Entry> due =
+            group.feed.leads()
+                ? group.feed.view().due(handler.tag(), share, group.running)
+                : List.of();
+        if (due.size() == share) {
+          turns.add(group);
+        }
+        due.forEach(task -> new Attempt(this, group, task).start());
+      }
+    }
+
+    void log(TaskView.Entry task, AttemptEnd end, Throwable cause) {
+      if (!isQuiet) {
+        isQuiet = true;
+        loop.schedule(QUIET_MS, () -> isQuiet = false);
+        String text =
+            format(
+                "attempt %d of the task %s has failed with %s; %s",
+                end.attempt(),
+                task.key(),
+                Thrown.name(cause),
+                end.backoffMs() < 0 ? "it was the last" : "it will be retried");
+        LOG.log(Logger.Level.WARNING, text, cause);
+      }
+    }
+  }
+
+  private final class Attempt {
+    private final Pool pool;
+    private final Group group;
+    private final TaskView.Entry task;
+
+    /** Null once the worker has ended or timed out. */
+    private Runnable cancelTimeout;
+
+    Attempt(Pool pool, Group group, TaskView.Entry task) {
+      this.pool = pool;
+      this.group = group;
+      this.task = task;
+    }
+
+    void start() {
+      pool.running++;
+      group.running.add(task.id());
+      cancelTimeout = loop.schedule(pool.handler.options().getTimeoutMs(), this::timedOut);
+      pool.handler
+          .run(task, group.id)
+          .onComplete(done -> loop.execute(() -> ended(done.result(), done.cause())));
+    }
+
+    private void timedOut() {
+      long timeoutMs = pool.handler.options().getTimeoutMs();
+      ended(null, new TimeoutException(format("no result within %d ms (timeoutMs)", timeoutMs)));
+    }
+
+    private void ended(Frame result, Throwable failure) {
+      if (cancelTimeout != null) {
+        cancelTimeout.run();
+        cancelTimeout = null;
+        report(result, failure);
+      }
+    }
+
+    private void report(Frame result, Throwable failure) {
+      AttemptEnd end = pool.handler.report(task, result, failure, loop::random);
+      if (failure != null) {
+        pool.log(task, end, failure);
+      }
+      send(end);
+    }
+
+    private void send(AttemptEnd end) {
+      group
+          .submit
+          .apply(end.toFrame().toBuffer())
+          .onComplete(reply -> loop.execute(() -> sent(end, reply.cause())));
+    }
+
+    /** A leader repeats the report rather than the attempt. Otherwise the next one decides. */
+    private void sent(AttemptEnd end, Throwable failure) {
+      if (failure == null || !group.feed.leads()) {
+        pool.running--;
+        group.running.remove(task.id());
+        group.changed();
+        checkDrained();
+      } else if (end.result() != null
+          && failure instanceof Rejected rejected
+          && OF_RESULT.contains(rejected.reason())) {
+        report(null, failure);
+      } else {
+        loop.schedule(REPORT_PAUSE_MS, () -> send(end));
+      }
+    }
+  }
+}
