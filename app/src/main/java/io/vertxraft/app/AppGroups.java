@@ -17,7 +17,7 @@ import io.vertxraft.app.impl.member.AppMember;
 import io.vertxraft.app.impl.member.Deletion;
 import io.vertxraft.app.impl.member.HostedModels;
 import io.vertxraft.app.impl.model.Model;
-import io.vertxraft.app.impl.service.TaskHandler;
+import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.impl.context.CallbackThreads;

@@ -17,7 +17,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.member.AppMember;
 import io.vertxraft.app.impl.model.Model;
-import io.vertxraft.app.impl.service.TaskHandler;
+import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.impl.context.CallbackThreads;

@@ -26,7 +26,7 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.app.impl.model.Worker;
-import io.vertxraft.app.impl.service.TaskHandler;
+import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.memory.InMemoryNetwork;

@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.member;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
-import io.vertxraft.app.impl.service.TaskRunner;
+import io.vertxraft.app.impl.worker.TaskRunner;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 

@@ -178,7 +178,8 @@ final class HandlerCall implements WriteContext {
   public UUID enqueue(Object task) {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.TASK, task);
-    TaskRow row = TaskRow.of(registered, registered.encode(task, at.formatVersion()), timeMs);
+    boolean isJson = registered.encoding().stored() != null;
+    TaskRow row = TaskRow.of(registered.encode(task, at.formatVersion()), isJson, timeMs);
     UUID id = Tasks.newId(moment, replica.revisions().nextTimer());
     // The record of a failure repeats the row, and must fit into an entry too.
     new Tasks(replica.managed())

@@ -1,6 +1,5 @@
 package io.vertxraft.app.impl.rows;
 
-import io.vertxraft.app.impl.index.IndexDefinition;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
@@ -15,6 +14,7 @@ import io.vertxraft.app.StateValue;
 import io.vertxraft.app.impl.evolution.Removal;
 import io.vertxraft.app.impl.evolution.Removal.Step;
 import io.vertxraft.app.impl.index.DeclaredIndexes;
+import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.types.Components;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.KeyType;

@@ -19,7 +19,7 @@ public final class TaskFeed {
    *
    * @param changed is called, on any thread, when a task may be due or the leadership has changed
    */
-  void connect(Runnable changed, Predicate<String> runsTag) {
+  public void connect(Runnable changed, Predicate<String> runsTag) {
     hasWorker = runsTag;
     onChange = changed;
     changed.run();
@@ -39,7 +39,7 @@ public final class TaskFeed {
     onChange.run();
   }
 
-  boolean leads() {
+  public boolean leads() {
     return leads;
   }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.model.Registered;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -25,10 +24,10 @@ public record TaskRow(int attempts, long dueMs, String error, String json, byte[
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   /** Returns the row of a new task. */
-  public static TaskRow of(Registered<?> type, Buffer payload, long timeMs) {
-    return type.encoding().stored() == null
-        ? new TaskRow(0, timeMs, null, null, payload.getBytes())
-        : new TaskRow(0, timeMs, null, payload.toString(), null);
+  public static TaskRow of(Buffer payload, boolean isJson, long timeMs) {
+    return isJson
+        ? new TaskRow(0, timeMs, null, payload.toString(), null)
+        : new TaskRow(0, timeMs, null, null, payload.getBytes());
   }
 
   static TaskRow parse(byte[] row) {

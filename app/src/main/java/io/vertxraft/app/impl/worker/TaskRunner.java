@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.service;
+package io.vertxraft.app.impl.worker;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -9,6 +9,8 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.impl.model.AttemptEnd;
 import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.service.TaskFeed;
+import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.state.Thrown;
 import java.lang.System.Logger;

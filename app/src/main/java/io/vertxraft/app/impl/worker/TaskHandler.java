@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.service;
+package io.vertxraft.app.impl.worker;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.Objects.requireNonNull;
@@ -13,6 +13,7 @@ import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.service.TaskView;
 import java.util.function.LongUnaryOperator;
 
 /**
