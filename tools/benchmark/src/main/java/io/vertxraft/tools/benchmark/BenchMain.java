@@ -1,5 +1,6 @@
 package io.vertxraft.tools.benchmark;
 
+import io.vertxraft.tools.benchmark.database.ServicesCommand;
 import io.vertxraft.tools.benchmark.app.StartCommand;
 import io.vertxraft.tools.benchmark.cluster.ClusterCommand;
 import io.vertxraft.tools.benchmark.database.DatabaseCommand;
@@ -25,6 +26,7 @@ public final class BenchMain {
         .addSubcommand("indexes", new PartCommand.Indexes())
         .addSubcommand("models", new ModelsCommand())
         .addSubcommand("database", new DatabaseCommand())
+        .addSubcommand("services", new ServicesCommand())
         .addSubcommand("reads", new ReadsCommand())
         .addSubcommand("start", new StartCommand())
         .addSubcommand("cluster", new ClusterCommand())

@@ -29,11 +29,11 @@ import picocli.CommandLine.Spec;
       "Prints Markdown tables; progress goes to standard error."
     })
 public final class DatabaseCommand implements Callable<Integer> {
-  private static final int CLIENTS_MAX = 1_000;
   private static final int WARM_UP_MILLIS = 600;
 
   @Spec private CommandSpec spec;
   @Mixin private OptionChecks checks;
+  @Mixin private ComparisonOptions options;
 
   @Option(
       names = "--work",
@@ -43,59 +43,13 @@ public final class DatabaseCommand implements Callable<Integer> {
   private List<Work> works;
 
   @Option(
-      names = "--clients",
-      split = ",",
-      defaultValue = "1,16,256",
-      description = "Calls in flight (${DEFAULT-VALUE}).")
-  private List<Integer> clients;
-
-  @Option(
       names = "--scale",
       defaultValue = "10",
       description = "Branches, with 100,000 accounts each (${DEFAULT-VALUE}).")
   private int branches;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "Rounds (${DEFAULT-VALUE}).")
-  private int rounds;
-
-  @Option(
-      names = "--seconds",
-      defaultValue = "2",
-      description = "Length of a measurement (${DEFAULT-VALUE}).")
-  private int seconds;
-
-  @Option(
-      names = "--warm-up",
-      defaultValue = "120",
-      paramLabel = "SECONDS",
-      description = "Load on each Java cluster before it is measured (${DEFAULT-VALUE}).")
-  private int warmUpSeconds;
-
-  @Option(
-      names = "--postgres",
-      paramLabel = "DIRECTORY",
-      description = "PostgreSQL's programs; by default those of Debian's package.")
-  private Path postgresPrograms;
-
-  @Option(names = "--without-postgres", description = "Leaves PostgreSQL out.")
-  private boolean isWithoutPostgres;
-
   @Option(names = "--earlier", paramLabel = "DIRECTORY", description = EarlierBuild.HELP)
   private Path earlier;
-
-  @Option(
-      names = "--jvm-option",
-      paramLabel = "OPTION",
-      defaultValue = "-Xms1500m,-Xmx1500m",
-      split = ",",
-      description = "Options for all Java processes (${DEFAULT-VALUE}).")
-  private List<String> jvmOptions;
-
-  @Option(
-      names = "--dir",
-      defaultValue = "${sys:java.io.tmpdir}",
-      description = "Where data and logs go; they are kept after a failure (${DEFAULT-VALUE}).")
-  private Path parent;
 
   /** A cluster, and whether its remote client or its leader makes the calls. */
   private record Caller(Side side, LedgerCluster cluster, boolean isRemote) {}
@@ -103,8 +57,8 @@ public final class DatabaseCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     List<Path> earlierJars = validate();
-    Path programs = isWithoutPostgres ? null : findPostgres();
-    Path directory = Files.createTempDirectory(parent, "raft-bench-").toAbsolutePath();
+    Path programs = options.findPostgres(checks);
+    Path directory = Files.createTempDirectory(options.parent, "raft-bench-").toAbsolutePath();
     PrintWriter out = spec.commandLine().getOut();
     try (LedgerCluster ours = new LedgerCluster();
         LedgerCluster before = new LedgerCluster();
@@ -113,14 +67,14 @@ public final class DatabaseCommand implements Callable<Integer> {
                 ? null
                 : new Postgres(programs, directory.resolve("postgres"), branches)) {
       if (postgres != null) {
-        out.println("PostgreSQL " + postgres.start(Collections.max(clients)) + "\n");
+        out.println("PostgreSQL " + postgres.start(Collections.max(options.clients)) + "\n");
       }
-      ours.start(directory.resolve("ours"), List.of(), jvmOptions, branches);
+      ours.start(directory.resolve("ours"), List.of(), options.jvmOptions, branches);
       List<Caller> callers = new ArrayList<>();
       callers.add(new Caller(Side.REMOTE, ours, true));
       callers.add(new Caller(Side.EMBEDDED, ours, false));
       if (earlier != null) {
-        before.start(directory.resolve("earlier"), earlierJars, jvmOptions, branches);
+        before.start(directory.resolve("earlier"), earlierJars, options.jvmOptions, branches);
         callers.add(1, new Caller(Side.EARLIER_REMOTE, before, true));
         callers.add(new Caller(Side.EARLIER_EMBEDDED, before, false));
       }
@@ -144,13 +98,13 @@ public final class DatabaseCommand implements Callable<Integer> {
 
   private void warmUp(List<Caller> callers) throws InterruptedException {
     progress("warming up");
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmUpSeconds) * callers.size() / 2;
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmUpSeconds) * callers.size() / 2;
     for (int turn = 0; System.nanoTime() - end < 0; turn++) {
       Work work = works.get(turn % works.size());
       // Most turns have many clients, because the compilers count calls.
-      int count = Collections.max(clients);
+      int count = Collections.max(options.clients);
       if (turn / works.size() % 3 == 1) {
-        count = Collections.min(clients);
+        count = Collections.min(options.clients);
       }
       for (Caller caller : callers) {
         caller.cluster().measure(caller.isRemote(), work, count, WARM_UP_MILLIS);
@@ -160,21 +114,21 @@ public final class DatabaseCommand implements Callable<Integer> {
 
   private DatabaseTable measure(List<Caller> callers, Postgres postgres)
       throws IOException, InterruptedException {
-    DatabaseTable table = new DatabaseTable(works, clients);
-    for (int round = 1; round <= rounds; round++) {
-      progress("round " + round + " of " + rounds);
+    DatabaseTable table = new DatabaseTable(works, options.clients);
+    for (int round = 1; round <= options.rounds; round++) {
+      progress("round " + round + " of " + options.rounds);
       for (Work work : works) {
-        for (int count : clients) {
+        for (int count : options.clients) {
           for (Caller caller : callers) {
             table.add(
                 caller.side(),
                 work,
                 count,
-                caller.cluster().measure(caller.isRemote(), work, count, seconds * 1_000L));
+                caller.cluster().measure(caller.isRemote(), work, count, options.seconds * 1_000L));
           }
           Work same = work.inPostgres();
           if (postgres != null && (same == work || !works.contains(same))) {
-            double perSecond = postgres.measure(same, count, seconds);
+            double perSecond = postgres.measure(same, count, options.seconds);
             table.add(Side.POSTGRES, same, count, new LedgerCluster.Result(perSecond, Double.NaN));
           }
         }
@@ -191,29 +145,12 @@ public final class DatabaseCommand implements Callable<Integer> {
   /** Returns the jars of the earlier build. */
   private List<Path> validate() {
     works = works.stream().distinct().toList();
-    clients = clients.stream().distinct().toList();
-    clients.forEach(count -> checks.within("--clients", count, 1, CLIENTS_MAX));
+    options.validate(checks);
     checks.within("--scale", branches, 1, 1_000);
-    checks.within("--rounds", rounds, 1, 1_000);
-    checks.within("--seconds", seconds, 1, 600);
-    checks.within("--warm-up", warmUpSeconds, 0, 3_600);
-    checks.directory("--dir", parent);
     try {
       return EarlierBuild.jars(earlier);
     } catch (IllegalArgumentException wrong) {
       throw checks.invalid(wrong.getMessage());
     }
-  }
-
-  private Path findPostgres() throws IOException {
-    Path found = postgresPrograms == null ? Postgres.installed().orElse(null) : postgresPrograms;
-    if (found == null || !Postgres.isComplete(found)) {
-      throw checks.invalid(
-          "PostgreSQL's server and pgbench are missing"
-              + (found == null ? "" : " in " + found)
-              + ": install Debian's package postgresql, name their directory with --postgres, or"
-              + " pass --without-postgres");
-    }
-    return found.toAbsolutePath();
   }
 }

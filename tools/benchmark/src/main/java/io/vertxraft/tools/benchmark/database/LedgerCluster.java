@@ -33,7 +33,7 @@ final class LedgerCluster implements AutoCloseable {
       throws IOException, InterruptedException {
     processes.start(
         directory,
-        List.of(LedgerMember.CLIENT),
+        List.of(ModelProcess.CLIENT),
         (id, members, data) ->
             JavaCommand.of(
                 List.of("ours", "app"),

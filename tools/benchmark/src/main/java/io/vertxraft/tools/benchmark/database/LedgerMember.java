@@ -17,10 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A process that calls the {@link Ledger}: one of its members, or a remote client. */
-public final class LedgerMember implements RaftMember {
-  /** The id of the process that is no member. */
-  static final String CLIENT = "client";
-
+public final class LedgerMember extends ModelProcess {
   /** Opens the accounts of the branch that follows the word. */
   static final String OPEN = "open";
 
@@ -34,39 +31,13 @@ public final class LedgerMember implements RaftMember {
 
   private static final int OPENED_PER_WRITE = 2_000;
 
-  private final Vertx vertx = Vertx.vertx();
   private final AtomicLong booked = new AtomicLong();
   private final int branches;
-  private final AppClient ledger;
-  private volatile Context callers;
   private volatile boolean isHot;
 
   private LedgerMember(String id, String members, String directory, int branches) {
+    super(Ledger.MODEL, id, members, directory);
     this.branches = branches;
-    vertx
-        .deployVerticle(
-            context -> {
-              callers = context;
-              return Future.succeededFuture();
-            })
-        .await();
-    if (id.equals(CLIENT)) {
-      // Created on the callers' context, as in a verticle's start.
-      ledger =
-          Future.<AppClient>future(
-                  client ->
-                      callers.runOnContext(
-                          started ->
-                              client.complete(RaftApp.connect(vertx, Ledger.MODEL, members))))
-              .await();
-    } else {
-      JsonObject options =
-          JsonObject.of("bootstrap", "auto", "nodeId", id, "members", members, "data", directory)
-              .put("transport", JsonObject.of("serveClients", true));
-      RaftApp<Ledger> app = new RaftApp<>(Ledger.MODEL, new RaftAppOptions(options));
-      vertx.deployVerticle(app).await();
-      ledger = app;
-    }
   }
 
   /** Arguments: the id, the members, the data directory, and the number of branches. */
@@ -74,11 +45,6 @@ public final class LedgerMember implements RaftMember {
     MemberMain.serve(
         members ->
             members.add(new LedgerMember(args[0], args[1], args[2], Integer.parseInt(args[3]))));
-  }
-
-  @Override
-  public boolean isLeader() {
-    return !(ledger instanceof RaftApp<?> app) || app.node().status().await().isLeaderReady();
   }
 
   @Override
@@ -91,7 +57,7 @@ public final class LedgerMember implements RaftMember {
             random.nextInt(branches),
             random.nextInt(-Ledger.AMOUNT_MAX, Ledger.AMOUNT_MAX + 1),
             isHot);
-    ledger
+    client
         .apply(transfer)
         .onComplete(
             done -> {
@@ -103,22 +69,12 @@ public final class LedgerMember implements RaftMember {
   @Override
   public void read(ReadKind kind, Completion completion) {
     Ledger.Balance query = new Ledger.Balance(randomAccount());
-    (kind == ReadKind.LEASE ? ledger.read(query, Consistency.LEASE) : ledger.read(query))
+    (kind == ReadKind.LEASE ? client.read(query, Consistency.LEASE) : client.read(query))
         .onComplete(done -> completion.done(done.cause()));
   }
 
   private int randomAccount() {
     return ThreadLocalRandom.current().nextInt(branches * Ledger.ACCOUNTS_PER_BRANCH);
-  }
-
-  @Override
-  public Executor loadExecutor() {
-    return task -> callers.runOnContext(ignored -> task.run());
-  }
-
-  @Override
-  public long applied() {
-    return ledger instanceof RaftApp<?> app ? app.node().status().await().getAppliedIndex() : 0;
   }
 
   @Override
@@ -128,23 +84,23 @@ public final class LedgerMember implements RaftMember {
       case OPEN -> {
         int first = Integer.parseInt(words[1]) * Ledger.ACCOUNTS_PER_BRANCH;
         for (int i = 0; i < Ledger.ACCOUNTS_PER_BRANCH; i += OPENED_PER_WRITE) {
-          ledger.apply(new Ledger.Open(first + i, OPENED_PER_WRITE)).await();
+          client.apply(new Ledger.Open(first + i, OPENED_PER_WRITE)).await();
         }
         return "";
       }
       case PREPARE -> {
         isHot = Work.valueOf(words[1]) == Work.HOT;
-        ledger.apply(new Ledger.ForgetHistory()).await();
+        client.apply(new Ledger.ForgetHistory()).await();
         return "";
       }
       case BOOKED -> {
         return booked.toString();
       }
       case TOTAL -> {
-        return ledger.read(new Ledger.Total()).await().toString();
+        return client.read(new Ledger.Total()).await().toString();
       }
       default -> {
-        return RaftMember.super.answer(command);
+        return super.answer(command);
       }
     }
   }

@@ -50,6 +50,31 @@ final class Postgres implements AutoCloseable {
       end $$
       """;
 
+  /** The outbox is new for each run, so that no dead rows of an earlier one slow it down. */
+  private static final String OUTBOX =
+      """
+      create table if not exists messages (id int primary key, body text, status int)
+        with (fillfactor = 90);
+      drop table if exists outbox;
+      create table outbox (id bigserial primary key, message int);
+      create or replace function accept(message_id int, message_body text) returns void
+      language plpgsql as $$
+      begin
+        insert into messages values (message_id, message_body, 0)
+          on conflict (id) do update set body = message_body, status = 0;
+        insert into outbox (message) values (message_id);
+      end $$;
+      create or replace function deliver() returns void language plpgsql
+      set enable_seqscan = off as $$
+      declare message_id int;
+      begin
+        delete from outbox
+          where id = (select id from outbox order by id for update skip locked limit 1)
+          returning message into message_id;
+        update messages set status = 200 where id = message_id;
+      end $$
+      """;
+
   private final Path programs;
   private final Path directory;
   private final int branches;
@@ -131,7 +156,7 @@ final class Postgres implements AutoCloseable {
     return server;
   }
 
-  /** Returns the calls per second, without a first second in which the connections warm up. */
+  /** Returns the calls per second. */
   double measure(Work work, int clients, int seconds) throws IOException, InterruptedException {
     String script = "--builtin=select-only";
     if (work.operation.isWrite()) {
@@ -140,6 +165,25 @@ final class Postgres implements AutoCloseable {
       Files.writeString(directory.resolve("transfer.sql"), script(work));
       script = "--file=transfer.sql";
     }
+    return pgbench(script, clients, seconds);
+  }
+
+  /** Returns the tasks per second if each connection enqueues one, and then completes one. */
+  double measureOutbox(int clients, int seconds) throws IOException, InterruptedException {
+    sql(OUTBOX);
+    Files.writeString(
+        directory.resolve("outbox.sql"),
+        String.format(
+            Locale.ROOT,
+            "\\set id random(1, %d)%nselect accept(:id, '%s' || random());%nselect deliver();%n",
+            Outbox.MESSAGES,
+            Outbox.BODY));
+    return pgbench("--file=outbox.sql", clients, seconds);
+  }
+
+  /** Returns the rate of a script, without a first second in which the connections warm up. */
+  private double pgbench(String script, int clients, int seconds)
+      throws IOException, InterruptedException {
     int threads = Math.min(clients, Runtime.getRuntime().availableProcessors());
     // The report of the last second may be missing.
     String output =
