@@ -53,7 +53,15 @@ record ConversionCheck<S>(
   private ModelStateMachine<S> convert(ModelStateMachine<S> machine) {
     RecordedCall wakeUp =
         new RecordedCall(
-            release.log.size() + 1L, 0, 0, model.version(), formatVersion(), null, null, List.of());
+            release.log.size() + 1L,
+            0,
+            0,
+            0,
+            model.version(),
+            formatVersion(),
+            null,
+            null,
+            List.of());
     wakeUp.applyTo(model, machine);
     return machine;
   }

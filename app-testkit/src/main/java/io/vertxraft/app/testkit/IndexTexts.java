@@ -81,7 +81,9 @@ final class IndexTexts {
 
   private static Map<String, RecordedIndex> byName(List<RecordedIndex> indexes) {
     Map<String, RecordedIndex> byName = new TreeMap<>();
-    indexes.forEach(index -> byName.put(index.name(), index));
+    indexes.stream()
+        .filter(index -> !index.isOfExpiry())
+        .forEach(index -> byName.put(index.name(), index));
     return byName;
   }
 }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  *
  * @param uses by the path of each container and component
  * @param uncalled the handlers that no recorded call has run, whose uses are therefore unknown
- * @param scheduled the writes that a handler schedules
+ * @param scheduled the writes that a handler schedules, and the tasks that one enqueues
  * @param discards the paths that the release discards
  * @param reads the recorded queries
  * @param outputs the {@link Replay#checksums} of the calls

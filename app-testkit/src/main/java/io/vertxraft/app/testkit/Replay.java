@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  *
  * @param called the handlers that have run, named like a {@code Registered} or a {@link
  *     RecordedCall}
- * @param scheduled the writes that a handler has scheduled
+ * @param scheduled the writes that a handler has scheduled, and the tasks that one has enqueued
  */
 record Replay(List<Result> results, Set<String> called, Set<String> scheduled) {
   static final int CHECKSUMS_PER_CALL = 2;

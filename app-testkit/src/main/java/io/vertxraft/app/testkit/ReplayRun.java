@@ -43,6 +43,7 @@ final class ReplayRun {
   private boolean hasStopped;
   private long index;
   private long timeMs;
+  private long originMs;
 
   ReplayRun(Script script, StateProbe probe) {
     this.script = script;
@@ -58,17 +59,18 @@ final class ReplayRun {
   }
 
   Replay toEnd() {
-    runRound(call -> true);
+    runRound(script.log(), call -> true);
     // The calls from before a conversion cannot be repeated after it.
-    runRound(call -> model.at(call.version()) == model);
+    runRound(
+        script.log().stream().map(RecordedCall::repeatable).toList(),
+        call -> model.at(call.version()) == model);
     fireTimers();
     return new Replay(results, called, scheduled);
   }
 
   /** Applies some of the writes, and asks each query at its position among them. */
-  private void runRound(Predicate<RecordedCall> isIncluded) {
+  private void runRound(List<RecordedCall> log, Predicate<RecordedCall> isIncluded) {
     long startMs = timeMs;
-    List<RecordedCall> log = script.log();
     int position = 0;
     for (Read read : script.reads()) {
       applyAll(log.subList(position, read.position()), isIncluded, startMs);
@@ -85,7 +87,7 @@ final class ReplayRun {
 
   private void fireTimers() {
     for (int i = 0; i < WAKE_UPS_MAX && !machine.pendingTimers().isEmpty(); i++) {
-      RecordedCall wakeUp = RecordedCall.wakeUp(model.version(), machine.formatVersion());
+      RecordedCall wakeUp = RecordedCall.wakeUp(model.version(), machine.formatVersion(), originMs);
       apply(wakeUp, Math.max(timeMs, machine.wakeAtMs()));
     }
   }
@@ -109,6 +111,7 @@ final class ReplayRun {
       return;
     }
     timeMs = atMs;
+    originMs = call.originMs();
     Map<String, Long> timersBefore = machine.pendingTimers();
     List<String> due =
         timersBefore.keySet().stream()
@@ -130,6 +133,7 @@ final class ReplayRun {
       machine.pendingTimers().keySet().stream()
           .filter(write -> !timersBefore.containsKey(write))
           .forEach(scheduled::add);
+      machine.tasks().view().waitingTags().forEach(tag -> scheduled.add(ServiceCheck.nameOf(tag)));
     }
   }
 

@@ -2,12 +2,18 @@ package io.vertxraft.app.testkit;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.Task;
+import io.vertxraft.app.TaskWorker;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.evolution.StateProbe;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
@@ -17,6 +23,9 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.service.TaskView;
+import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.app.testkit.impl.Outcomes;
 import io.vertxraft.app.testkit.impl.RecordedCall;
@@ -24,8 +33,13 @@ import io.vertxraft.app.testkit.impl.RecordedIndex;
 import io.vertxraft.impl.state.ObservedState.Failure;
 import io.vertxraft.impl.state.Thrown;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
@@ -43,11 +57,17 @@ import java.util.List;
  * @param <S> the type of the state
  */
 public final class TestModel<S> {
+  private static final String GROUP_ID = new RaftOptions().getGroupId();
+
   private final Model<S> model;
   private final List<Object> events = new ArrayList<>();
   private ModelStateMachine<S> stateMachine;
   private long index;
   private long timeMs;
+
+  /** The time of day less the log time. */
+  private long originMs = System.currentTimeMillis();
+
   private long sessionId = 1;
   private int version;
 
@@ -64,7 +84,10 @@ public final class TestModel<S> {
     this.version = stateMachine.applicationVersion();
   }
 
-  /** Returns the model in its initial state, at log time 0 and at its own version. */
+  /**
+   * Returns the model in its initial state, at log time 0, the real time of day and its own
+   * version.
+   */
   public static <S> TestModel<S> of(RaftModel<S> model) {
     return new TestModel<>(Model.of(model));
   }
@@ -83,13 +106,16 @@ public final class TestModel<S> {
         model.at(version) == model && !KeyedWrite.isIn(frame)
             ? registered.since()
             : model.versionFor(frame);
-    if (needed > version) {
-      throw new AssertionError(
-          format(
-              "%s needs version %d, but the group is at version %d", registered, needed, version));
-    }
+    requireVersion(registered, needed);
     requireComplete(registered, KeyedWrite.withoutKey(write));
     return Replies.decode(registered, execute(frame, sessionId));
+  }
+
+  private void requireVersion(Object subject, int needed) {
+    if (needed > version) {
+      throw new AssertionError(
+          format("%s needs version %d, but the group is at version %d", subject, needed, version));
+    }
   }
 
   /**
@@ -135,7 +161,26 @@ public final class TestModel<S> {
     }
   }
 
-  /** Advances the log time and fires the timers that become due. */
+  /**
+   * Returns the time of day, which handlers get from {@code ctx.now()}. Only this class moves it.
+   */
+  public Instant now() {
+    return Instant.ofEpochMilli(originMs + timeMs);
+  }
+
+  /**
+   * Sets the time of day, to the millisecond. The log time stays, and overdue rows remain until the
+   * next {@link #advance}, so a test can meet them.
+   */
+  public TestModel<S> now(Instant timeOfDay) {
+    originMs = timeOfDay.toEpochMilli() - timeMs;
+    return this;
+  }
+
+  /**
+   * Advances the log time and the time of day. That fires the timers that become due, removes all
+   * overdue rows and idempotency keys, and makes the retries of tasks due.
+   */
   public TestModel<S> advance(Duration duration) {
     if (duration.isNegative()) {
       throw new IllegalArgumentException(
@@ -150,6 +195,71 @@ public final class TestModel<S> {
     timeMs = endMs;
     execute(null, 0);
     return this;
+  }
+
+  /**
+   * Returns the waiting tasks of a class, due or not, oldest first, as their next attempts.
+   *
+   * @throws IllegalArgumentException if the class is no task of the model
+   */
+  public <T> List<Task<T>> tasks(Class<T> type) {
+    return tasksIn(type, TaskView::waiting);
+  }
+
+  /** Like {@link #tasks}, for those that have had their last attempt. */
+  public <T> List<Task<T>> failedTasks(Class<T> type) {
+    return tasksIn(type, TaskView::failed);
+  }
+
+  private <T> List<Task<T>> tasksIn(Class<T> type, Function<TaskView, Table> part) {
+    TaskHandler<T> decoder = new TaskHandler<>(model, type, new WorkerOptions(), task -> null);
+    return TaskView.entriesOf(part.apply(stateMachine.tasks().view())).stream()
+        .filter(task -> task.tag().equals(decoder.tag()))
+        .map(task -> decoder.decode(task, GROUP_ID))
+        .toList();
+  }
+
+  /** Calls {@link #runTasks(Class, WorkerOptions, TaskWorker)} with default options. */
+  public <T> int runTasks(Class<T> type, TaskWorker<T> worker) {
+    return runTasks(type, new WorkerOptions(), worker);
+  }
+
+  /**
+   * Makes one attempt of each task of a class that is due now, one after the other, and applies its
+   * outcome. A failed attempt is due again after its whole backoff, without jitter. If the worker
+   * is asynchronous, this waits for it in real time, up to its timeout.
+   *
+   * @return the number of attempts
+   * @throws AssertionError if the worker throws one, or for the reasons of {@link #apply}. If a
+   *     handler refuses the worker's write, the task fails instead
+   */
+  public <T> int runTasks(Class<T> type, WorkerOptions options, TaskWorker<T> worker) {
+    TaskHandler<T> handler = new TaskHandler<>(model, type, options, worker);
+    TaskView all = stateMachine.tasks().view();
+    List<TaskView.Entry> due =
+        new TaskView(all.waiting(), all.queue(), all.failed(), timeMs)
+            .due(handler.tag(), Integer.MAX_VALUE, Set.of());
+    for (TaskView.Entry task : due) {
+      Future<Frame> attempt = await(handler.run(task, GROUP_ID), options.getTimeoutMs());
+      if (attempt.cause() instanceof AssertionError ofTheTest) {
+        throw ofTheTest;
+      }
+      Frame end = handler.report(task, attempt.result(), attempt.cause(), bound -> 0).toFrame();
+      requireVersion("the result of " + ServiceCheck.nameOf(task.tag()), model.versionFor(end));
+      execute(end, 0);
+    }
+    return due.size();
+  }
+
+  private static Future<Frame> await(Future<Frame> attempt, long timeoutMs) {
+    try {
+      if (!attempt.isComplete()) {
+        attempt.otherwiseEmpty().await(timeoutMs, TimeUnit.MILLISECONDS);
+      }
+      return attempt;
+    } catch (TimeoutException e) {
+      return Future.failedFuture(e);
+    }
   }
 
   /**
@@ -221,7 +331,7 @@ public final class TestModel<S> {
    * @throws AssertionError if the snapshot cannot be saved or loaded, or a member would not start
    */
   public <T> TestModel<T> upgradeTo(RaftModel<T> newer) {
-    RecordedCall.wakeUp(version, stateMachine.formatVersion())
+    RecordedCall.wakeUp(version, stateMachine.formatVersion(), originMs)
         .at(index, timeMs)
         .beginTerm(stateMachine);
     TestModel<T> upgraded = of(newer);
@@ -229,6 +339,7 @@ public final class TestModel<S> {
     upgraded.log = null;
     upgraded.index = index;
     upgraded.timeMs = timeMs;
+    upgraded.originMs = originMs;
     return upgraded;
   }
 
@@ -246,14 +357,27 @@ public final class TestModel<S> {
           "a release needs the log from its start: record it with TestModel.of(model)");
     }
     convertIfDue();
-    return ModelRelease.of(
-        model, List.copyOf(log), save(), model.isTransactional() ? facts() : null);
+    List<RecordedCall> calls =
+        usesTimeOfDay()
+            ? List.copyOf(log)
+            : log.stream().map(RecordedCall::withoutTimeOfDay).toList();
+    return ModelRelease.of(model, calls, save(), model.isTransactional() ? facts(calls) : null);
   }
 
-  private ReleaseFacts facts() {
+  /** Otherwise the file omits it, and so is the same whenever it is recorded. */
+  private boolean usesTimeOfDay() {
+    return model.isTransactional()
+        && (!model.taskTags().isEmpty()
+            || !model.schema().expiries().isEmpty()
+            || !Replay.of(new Replay.Script(model, log, List.of()))
+                .callsThat(StateProbe.Access::readsTimeOfDay)
+                .isEmpty());
+  }
+
+  private ReleaseFacts facts(List<RecordedCall> calls) {
     boolean hasOwnRows = stateMachine.running() == model;
     return ReleaseFacts.of(
-        model, log, reads, hasOwnRows ? RecordedIndex.of(stateMachine.rows()) : List.of());
+        model, calls, reads, hasOwnRows ? RecordedIndex.of(stateMachine.rows()) : List.of());
   }
 
   private MemorySnapshot save() {
@@ -285,6 +409,7 @@ public final class TestModel<S> {
         new RecordedCall(
             ++index,
             timeMs,
+            originMs,
             session,
             version,
             stateMachine.formatVersion(),
@@ -315,8 +440,7 @@ public final class TestModel<S> {
         .forEach(
             event -> events.add(model.tagged(Kind.EVENT, event.tag()).decode(event.payload())));
     if (log != null) {
-      // The release check repeats the calls, and needs their handlers to run.
-      log.add(call.withoutKey());
+      log.add(call);
     }
     return call;
   }

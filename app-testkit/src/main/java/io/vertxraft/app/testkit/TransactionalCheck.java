@@ -157,7 +157,7 @@ final class TransactionalCheck {
   }
 
   /** Says why the record does not show what all handlers do, with the remedy; or returns null. */
-  private String gapInRecord() {
+  static String gapIn(ReleaseFacts facts) {
     if (facts == null) {
       return EARLIER_LIBRARY;
     }
@@ -217,13 +217,13 @@ final class TransactionalCheck {
                 "%s is removed, but the recorded release has timers of it: first deploy a release"
                     + " that handles it and does not schedule it, until those timers have fired",
                 write));
-      } else if (gapInRecord() != null) {
+      } else if (gapIn(facts) != null) {
         upgrade.put(
             "timers of " + write,
             format(
                 "%s is removed, and the check could not establish whether the recorded release"
                     + " schedules it, because %s, or accept this problem if no timer of it is left",
-                write, gapInRecord()));
+                write, gapIn(facts)));
       }
     }
   }

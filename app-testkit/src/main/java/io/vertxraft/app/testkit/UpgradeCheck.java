@@ -104,6 +104,9 @@ final class UpgradeCheck {
       boolean hasRows = loads && machine.running() == next;
       new TransactionalCheck(release, next, changes, upgrade, rollback)
           .run(hasRows ? machine : null);
+      if (hasRows) {
+        new ServiceCheck(release, next, changes, upgrade).run(machine);
+      }
     }
   }
 
@@ -218,7 +221,9 @@ final class UpgradeCheck {
             compare(name, before, types.get(name));
           } else if (!name.startsWith(ModelRelease.replyOf(""))) {
             changes.add(name + " is removed");
-            if (next.isTransactional() && !name.startsWith(Kind.EVENT.toString())) {
+            if (next.isTransactional()
+                && !name.startsWith(Kind.EVENT.toString())
+                && !name.startsWith(Kind.TASK.toString())) {
               changes.add(
                   format("notice: this release rejects %s, so first stop sending it", name));
             }
@@ -270,7 +275,10 @@ final class UpgradeCheck {
         both(
             name,
             change
-                + ", but callers and timers have the old form: keep it, and add a new one. To change only the rows, give the call a class of its own with the same JSON");
+                + (type.startsWith(Kind.TASK.toString())
+                    ? ", but waiting tasks"
+                    : ", but callers and timers")
+                + " have the old form: keep it, and add a new one. To change only the rows, give the call a class of its own with the same JSON");
       }
       return;
     }

@@ -144,6 +144,7 @@ public final class IndexCheck {
   private List<String> predecessorsWithMoreRows(IndexTree tree) {
     RecordedIndex index = RecordedIndex.of(tree);
     return earlier.stream()
+        .filter(before -> !index.isOfExpiry() && !before.isOfExpiry())
         .filter(before -> succeeds(index, before) && !index.rows().containsAll(before.rows()))
         .map(RecordedIndex::name)
         .toList();

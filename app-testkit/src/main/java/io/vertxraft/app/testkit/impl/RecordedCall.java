@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Changes;
 import io.vertxraft.Command;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.app.impl.model.AttemptEnd;
 import io.vertxraft.app.impl.model.EventLog;
 import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
@@ -23,15 +24,18 @@ import io.vertxraft.protocol.LogEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A log entry of a {@code TestModel} with its results.
  *
+ * @param originMs the time of day less the log time; 0 in a release that does not depend on it
  * @param write null for the end of a session, or for a wake-up if {@code sessionId} is 0
  */
 public record RecordedCall(
     long index,
     long timeMs,
+    long originMs,
     long sessionId,
     int version,
     int formatVersion,
@@ -42,20 +46,40 @@ public record RecordedCall(
   public static final String SESSION_END = "the end of a session";
 
   /** Returns an entry without a write, which only fires the timers that are due. */
-  public static RecordedCall wakeUp(int version, int formatVersion) {
-    return new RecordedCall(0, 0, 0, version, formatVersion, null, null, null);
+  public static RecordedCall wakeUp(int version, int formatVersion, long originMs) {
+    return new RecordedCall(0, 0, originMs, 0, version, formatVersion, null, null, null);
   }
 
   /** Returns this call at another place in the log. */
   public RecordedCall at(long newIndex, long newTimeMs) {
     return new RecordedCall(
-        newIndex, newTimeMs, sessionId, version, formatVersion, write, reply, events);
+        newIndex, newTimeMs, originMs, sessionId, version, formatVersion, write, reply, events);
   }
 
-  /** Returns this call without an idempotency key. */
-  public RecordedCall withoutKey() {
-    Frame plain = write == null ? null : KeyedWrite.withoutKey(write);
-    return new RecordedCall(index, timeMs, sessionId, version, formatVersion, plain, reply, events);
+  /** Returns this call with the log time as its time of day. */
+  public RecordedCall withoutTimeOfDay() {
+    return new RecordedCall(
+        index, timeMs, 0, sessionId, version, formatVersion, write, reply, events);
+  }
+
+  /**
+   * Returns this call without the idempotency key or the task that lets its write run only once.
+   */
+  public RecordedCall repeatable() {
+    return new RecordedCall(
+        index, timeMs, originMs, sessionId, version, formatVersion, plainWrite(), reply, events);
+  }
+
+  private Frame plainWrite() {
+    if (write != null && AttemptEnd.isIn(write)) {
+      return Objects.requireNonNullElse(AttemptEnd.parse(write).result(), write);
+    }
+    return write == null ? null : KeyedWrite.withoutKey(write);
+  }
+
+  /** Returns the time of day, in milliseconds since the epoch. */
+  public long wallMs() {
+    return originMs + timeMs;
   }
 
   /**
@@ -79,7 +103,7 @@ public record RecordedCall(
       changes.events().forEach(change -> emitted.add(EventLog.frameOf(change.data())));
     }
     return new RecordedCall(
-        index, timeMs, sessionId, version, formatVersion, write, result, emitted);
+        index, timeMs, originMs, sessionId, version, formatVersion, write, result, emitted);
   }
 
   /** Does what a new leader does before any call: it declares the types of its release. */
@@ -90,6 +114,7 @@ public record RecordedCall(
     }
   }
 
+  /** Rows expire only in a wake-up, so that a write can meet an overdue one, as in a group. */
   private Moment moment() {
     return new Moment(
         1,
@@ -98,8 +123,8 @@ public record RecordedCall(
         formatVersion,
         RaftOptions.DEFAULT_COMMAND_BYTES_MAX,
         index - 1,
-        timeMs,
-        timeMs,
+        wallMs(),
+        write == null && sessionId == 0 ? wallMs() : Long.MIN_VALUE,
         0);
   }
 
@@ -110,7 +135,8 @@ public record RecordedCall(
     Buffer reply = apply(machine, write == null ? command(null) : Command.wakeUp(index, 0));
     machine.restart();
     List<Buffer> effects = new ArrayList<>();
-    for (Buffer due; (due = machine.evaluateDue(at)) != null; ) {
+    // One moment removes only some of the due rows and keys.
+    for (Buffer due; (due = machine.evaluateDue(moment())) != null; ) {
       effects.add(due);
     }
     if (write != null) {
@@ -156,28 +182,31 @@ public record RecordedCall(
   /** Names all calls of its kind. */
   public String subject() {
     return write != null
-        ? format("write '%s'", write.tag())
+        ? format("write '%s'", plainWrite().tag())
         : sessionId == 0 ? "the timers" : SESSION_END;
   }
 
   public JsonObject toJson() {
     JsonArray emitted = new JsonArray();
     events.forEach(event -> emitted.add(toJson(event)));
-    return new JsonObject()
-        .put("index", index)
-        .put("timeMs", timeMs)
-        .put("sessionId", sessionId)
-        .put("version", version)
-        .put("formatVersion", formatVersion)
-        .put("write", write == null ? null : toJson(write))
-        .put("reply", text(reply))
-        .put("events", emitted);
+    JsonObject json =
+        new JsonObject()
+            .put("index", index)
+            .put("timeMs", timeMs)
+            .put("sessionId", sessionId)
+            .put("version", version)
+            .put("formatVersion", formatVersion)
+            .put("write", write == null ? null : toJson(write))
+            .put("reply", text(reply))
+            .put("events", emitted);
+    return originMs == 0 ? json : json.put("originMs", originMs);
   }
 
   public static RecordedCall fromJson(JsonObject json) {
     return new RecordedCall(
         json.getLong("index"),
         json.getLong("timeMs"),
+        json.getLong("originMs", 0L),
         json.getLong("sessionId"),
         json.getInteger("version"),
         json.getInteger("formatVersion"),

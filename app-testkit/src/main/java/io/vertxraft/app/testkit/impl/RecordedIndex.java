@@ -39,6 +39,11 @@ public record RecordedIndex(
         index.name(), index.map(), index.by(), index.isUnique(), index.ignoresCase(), rows);
   }
 
+  /** Returns whether it is the hidden index of an {@code Expires}; no component has such a name. */
+  public boolean isOfExpiry() {
+    return name.equals(map + ".expiry");
+  }
+
   /** Returns the definition, such as {@code users by [email], unique}. */
   public String definition() {
     return format(

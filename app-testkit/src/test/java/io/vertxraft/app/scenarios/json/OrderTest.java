@@ -73,7 +73,7 @@ class OrderTest {
     Frame frame = Frame.of(model.registered(Registered.Kind.WRITE, send), send);
 
     RecordedCall call =
-        new RecordedCall(1, 0, 1, 0, formatVersion, frame, null, List.of())
+        new RecordedCall(1, 0, 0, 1, 0, formatVersion, frame, null, List.of())
             .applyTo(model, new ModelStateMachine<>(model, Worker.INLINE));
 
     assertThat(call.reply().toString()).contains(firstKeys);

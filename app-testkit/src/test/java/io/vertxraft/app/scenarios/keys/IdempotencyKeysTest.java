@@ -11,23 +11,32 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.app.impl.member.HttpOutcome;
+import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.scenarios.keys.Till.Add;
 import io.vertxraft.app.scenarios.keys.Till.Balance;
 import io.vertxraft.app.testkit.AppSimulation;
 import io.vertxraft.app.testkit.TestModel;
+import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a key guarantees, in virtual time. */
@@ -210,14 +219,26 @@ class IdempotencyKeysTest {
 
   @Test
   void aWriteWaitsForTheRemovalOfOnlySomeKeys() {
-    IntStream.range(0, 1_000).forEach(i -> add("k" + (1_000 + i), 1));
-    till.advance(Duration.ofHours(24).plusSeconds(1));
+    Model<Till> model = Model.of(Till.MODEL);
+    ModelStateMachine<Till> leader = new ModelStateMachine<>(model, Worker.INLINE);
+    int format = leader.formatVersion();
+    for (int i = 0; i < 300; i++) {
+      Write<Long> write = Idempotent.of("key" + (100 + i), new Add("request", 1));
+      Frame frame = Frame.of(model.writeOf(write), write);
+      new RecordedCall(i + 1, 0, 0, 1, 0, format, frame, null, List.of()).applyTo(model, leader);
+    }
+    leader.restart();
+    Supplier<String> removedInOneMoment =
+        () -> {
+          Moment at = new Moment(1, Duration.ofDays(2).toMillis(), 0, format, 1 << 20, 0, 0, 0, 0);
+          return Stream.generate(() -> leader.evaluateDue(at))
+              .takeWhile(Objects::nonNull)
+              .map(RecordedCall::text)
+              .collect(Collectors.joining());
+        };
 
-    assertThat(add("k1999", 1)).as("still retained").isEqualTo(1_000);
-    assertThat(add("k1000", 1)).isEqualTo(1_001);
-    assertThat(
-            till.advance(Duration.ofMillis(1)).apply(Idempotent.of("k1999", new Add("request", 1))))
-        .isEqualTo(1_002);
+    assertThat(removedInOneMoment.get()).contains("key100").doesNotContain("key399");
+    assertThat(removedInOneMoment.get()).contains("key399");
   }
 
   @Test

@@ -172,7 +172,7 @@ class ManagedClusterTest {
   private void put(int key, int length) {
     Put put = new Put(key, length);
     Frame frame = Frame.of(model.registered(Kind.WRITE, put), put);
-    new RecordedCall(1, 0, 1, 0, 2, frame, null, List.of()).applyTo(model, machine);
+    new RecordedCall(1, 0, 0, 1, 0, 2, frame, null, List.of()).applyTo(model, machine);
   }
 
   private SnapshotReader snapshot(Runnable meanwhile) {

@@ -41,7 +41,7 @@ final class Leader<S> {
   Buffer apply(Frame write) {
     model.versionFor(write);
     RecordedCall call =
-        new RecordedCall(++index, 0, 1, 0, machine.formatVersion(), write, null, List.of());
+        new RecordedCall(++index, 0, 0, 1, 0, machine.formatVersion(), write, null, List.of());
     Buffer reply = call.applyTo(model, machine).reply();
     CommandRefusedException refusal = CommandRefusedException.in(reply);
     if (refusal != null) {

@@ -27,8 +27,13 @@ public final class StateProbe {
   public static final class Access {
     private final Set<String> reads = new TreeSet<>();
     final List<Change> changes = new ArrayList<>();
+    private boolean readsTimeOfDay;
 
     private Access() {}
+
+    public boolean readsTimeOfDay() {
+      return readsTimeOfDay;
+    }
 
     /** Returns whether the call has looked into a container without maintaining it. */
     boolean onlyReads(String container) {
@@ -77,6 +82,10 @@ public final class StateProbe {
 
   public void read(Container container) {
     access.reads.add(container.name());
+  }
+
+  public void readTimeOfDay() {
+    access.readsTimeOfDay = true;
   }
 
   /** Returns the row to store instead, or null for none. */

@@ -21,7 +21,7 @@ public record AttemptEnd(String key, int attempt, long backoffMs, String error, 
     return frame.tag().equals(TAG);
   }
 
-  static AttemptEnd parse(Frame frame) {
+  public static AttemptEnd parse(Frame frame) {
     List<Object> head = frame.head();
     return new AttemptEnd(
         (String) head.get(0),

@@ -118,6 +118,9 @@ final class HandlerCall implements WriteContext {
           "only a transactional handler may read the time of day, because any other runs on every"
               + " member: use ctx.timeMs(), or pass the time in the write");
     }
+    if (replica.managed().probe() != null) {
+      replica.managed().probe().readTimeOfDay();
+    }
     return Instant.ofEpochMilli(moment.wallMs());
   }
 
