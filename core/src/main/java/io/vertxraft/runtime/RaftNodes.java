@@ -133,7 +133,7 @@ public final class RaftNodes {
             new VertxStateMachineContext(vertx, options.getStateMachineThreading()),
             storage,
             transport,
-            new VertxScheduler(vertx, context),
+            new VertxScheduler(vertx, context, String.valueOf(options.getNodeId())),
             Probe.NONE);
     CloseHook.add(owner(vertx, context), node::close, node.closed());
     StopSequence stop = StopSequence.of(vertx);

@@ -18,11 +18,14 @@ import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.RemoteApp;
+import io.vertxraft.app.TaskWorker;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +84,7 @@ public final class TestCluster implements BeforeEachCallback, AfterEachCallback,
   private final List<RemoteApp> clients = new ArrayList<>();
   private Consumer<RaftAppOptions> configuration = options -> {};
   private Consumer<RaftApp<?>> preparation = app -> {};
+  private Consumer<Slot> workers = slot -> {};
   private Vertx vertx;
   private boolean ownsVertx;
   private LocalNetwork network;
@@ -113,6 +117,28 @@ public final class TestCluster implements BeforeEachCallback, AfterEachCallback,
   /** Passes each member to {@code prepare} before it is deployed, to call {@code whileLeader}. */
   public TestCluster beforeDeploy(Consumer<RaftApp<?>> prepare) {
     preparation = preparation.andThen(prepare);
+    return this;
+  }
+
+  /** Calls {@link #worker(Class, WorkerOptions, TaskWorker)} with default options. */
+  public <T> TestCluster worker(Class<T> type, TaskWorker<T> worker) {
+    return worker(type, new WorkerOptions(), worker);
+  }
+
+  /**
+   * Adds a {@linkplain RaftApp#worker worker} to each member whose model has the task: at once if
+   * it runs, and at each start.
+   */
+  public <T> TestCluster worker(Class<T> type, WorkerOptions options, TaskWorker<T> worker) {
+    WorkerOptions copy = new WorkerOptions(options);
+    Consumer<Slot> add =
+        slot -> {
+          if (Model.of(slot.model).all().stream().anyMatch(each -> each.type() == type)) {
+            slot.app.worker(type, copy, worker);
+          }
+        };
+    slots.values().stream().filter(slot -> slot.app != null).forEach(add);
+    workers = workers.andThen(add);
     return this;
   }
 
@@ -302,6 +328,15 @@ public final class TestCluster implements BeforeEachCallback, AfterEachCallback,
     partition();
   }
 
+  /**
+   * Sets how far a member's wall clock is ahead of the real time, or behind it if negative, also
+   * after its restarts. That changes {@code ctx.now()} and its part in the expiry of rows.
+   */
+  public void skewClock(String nodeId, Duration ahead) {
+    slot(nodeId);
+    PausingClock.skew(vertx, nodeId, ahead.toMillis());
+  }
+
   private void applyPartition() {
     network.heal();
     for (String inside : partitioned) {
@@ -349,6 +384,7 @@ public final class TestCluster implements BeforeEachCallback, AfterEachCallback,
       return;
     }
     try {
+      slots.keySet().forEach(nodeId -> skewClock(nodeId, Duration.ZERO));
       Future<?> closed = ownsVertx ? vertx.close() : stopAll();
       await(closed);
     } finally {
@@ -398,6 +434,7 @@ public final class TestCluster implements BeforeEachCallback, AfterEachCallback,
     requireTestThread();
     slot.deploymentId = await(vertx.deployVerticle(app));
     slot.app = app;
+    workers.accept(slot);
     return app;
   }
 

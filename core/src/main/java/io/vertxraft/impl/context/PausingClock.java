@@ -7,6 +7,7 @@ import io.vertx.core.shareddata.Shareable;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -35,6 +36,7 @@ public final class PausingClock implements Shareable {
   private record Pulse(long realNanos, long clockNanos) {}
 
   private final Map<Thread, Pulse> pulses = new HashMap<>();
+  private final Map<String, Long> skewsMs = new ConcurrentHashMap<>();
   private final LongSupplier realClock;
   private long realNanos;
   private long clockNanos;
@@ -72,6 +74,19 @@ public final class PausingClock implements Shareable {
 
   private static LocalMap<String, PausingClock> registry(Vertx vertx) {
     return vertx.sharedData().getLocalMap(KEY);
+  }
+
+  /** Sets how far the wall clock of the members with an id is ahead, if a clock is installed. */
+  public static void skew(Vertx vertx, String nodeId, long aheadMs) {
+    PausingClock clock = registry(vertx).get(KEY);
+    if (clock != null) {
+      clock.skewsMs.put(nodeId, aheadMs);
+    }
+  }
+
+  /** Returns how far the wall clock of a member is ahead. */
+  public long skewMs(String nodeId) {
+    return skewsMs.getOrDefault(nodeId, 0L);
   }
 
   /** Returns the time in nanoseconds. It never advances faster than {@link System#nanoTime()}. */

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** A real-time scheduler on a Vert.x context; the only class in the runtime that reads a clock. */
 public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   private final Vertx vertx;
+  private final String nodeId;
   private final ContextExecutor context;
   private final HeldTasks held;
   private final Vitals vitals = new Vitals();
@@ -34,6 +35,12 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   private volatile ContextExecutor lastCaller;
 
   public VertxScheduler(Vertx vertx, Context context) {
+    this(vertx, context, "");
+  }
+
+  /** Creates the scheduler of a member, whose wall clock a test can skew by its id. */
+  public VertxScheduler(Vertx vertx, Context context, String nodeId) {
+    this.nodeId = nodeId;
     this.vertx = vertx;
     this.context = new ContextExecutor(context, this::eventLoopEnded);
     this.held = new HeldTasks(this.context);
@@ -90,7 +97,7 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   @Override
   public long wallMillis() {
-    return System.currentTimeMillis();
+    return System.currentTimeMillis() + (pausingClock == null ? 0 : pausingClock.skewMs(nodeId));
   }
 
   @Override
