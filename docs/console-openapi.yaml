@@ -284,7 +284,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /rows/{operation}:
     post:
-      summary: Reads or corrects rows, or runs a call of the application
+      summary: Reads or corrects rows, retries or removes tasks, or runs a call of the application
       description: |
         Needs the role admin and the headers of an action; 404 without console.rows. Keys, values and calls are strings
         that contain their JSON, so that no number is rounded.
@@ -294,13 +294,19 @@ paths:
         | `read` | none, to list the containers; or `container`, optionally with `key` or `prefix`, `from` (inclusive) and `to` (exclusive) in the form of a prefix, `duplicates` for an index, `reverse`, `after` and `limit` (100, at most 1,000) |
         | `put` | `container`, `key`, `value` with each component that is set in the row, and `expected` unless the row is new |
         | `remove` | `container`, `key`, `expected` |
+        | `retry-tasks` | `container`, which is raft.tasks.failed; and `key` for one task, or `tag` for all with it |
+        | `remove-tasks` | the same; `container` may also be raft.tasks |
         | `call` | `tag`, and `json`, in which a write needs every component |
+
+        A request with `tag` changes one batch of at most 500 tasks: repeat it with its `next` as `after`, until that is
+        null. The `key` of a task that is not in the container gets 409. A leader without these operations answers 422
+        with the code ROWS_NOT_SERVED.
 
         A failure has the status of HttpFailures, or 409 with the code ROW_CHANGED if the row is not the expected one.
         Its field current then has that row's key, value and complete; the last two are null if it does not exist. With
-        console.rowsReadOnly, a correction or write gets 403 with the code ROWS_READ_ONLY.
+        console.rowsReadOnly, any change gets 403 with the code ROWS_READ_ONLY.
       parameters:
-        - {name: operation, in: path, required: true, schema: {type: string, enum: [read, put, remove, call]}}
+        - {name: operation, in: path, required: true, schema: {type: string, enum: [read, put, remove, retry-tasks, remove-tasks, call]}}
         - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
       requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
       responses:
@@ -1244,15 +1250,16 @@ components:
             description: >-
               name, rows, bytes, the form of its key, and keyTemplate and valueTemplate, which are examples with every
               component, or null. An index has of (also as indexOf), by and unique. raft.timers has timers, and its rows
-              can only be removed.
+              can only be removed. raft.tasks and raft.tasks.failed have tags, each with its tag, rows and oldestAtMs.
         calls: {type: array, items: {type: object, description: 'tag, kind (query or write), and template, null with a codec.'}}
         transactional: {type: boolean, description: Whether the model is transactional.}
         writable: {type: boolean, description: Whether corrections and writes are permitted.}
         container: {type: string, description: 'The container of the rows, also for an index.'}
         total: {type: integer, format: int64, description: The rows on all pages.}
         rows: {type: array, items: {type: object, description: 'key, value and complete. A page ends at about 256 KiB.'}}
-        next: {type: [string, 'null'], description: The value of after for the next page.}
+        next: {type: [string, 'null'], description: The value of after for the next page or batch.}
         outcome: {type: string, enum: [DONE]}
+        tasks: {type: integer, format: int64, description: The tasks that this batch has retried or removed.}
         key: {type: [string, 'null']}
         value: {type: [string, 'null'], description: The value as it is now stored.}
         complete: {type: [string, 'null'], description: 'The value with the components that are 0, false or null.'}

@@ -202,6 +202,7 @@ class SnapshotRowsTest {
     assertPrints(SHOP.subList(0, 2), member(), "--container", "balances");
     assertPrints(SHOP.subList(4, 5), member(), "--container", "raft.timers");
     assertPrints(List.of(), member(), "--container", "empty");
+    assertPrints(List.of(), member(), "--container", "raft.tasks.failed", "--prefix", "mail:");
     assertFails(
         2,
         "no container 'stok': use one of [balances, empty, settings, stock, raft.timers]",

@@ -183,6 +183,11 @@ class OpenApiTest {
     }
 
     @Override
+    public Future<Result> changeTasks(RaftNode node, JsonObject request, boolean isRetry) {
+      return result(200, "{'outcome': 'DONE', 'tasks': 1, 'next': null}");
+    }
+
+    @Override
     public Future<Result> call(RaftNode node, JsonObject request) {
       return result(
           200, "{'outcome': 'DONE', 'key': '1', 'value': '1', 'complete': '1', 'reply': '1'}");
@@ -274,6 +279,7 @@ class OpenApiTest {
     post("backup", "{}");
     post("rows/read", "{}");
     post("rows/put", "{'container': 'users', 'value': '1'}");
+    post("rows/retry-tasks", "{'container': 'raft.tasks.failed', 'tag': 'mail'}");
     post("rows/call", "{}");
     get("audit");
   }

@@ -35,6 +35,9 @@ public record RowIndex(List<Container> containers, Map<String, String> types) {
 
   public static final String FAILED_TASKS = "raft.tasks.failed";
 
+  /** The containers that operators list. A state has them only while they have rows. */
+  public static final Set<String> WITH_TASKS = Set.of(TASKS, FAILED_TASKS);
+
   /** The library's containers whose keys are texts. */
   public static final Set<String> WITH_TEXT_KEYS =
       Set.of(KEYS, KEY_EXPIRIES, TASKS, TASK_QUEUE, FAILED_TASKS);

@@ -4,6 +4,8 @@ import { h, table } from './dom.js';
 import { bytes, count, isAnswering } from './format.js';
 
 const COLUMNS = [['Container'], ['Rows', 'number'], ['Bytes', 'number']];
+const ABOUT = new Map([['raft.timers', 'Writes that the application has scheduled. '],
+  ['raft.tasks', 'Tasks that wait or run. '], ['raft.tasks.failed', 'Tasks whose last attempt has failed. ']]);
 
 function hasContainers(status) {
   return Array.isArray(status?.containers) && status.containers.length > 0;
@@ -59,10 +61,10 @@ export function containerOptions(containers) {
 
 /** The name of a container or index, its size, and the form of its keys. */
 export function containerHeading(container) {
-  const { name, indexOf, by, unique, timers, key } = container;
+  const { name, indexOf, by, unique, key } = container;
   const code = (text) => h('code', {}, text);
   const kind = indexOf ? ['Index of ', code(indexOf), ' by ', code(by.join(', ')), '. ']
-    : timers ? 'Writes that the application has scheduled. ' : !key && 'A single value. ';
+    : ABOUT.get(name) ?? (!key && 'A single value. ');
   const size = `${count(container.rows)} ${container.rows === 1 ? 'row' : 'rows'}, ${bytes(container.bytes)}`;
   return [
     h('h2', {}, name, by && h('span', { class: unique ? 'tag lead' : 'tag' }, unique ? 'unique' : 'not unique'), ' ',

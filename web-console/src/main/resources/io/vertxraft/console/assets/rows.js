@@ -7,6 +7,7 @@ import { byId, h, show, table } from './dom.js';
 import { count } from './format.js';
 import { rove } from './rove.js';
 import { component, failure, fill, indented, onConfirm, RowEditor, scheduledWrite } from './rowedit.js';
+import { taskButtons, TaskDialog, taskTags } from './rowtasks.js';
 
 const PAGE = 50;
 const PREVIEW_CHARS = 600;
@@ -17,6 +18,7 @@ const code = (text) => h('code', { class: 'json' }, text);
 const note = (text) => h('p', { class: 'empty muted' }, text);
 const problemOf = (message) => h('p', { class: 'problem', role: 'alert' }, message);
 const button = (act, label, more) => h('button', { class: 'button', type: 'button', 'data-act': act, ...more }, label);
+const isOfLibrary = (container) => container?.name.startsWith('raft.');
 const isQuery = (call) => call.kind === 'query';
 
 function onSubmit(form, submitted) {
@@ -108,6 +110,7 @@ export class Rows {
   constructor(page) {
     this.page = page;
     this.editor = new RowEditor(() => this.reload());
+    this.taskDialog = new TaskDialog(() => this.reload());
     this.callForm = new CallForm(() => this.reload());
     this.containers = [];
     this.isWritable = false;
@@ -135,6 +138,7 @@ export class Rows {
         this.turnTo(dataset.to === 'next' ? [...positions, next] : positions.slice(0, -1));
       },
       'rows-edit': ({ dataset }) => this.editor.open(this.named(this.shown.container), this.shown.rows[dataset.row]),
+      'rows-tasks': ({ dataset }) => this.taskDialog.open(this.chosen, dataset, this.shown?.rows?.[dataset.row]),
       'rows-add': () => this.editor.open(this.named(this.chosen.indexOf) ?? this.chosen, null),
     };
   }
@@ -177,8 +181,9 @@ export class Rows {
     this.markContainer();
     show(byId('rows-name'), containerOptions(containers));
     byId('rows-name').value = chosen?.name ?? '';
-    const canAdd = this.isWritable && !chosen?.timers && Boolean(chosen?.key || chosen?.rows === 0);
+    const canAdd = this.isWritable && !isOfLibrary(chosen) && Boolean(chosen?.key || chosen?.rows === 0);
     show(byId('rows-head'), chosen && [containerHeading(chosen), canAdd && button('rows-add', 'Add row', { 'aria-haspopup': 'dialog' })]);
+    show(byId('rows-tags'), taskTags(chosen, this.isWritable));
     byId('rows-filter').hidden = !chosen?.key;
     byId('rows-duplicates').parentElement.hidden = !chosen?.indexOf;
     BOUNDS.forEach((id) => { byId(id).placeholder = chosen?.key ?? ''; });
@@ -233,8 +238,8 @@ export class Rows {
     if (rows.length === 0) {
       return note(this.filter.duplicates ? 'No duplicates.' : 'No rows.');
     }
-    const { by, timers } = this.chosen ?? {};
-    const { isWritable } = this;
+    const { by, timers, tags } = this.chosen ?? {};
+    const isWritable = this.isWritable && Boolean(timers || tags || !isOfLibrary(this.chosen));
     const derived = timers ? { title: 'Write', of: scheduledWrite }
       : by && { title: by.join(', '), of: (row) => by.map((path) => indexed(row, path)).join(', ') };
     const columns = [['Key', 'wrap key-cell'], derived && [derived.title, 'wrap derived'], ['Value', 'wrap'],
@@ -242,7 +247,8 @@ export class Rows {
     // Only the editor can show the rest of a shortened value.
     const cells = (row, i) => [code(cut(row.key ?? '–')), derived && code(cut(derived.of(row))),
       isWritable ? h('code', { class: 'json preview' }, cut(row.value)) : code(row.value),
-      isWritable && button('rows-edit', timers ? 'Cancel…' : 'Edit', { 'data-row': i, 'aria-haspopup': 'dialog' })];
+      isWritable && (tags ? taskButtons(this.chosen, { 'data-row': i })
+        : button('rows-edit', timers ? 'Cancel…' : 'Edit', { 'data-row': i, 'aria-haspopup': 'dialog' }))];
     return table(`Rows of ${container}`, columns.filter(Boolean),
       rows.map((row, i) => ({ key: String(i), cells: cells(row, i).filter(Boolean) })), 'rows compact');
   }

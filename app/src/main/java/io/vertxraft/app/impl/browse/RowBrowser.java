@@ -11,6 +11,7 @@ import io.vertxraft.app.impl.rows.Bounds;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.types.KeyType;
 import io.vertxraft.impl.rows.KeyBytes;
 import io.vertxraft.impl.rows.KeyForm;
@@ -58,10 +59,17 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
     return new RowBrowser(new ManagedState<>(schema), List.of());
   }
 
-  /** Returns the containers, the indexes and the timers, with their sizes and forms. */
-  public JsonObject containers() {
+  /**
+   * Returns the containers, the indexes, the tasks and the timers, with their sizes and forms.
+   *
+   * @param taskTags those of the model, which are listed even without tasks
+   */
+  public JsonObject containers(Collection<String> taskTags) {
+    List<ObservedState.Container> sizes = new ArrayList<>(state.sizes());
+    sizes.removeIf(each -> RowIndex.WITH_TASKS.contains(each.name()));
+    sizes.addAll(TaskView.of(state, 0).containers(taskTags));
     JsonArray all = new JsonArray();
-    for (ObservedState.Container each : state.sizes()) {
+    for (ObservedState.Container each : sizes) {
       IndexTree index = index(each.name());
       if (index == null) {
         all.add(describe(each, keysOf(each.name()), each.name()));
@@ -222,7 +230,7 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
       return new KeyForm(name, type == null ? List.of() : type.formParts(""));
     } else if (name.equals(RowIndex.TIMERS)) {
       return KeyForm.TIMERS;
-    } else if (state.byName().containsKey(name)) {
+    } else if (state.byName().containsKey(name) || RowIndex.WITH_TASKS.contains(name)) {
       return KeyForm.of(name, state.keyParts(name), state.types().saved());
     }
     List<String> names = new ArrayList<>();

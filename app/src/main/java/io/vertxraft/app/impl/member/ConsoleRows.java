@@ -103,12 +103,7 @@ record ConsoleRows(
 
   @Override
   public Future<Result> correct(RaftNode node, JsonObject request) {
-    String name = request.getString("container");
-    // Any other name may be a misplaced key.
-    boolean isKnown =
-        name.equals(RowIndex.TIMERS)
-            || (model.hasRows() && model.schema().kinds().containsKey("." + name));
-    JsonObject subject = JsonObject.of("container", isKnown ? name : "unknown");
+    JsonObject subject = subjectOf(request.getString("container"));
     return clients
         .apply(node)
         .compose(client -> correct(client, request, subject))
@@ -119,6 +114,12 @@ record ConsoleRows(
     require(model.isTransactional(), "only a transactional model takes corrections");
     requireWritable();
     String name = request.getString("container");
+    if (RowIndex.WITH_TEXT_KEYS.contains(name)) {
+      throw new IllegalArgumentException(
+          format(
+              "%s belongs to the library, and takes no corrections: for tasks, use retry-tasks or remove-tasks",
+              name));
+    }
     Form form = forms().valuesOf(name);
     if (request.getString("value") != null) {
       form.check(request.getString("value"), name, false);
@@ -128,6 +129,36 @@ record ConsoleRows(
         .compose(client::apply)
         .map(row -> new Result(200, complete(row, form).put("outcome", "DONE"), subject))
         .recover(cause -> withCurrent(client, request, cause, subject));
+  }
+
+  private JsonObject subjectOf(String name) {
+    // Any other name may be a misplaced key.
+    boolean isKnown =
+        name.equals(RowIndex.TIMERS)
+            || RowIndex.WITH_TEXT_KEYS.contains(name)
+            || (model.hasRows() && model.schema().kinds().containsKey("." + name));
+    return JsonObject.of("container", isKnown ? name : "unknown");
+  }
+
+  @Override
+  public Future<Result> changeTasks(RaftNode node, JsonObject request, boolean isRetry) {
+    JsonObject subject = subjectOf(request.getString("container"));
+    return clients
+        .apply(node)
+        .compose(
+            client -> {
+              require(model.isTransactional(), "only a transactional model has tasks");
+              requireWritable();
+              return client.apply(
+                  new OperatorCalls.ChangeTasks(request.copy().put("retry", isRetry)));
+            })
+        .map(
+            batch ->
+                new Result(
+                    200,
+                    batch.put("outcome", "DONE"),
+                    subject.put("tasks", batch.getValue("tasks"))))
+        .otherwise(cause -> failed(unlessServed(cause, "the leader"), subject));
   }
 
   /** Returns the row that a correction names; its value is null if there is none. */
@@ -270,8 +301,8 @@ record ConsoleRows(
         ? new CommandRefusedException(
             NOT_SERVED,
             format(
-                "%s does not serve rows, and nothing was changed: set console.rows without"
-                    + " console.rowsReadOnly on every member",
+                "%s does not serve rows, or is too old for this request, and nothing was changed: set"
+                    + " console.rows without console.rowsReadOnly on every member, or upgrade it",
                 who))
         : cause;
   }

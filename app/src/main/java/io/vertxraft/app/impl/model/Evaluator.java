@@ -367,7 +367,8 @@ final class Evaluator<S> {
     return run(
         new HandlerCall(fork, at, sessionId, false, out),
         out,
-        true,
+        // A retry adds a row to the queue, but the task must run before it frees any.
+        !tag.equals(OperatorCalls.ChangeTasks.TAG),
         keyed == null ? write : call -> once(keyed, at, out, () -> write.apply(call)));
   }
 

@@ -212,6 +212,15 @@ final class HandlerCall implements WriteContext {
     undo.add(step);
   }
 
+  /** Returns the effects of a transactional call. */
+  EffectsWriter effects() {
+    return effects;
+  }
+
+  int entryBytesMax() {
+    return moment.entryBytesMax();
+  }
+
   boolean isTimer() {
     return isTimer;
   }

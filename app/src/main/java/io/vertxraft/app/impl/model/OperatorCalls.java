@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The calls with which an operator browses and corrects rows, and deletes discarded values. Only a
- * member with {@code console.rows} registers the first two, so any other rejects them. They have
- * tags that no application can use, and the log holds only their effects.
+ * The calls with which an operator browses and corrects rows, changes tasks, and deletes discarded
+ * values. Only a member with {@code console.rows} registers the first three, so any other rejects
+ * them. They have tags that no application can use, and the log holds only their effects.
  */
 public final class OperatorCalls {
   /** The kind of the refusal of an invalid request. */
@@ -46,6 +46,11 @@ public final class OperatorCalls {
 
   /** Has the arguments of {@link RowCorrection#apply}. */
   public record Correct(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {}
+
+  /** Has the request of {@link TaskCorrection#apply}. The state limit never refuses it. */
+  public record ChangeTasks(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
+    static final String TAG = "$changeTasks";
+  }
 
   /** Has the arguments of {@link ManagedState#deleteDiscarded}. */
   public record Delete(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
@@ -86,19 +91,29 @@ public final class OperatorCalls {
             "$rows",
             Browse.class,
             Browse::new,
-            (rows, query, none) -> browse(rows, query));
+            (rows, query, none) -> browse(rows, query, model.taskTags()));
     Registered<S> correct =
         call(model, Kind.WRITE, "$correct", Correct.class, Correct::new, OperatorCalls::correct);
+    Registered<S> changeTasks =
+        call(
+            model,
+            Kind.WRITE,
+            ChangeTasks.TAG,
+            ChangeTasks.class,
+            ChangeTasks::new,
+            (rows, write, call) -> TaskCorrection.apply(rows, write.get(), (HandlerCall) call));
     if (model.isTransactional() && isWritable) {
-      return List.of(browse, correct);
+      return List.of(browse, correct, changeTasks);
     }
     return model.hasRows() ? List.of(browse) : List.of();
   }
 
-  private static JsonObject browse(ManagedState<?> rows, Browse query) {
+  private static JsonObject browse(ManagedState<?> rows, Browse query, List<String> taskTags) {
     String name = query.get().getString("container");
     RowBrowser browser = new RowBrowser(rows, query.timers());
-    return (name == null ? browser.containers() : browser.page(name, RowFilter.of(query.get())))
+    return (name == null
+            ? browser.containers(taskTags)
+            : browser.page(name, RowFilter.of(query.get())))
         .put(TYPED, true);
   }
 

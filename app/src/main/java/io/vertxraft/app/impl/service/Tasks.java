@@ -53,6 +53,11 @@ public final class Tasks {
     return id.getMostSignificantBits() >>> 16;
   }
 
+  /** Returns the key of a task, given the bytes of its row's key. */
+  public static String keyIn(byte[] rowKey) {
+    return TextRows.textOf(rowKey);
+  }
+
   static String tagIn(String key) {
     return key.substring(0, key.indexOf(SEPARATOR));
   }
@@ -113,6 +118,16 @@ public final class Tasks {
       failed.put(key, next.toBytes(), effects);
     } else {
       putWaiting(key, next, next.toBytes(), effects);
+    }
+  }
+
+  /** Removes a task, whether it waits or has failed. */
+  public void remove(String key, RowChanges effects) {
+    TaskRow row = waiting(key);
+    if (row == null) {
+      failed.put(key, null, effects);
+    } else {
+      end(key, row, effects);
     }
   }
 

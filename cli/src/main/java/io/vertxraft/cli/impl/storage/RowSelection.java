@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -31,7 +32,7 @@ final class RowSelection {
   /**
    * Creates a selection.
    *
-   * @param container one of the index, or null for all
+   * @param container one of the index or of the tasks, or null for all
    * @throws IllegalArgumentException if the filter does not fit it
    */
   RowSelection(RowIndex index, String container, RowFilter filter, Consumer<byte[]> lines) {
@@ -43,7 +44,7 @@ final class RowSelection {
             .filter(each -> each.name().equals(container))
             .map(each -> KeyForm.of(container, each.keyParts(), index.types()))
             .findAny()
-            .orElse(null);
+            .orElse(container == null ? null : KeyForm.of(container, List.of(), Map.of()));
     this.container = container;
     this.filter = filter;
     this.lines = lines;

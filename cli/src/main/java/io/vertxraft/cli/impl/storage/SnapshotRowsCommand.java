@@ -87,7 +87,9 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
     try (VerifiedSnapshot snapshot = open()) {
       RowIndex rows = index(snapshot);
       List<String> names = rows.containers().stream().map(RowIndex.Container::name).toList();
-      if (container != null && !names.contains(container)) {
+      if (container != null
+          && !names.contains(container)
+          && !RowIndex.WITH_TASKS.contains(container)) {
         throw usageError(
             format(
                 "there is no container '%s': use one of %s; a snapshot holds no indexes",

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
@@ -20,6 +21,7 @@ import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +56,8 @@ class RowsBrowserTest {
   record Remove(String key) implements Write<Void> {}
 
   record Fill() implements Write<Void> {}
+
+  record Enqueue(int tasks) implements Write<Void> {}
 
   record Get(String key) implements Query<Note> {}
 
@@ -84,6 +89,7 @@ class RowsBrowserTest {
   private final Page page = browser.newPage();
   private final Locator rows = page.locator("#rows-body tbody tr");
   private final Locator outcome = page.locator("#row-outcome");
+  private RaftModel<State> model = MODEL;
   private RaftApp<State> app;
 
   private static void fill(State state) {
@@ -299,6 +305,50 @@ class RowsBrowserTest {
     assertThat(page.locator("#call-tag option")).hasText(new String[] {"Choose a call", "get"});
   }
 
+  @Test
+  void failedTasksAreRemovedAndRetriedOnlyAfterAConfirmation() {
+    model =
+        MODEL
+            .task("send", Note.class)
+            .writeVoid(
+                "enqueue",
+                Enqueue.class,
+                (s, w, ctx) ->
+                    IntStream.range(0, w.tasks())
+                        .forEach(i -> ctx.enqueue(new Note("<script>alert(2)</script>", i))));
+    open();
+    AtomicBoolean isDown = new AtomicBoolean(true);
+    app.worker(
+        Note.class,
+        new WorkerOptions().setAttemptsMax(1).setConcurrency(200),
+        task ->
+            isDown.get()
+                ? Future.failedFuture("<img src=x onerror=alert(1)>")
+                : Future.succeededFuture());
+    app.apply(new Enqueue(602)).await();
+    Await.until(
+        () -> app.node().status().await().toJson().encode().contains("has 602 failed tasks"));
+    isDown.set(false);
+    page.reload();
+    choose("raft.tasks.failed");
+    assertThat(rows).hasCount(50);
+    assertThat(page.locator("#rows button:text-matches('Edit|Add row')")).hasCount(0);
+    capture("tasks-desktop");
+
+    rows.first().getByText("Remove…").click();
+    assertThat(page.locator("#task-json")).containsText("<img src=x");
+    capture("tasks-dialog");
+    page.click("#task-confirm");
+    assertThat(page.locator("#task-outcome")).hasText("Done. Removed 1 task.");
+    page.click("#task-leave");
+    assertThat(page.locator("#rows-tags")).containsText("send 601 tasks");
+
+    page.click("#rows-tags button:text('Retry all…')");
+    page.click("#task-confirm");
+    assertThat(page.locator("#task-outcome")).hasText("Done. Retried 601 tasks.");
+    assertThat(page.locator("#rows-body")).containsText("No rows.");
+  }
+
   private void open() {
     open(new AppConsoleOptions().setRows(true));
   }
@@ -310,7 +360,7 @@ class RowsBrowserTest {
         .setNodeId("n1")
         .setBootstrap(Bootstrap.AUTO)
         .addMember(new Member("n1", "localhost", 1));
-    app = new RaftApp<>(MODEL, options, new MemoryStorage(), new LocalNetwork().transport());
+    app = new RaftApp<>(model, options, new MemoryStorage(), new LocalNetwork().transport());
     vertx.deployVerticle(app).await();
     app.apply(new Fill()).await();
     page.setDefaultTimeout(Await.TIMEOUT_MS);

@@ -80,6 +80,7 @@ public final class Assets {
           "rove.js",
           "rowedit.js",
           "rows.js",
+          "rowtasks.js",
           "rulers.js",
           "runbook.js",
           "sections.css",

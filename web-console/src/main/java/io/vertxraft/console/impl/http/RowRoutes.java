@@ -35,10 +35,16 @@ record RowRoutes(ConsoleImpl console) {
                   "limit"),
           "put", List.of("container", "value", "key", "expected"),
           "remove", List.of("container", "expected", "key"),
+          "retry-tasks", List.of("container", "key", "tag", "after"),
+          "remove-tasks", List.of("container", "key", "tag", "after"),
           "call", List.of("tag", "json"));
 
   private static final Map<String, List<String>> REQUIRED =
-      Map.of("put", List.of("container", "value"), "remove", List.of("container", "expected"));
+      Map.of(
+          "put", List.of("container", "value"),
+          "remove", List.of("container", "expected"),
+          "retry-tasks", List.of("container"),
+          "remove-tasks", List.of("container"));
 
   void handle(RoutingContext request, String operation) {
     if (console.setup().rows() == null) {
@@ -64,6 +70,8 @@ record RowRoutes(ConsoleImpl console) {
     return switch (operation) {
       case "read" -> rows.read(console.node(), body);
       case "call" -> rows.call(console.node(), body);
+      case "retry-tasks" -> rows.changeTasks(console.node(), body, true);
+      case "remove-tasks" -> rows.changeTasks(console.node(), body, false);
       default -> rows.correct(console.node(), body);
     };
   }

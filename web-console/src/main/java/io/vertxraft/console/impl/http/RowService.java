@@ -22,6 +22,9 @@ public interface RowService {
   /** Puts or removes a row. */
   Future<Result> correct(RaftNode node, JsonObject request);
 
+  /** Retries or removes one task, or a batch of those with a tag. */
+  Future<Result> changeTasks(RaftNode node, JsonObject request, boolean isRetry);
+
   /** Runs a query or a write of the application. */
   Future<Result> call(RaftNode node, JsonObject request);
 }

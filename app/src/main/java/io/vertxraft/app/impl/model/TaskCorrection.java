@@ -1,0 +1,80 @@
+package io.vertxraft.app.impl.model;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.browse.RowCorrection;
+import io.vertxraft.app.impl.rows.Bounds;
+import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.service.Tasks;
+import io.vertxraft.impl.rows.KeyForm;
+import io.vertxraft.impl.rows.KeyRange;
+import io.vertxraft.impl.rows.RowFilter;
+import io.vertxraft.impl.rows.RowIndex;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * Retries or removes one task, or one batch of those with a tag, for an operator. The caller passes
+ * the position of a batch to the next, so a task that fails again meanwhile is not retried twice.
+ */
+final class TaskCorrection {
+  /** Bounds the pause of other writes. */
+  static final int BATCH_TASKS_MAX = 500;
+
+  /** Exceeds the keys and container names in the effects for one task. */
+  private static final int EFFECTS_BYTES = 512;
+
+  private TaskCorrection() {}
+
+  /**
+   * Returns the number of changed {@code tasks}, and the position {@code next} if more follow.
+   *
+   * @throws IllegalArgumentException for an invalid request
+   */
+  static JsonObject apply(ManagedState<?> state, JsonObject request, HandlerCall call) {
+    String name = request.getString("container");
+    boolean isRetry = request.getBoolean("retry");
+    if (!RowIndex.FAILED_TASKS.equals(name) && (isRetry || !RowIndex.TASKS.equals(name))) {
+      throw new IllegalArgumentException(
+          format(
+              "the container must be %s, or for a removal %s",
+              RowIndex.FAILED_TASKS, RowIndex.TASKS));
+    }
+    Tasks tasks = new Tasks(state);
+    int count = 0;
+    int bytes = 0;
+    byte[] last = null;
+    // The tree is immutable, so the changes do not disturb the iteration.
+    for (Map.Entry<byte[], byte[]> row : selected(name, request).of(state.table(name).rows())) {
+      bytes += row.getValue().length + EFFECTS_BYTES;
+      if (count == BATCH_TASKS_MAX || (count > 0 && bytes > call.entryBytesMax() / 2)) {
+        return JsonObject.of("tasks", count, "next", HexFormat.of().formatHex(last));
+      }
+      last = row.getKey();
+      count++;
+      if (isRetry) {
+        tasks.retry(Tasks.keyIn(last), call.timeMs(), call.effects());
+      } else {
+        tasks.remove(Tasks.keyIn(last), call.effects());
+      }
+    }
+    if (count == 0 && request.containsKey("key")) {
+      throw RowCorrection.changed(name, "does not exist");
+    }
+    return JsonObject.of("tasks", count, "next", null);
+  }
+
+  private static Bounds selected(String name, JsonObject request) {
+    String tag = request.getString("tag");
+    if ((tag == null) == (request.getString("key") == null)) {
+      throw new IllegalArgumentException("set either the key of one task, or a tag for all");
+    }
+    RowFilter filter = RowFilter.of(request.copy().put("prefix", tag == null ? null : tag + ":"));
+    KeyRange range = filter.range(KeyForm.of(name, List.of(), Map.of()), UnaryOperator.identity());
+    Bounds all = Bounds.ALL.from(range.low()).until(range.high());
+    return filter.cursor() == null ? all : all.from(Bounds.after(filter.cursor()));
+  }
+}
