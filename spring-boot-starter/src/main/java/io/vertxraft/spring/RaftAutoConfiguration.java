@@ -6,6 +6,7 @@ import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import org.springframework.aot.generate.AccessControl;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -76,6 +77,14 @@ public final class RaftAutoConfiguration {
         }
       }
     };
+  }
+
+  /** A worker that uses the member could not be a dependency of {@link #raftApp}. */
+  @Bean
+  @Lazy(false)
+  SmartInitializingSingleton raftWorkers(
+      ObjectProvider<RaftWorker<?>> workers, ObjectProvider<RaftApp<?>> app) {
+    return () -> workers.forEach(worker -> worker.addTo(app.getObject()));
   }
 
   /** Takes the lifecycle, so that it exists if the start fails. */
