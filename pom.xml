@@ -57,6 +57,8 @@
     <rocksdb.version>9.8.4</rocksdb.version>
     <!-- The JDBC source in the guide's tests; the version that MicroRaft's store brings into tools/benchmark. -->
     <sqlite-jdbc.version>3.41.2.2</sqlite-jdbc.version>
+    <!-- The version that vertx-opentelemetry brings along. -->
+    <opentelemetry.version>1.46.0</opentelemetry.version>
     <slf4j.version>2.0.18</slf4j.version>
     <guava.version>32.1.2-jre</guava.version>
     <picocli.version>4.7.7</picocli.version>
@@ -304,6 +306,16 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId>
+        <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-exporter-logging</artifactId>
+        <version>${opentelemetry.version}</version>
       </dependency>
       <dependency>
         <groupId>com.microsoft.playwright</groupId>
@@ -768,6 +780,7 @@
         <module>integration-tests</module>
         <module>examples/demo</module>
         <module>examples/seats</module>
+        <module>examples/webhooks</module>
         <module>examples/cluster</module>
         <module>examples/kv</module>
         <module>examples/kubernetes</module>
