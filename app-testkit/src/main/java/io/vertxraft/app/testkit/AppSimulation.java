@@ -1,20 +1,25 @@
 package io.vertxraft.app.testkit;
 
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.TaskWorker;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
-import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
-import io.vertxraft.app.impl.model.ModelStateMachine;
-import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.impl.worker.TaskHandler;
+import io.vertxraft.testkit.impl.run.ApplicationBatch;
 import io.vertxraft.testkit.run.Profile;
-import io.vertxraft.testkit.run.RaftSimulation;
 import io.vertxraft.testkit.run.SimulationBatch;
 import io.vertxraft.testkit.sim.SimRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Tests a model by deterministic simulation; the typed form of {@link RaftSimulation}.
+ * Tests a model by deterministic simulation; the typed form of {@link
+ * io.vertxraft.testkit.run.RaftSimulation}.
  *
  * <pre>{@code
  * AppSimulation.of(BANK)
@@ -25,24 +30,40 @@ import java.util.function.Function;
  *
  * <p>Each seed runs real members in virtual time, under crashes, partitions and slow disks. Members
  * take snapshots in every run. Their replies, states, timers and events are compared. A handler
- * that throws anything but a refusal fails the run.
+ * that throws anything but a refusal fails the run. Only a failing run logs its last lines.
+ *
+ * <p>Each run also checks the guarantees of idempotency keys, expiry and tasks, while wall clocks
+ * jump by up to a day.
  *
  * @param <S> the type of the state
  */
 public final class AppSimulation<S> {
+  /** Applies the writes of a {@linkplain #setup setup}. */
+  public interface Caller {
+    /** Applies a write exactly once, and returns its reply or throws its refusal. */
+    <R> R apply(Write<R> write);
+  }
+
+  /** A write that has succeeded, with its reply. */
+  public record Reply<W, R>(W write, R value) {}
+
+  /** The replies that the callers of one run have received. */
+  public interface Replies {
+    /** Returns those to the writes of a class, oldest first, including those of the setup. */
+    <R, W extends Write<R>> List<Reply<W, R>> to(Class<W> type);
+  }
+
   private final Model<S> model;
-  private final RaftSimulation<ModelStateMachine<S>> simulation;
+  private final ApplicationBatch simulation = new ApplicationBatch();
+  private final Map<String, Function<SimulatedApp<?>, TaskHandler<?>>> workers = new TreeMap<>();
+  private Consumer<Caller> setup = caller -> {};
+  private BiFunction<SimRandom, Replies, ? extends Write<?>> writes;
   private Consumer<? super S> invariant = state -> {};
-  private boolean hasWrites;
 
   private AppSimulation(Model<S> model) {
     this.model = model;
-    this.simulation =
-        RaftSimulation.of(() -> new ModelStateMachine<>(model, Worker.INLINE).checkingMutations())
-            .profile(Profile.SNAPSHOTS)
-            .sessions(true)
-            .invariant(this::check)
-            .stateHash(ModelStateMachine::fullHash);
+    simulation.profile(Profile.SNAPSHOTS);
+    simulation.sessions(true);
   }
 
   /** Creates a simulation. */
@@ -50,16 +71,44 @@ public final class AppSimulation<S> {
     return new AppSimulation<>(Model.of(model));
   }
 
+  /** Sets what each run does first, before any fault and any generated write. */
+  public AppSimulation<S> setup(Consumer<Caller> setup) {
+    this.setup = setup;
+    return this;
+  }
+
   /**
    * Sets the generator of writes, which is required. All randomness must come from its argument.
+   * Some writes with an idempotency key are sent again, as a caller's retry would be.
    */
   public AppSimulation<S> writes(Function<SimRandom, ? extends Write<?>> writes) {
-    hasWrites = true;
-    simulation.commands(
-        random -> {
-          Write<?> write = writes.apply(random);
-          return Frame.of(model.writeOf(write), write).toBuffer();
-        });
+    return writes((random, replies) -> writes.apply(random));
+  }
+
+  /** Like {@link #writes(Function)}, for writes that use earlier replies, such as an id. */
+  public AppSimulation<S> writes(BiFunction<SimRandom, Replies, ? extends Write<?>> writes) {
+    this.writes = writes;
+    return this;
+  }
+
+  /** Calls {@link #worker(Class, WorkerOptions, TaskWorker)} with default options. */
+  public <T> AppSimulation<S> worker(Class<T> type, TaskWorker<T> worker) {
+    return worker(type, new WorkerOptions(), worker);
+  }
+
+  /**
+   * Adds a worker to every member. It must return a completed future that depends only on its task;
+   * the simulation delays that outcome. Several seeds call it concurrently.
+   *
+   * @throws IllegalArgumentException if the class is no task of the model
+   * @throws IllegalStateException if it has a worker already
+   */
+  public <T> AppSimulation<S> worker(Class<T> type, WorkerOptions options, TaskWorker<T> worker) {
+    TaskHandler<T> plain = new TaskHandler<>(model, type, options, worker);
+    WorkerOptions copy = new WorkerOptions(options);
+    if (workers.putIfAbsent(plain.tag(), run -> run.handler(type, copy, worker)) != null) {
+      throw plain.duplicate();
+    }
     return this;
   }
 
@@ -67,13 +116,6 @@ public final class AppSimulation<S> {
   public AppSimulation<S> invariant(Consumer<? super S> invariant) {
     this.invariant = invariant;
     return this;
-  }
-
-  private void check(ModelStateMachine<S> member) {
-    TestModel.requireNoFailure(member, null);
-    if (member.running() == model) {
-      invariant.accept(member.state());
-    }
   }
 
   /** Sets the inclusive range of seeds; 1 to 100 by default. */
@@ -114,9 +156,10 @@ public final class AppSimulation<S> {
    * @throws IllegalStateException if {@link #writes} was not called
    */
   public SimulationBatch.Summary run() {
-    if (!hasWrites) {
+    if (writes == null) {
       throw new IllegalStateException("nothing to simulate: call writes(...) before run()");
     }
-    return simulation.run();
+    return simulation.run(
+        () -> new SimulatedApp<>(model, setup, writes, workers.values()).application(invariant));
   }
 }

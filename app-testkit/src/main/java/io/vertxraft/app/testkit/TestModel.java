@@ -57,7 +57,7 @@ import java.util.function.Function;
  * @param <S> the type of the state
  */
 public final class TestModel<S> {
-  private static final String GROUP_ID = new RaftOptions().getGroupId();
+  static final String GROUP_ID = new RaftOptions().getGroupId();
 
   private final Model<S> model;
   private final List<Object> events = new ArrayList<>();

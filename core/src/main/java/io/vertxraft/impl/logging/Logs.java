@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -19,7 +21,19 @@ import java.util.logging.SimpleFormatter;
 public final class Logs {
   private static volatile List<Handler> keptHandlers = List.of();
 
+  private static final ThreadLocal<Consumer<Runnable>> HOLDER = new ThreadLocal<>();
+
   private Logs() {}
+
+  /** Runs an action, and passes each line of this thread to a holder, which may write it later. */
+  public static <T> T holding(Consumer<Runnable> holder, Supplier<T> action) {
+    HOLDER.set(holder);
+    try {
+      return action.get();
+    } finally {
+      HOLDER.remove();
+    }
+  }
 
   /**
    * Wraps a shutdown hook, whose lines would be lost because another hook resets the JDK's logging.
@@ -90,6 +104,11 @@ public final class Logs {
 
     @Override
     public void log(Level level, ResourceBundle texts, String message, Throwable cause) {
+      Consumer<Runnable> holder = HOLDER.get();
+      if (holder != null) {
+        holder.accept(() -> write(level, message, cause));
+        return;
+      }
       try {
         if (!keptHandlers.isEmpty()) {
           restoreConsole();

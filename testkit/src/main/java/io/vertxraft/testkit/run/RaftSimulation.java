@@ -1,7 +1,5 @@
 package io.vertxraft.testkit.run;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.CodecException;
@@ -9,11 +7,7 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedStateMachine;
 import io.vertxraft.testkit.impl.run.Application;
-import io.vertxraft.testkit.impl.run.FaultKind;
-import io.vertxraft.testkit.impl.run.Simulation;
-import io.vertxraft.testkit.impl.run.SimulationPlan;
-import io.vertxraft.testkit.impl.run.SimulationPlan.Load;
-import io.vertxraft.testkit.impl.run.SimulationResult;
+import io.vertxraft.testkit.impl.run.ApplicationBatch;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -43,16 +37,10 @@ import java.util.function.ToLongFunction;
  */
 public final class RaftSimulation<S extends StateMachine> {
   private final Supplier<S> stateMachines;
+  private final ApplicationBatch batch = new ApplicationBatch();
   private Function<SimRandom, Buffer> commands;
   private Consumer<? super S> invariant = state -> {};
   private ToLongFunction<? super S> stateHash = state -> 0;
-  private Profile profile = Profile.DEFAULT;
-  private long firstSeed = 1;
-  private long lastSeed = 100;
-  private long ms = 20_000;
-  private double commandsPerSecond;
-  private boolean sessions;
-  private int threads = Runtime.getRuntime().availableProcessors();
 
   private RaftSimulation(Supplier<S> stateMachines) {
     this.stateMachines = Objects.requireNonNull(stateMachines, "stateMachines");
@@ -136,35 +124,25 @@ public final class RaftSimulation<S extends StateMachine> {
 
   /** Sets the fault profile. The default injects all faults, with snapshots in half of the runs. */
   public RaftSimulation<S> profile(Profile newProfile) {
-    this.profile = newProfile;
+    batch.profile(newProfile);
     return this;
   }
 
   /** Sets the inclusive range of seeds; 1 to 100 by default. */
   public RaftSimulation<S> seeds(long first, long last) {
-    if (last < first) {
-      throw new IllegalArgumentException(
-          format(
-              "the seed range %d to %d is empty: the first seed must not exceed the last",
-              first, last));
-    }
-    this.firstSeed = first;
-    this.lastSeed = last;
+    batch.seeds(first, last);
     return this;
   }
 
   /** Sets the virtual duration of the fault phase per seed; 20 s by default. */
   public RaftSimulation<S> seconds(long seconds) {
-    if (seconds < 1) {
-      throw new IllegalArgumentException("seconds is " + seconds + "; it must be at least 1");
-    }
-    this.ms = 1_000 * seconds;
+    batch.seconds(seconds);
     return this;
   }
 
   /** Sets the commands per virtual second; derived from the seed by default. */
   public RaftSimulation<S> commandsPerSecond(double newCommandsPerSecond) {
-    this.commandsPerSecond = newCommandsPerSecond;
+    batch.commandsPerSecond(newCommandsPerSecond);
     return this;
   }
 
@@ -173,18 +151,18 @@ public final class RaftSimulation<S extends StateMachine> {
    * current log time, and the session of a member that has crashed expires after three seconds.
    */
   public RaftSimulation<S> sessions(boolean usesSessions) {
-    this.sessions = usesSessions;
+    batch.sessions(usesSessions);
     return this;
   }
 
   /** Sets how many seeds run in parallel; one per processor by default. */
   public RaftSimulation<S> threads(int newThreads) {
-    this.threads = newThreads;
+    batch.threads(newThreads);
     return this;
   }
 
   /**
-   * Runs the seeds, and stops at the first failure.
+   * Runs the seeds, and stops at the first failure. Only a failing run logs its last lines.
    *
    * @return statistics of the runs
    * @throws AssertionError if an invariant is violated; the report names the seed that reproduces
@@ -196,31 +174,6 @@ public final class RaftSimulation<S extends StateMachine> {
       throw new IllegalStateException("nothing to simulate: call commands(...) before run()");
     }
     Application<S> application = new Application<>(stateMachines, commands, invariant, stateHash);
-    try {
-      SimulationBatch.Summary summary =
-          new SimulationBatch(
-                  seed -> Simulation.run(plan(seed), application, sessions), threads, s -> {})
-              .run(firstSeed, lastSeed, 1);
-      for (SimulationResult failure : summary.failures()) {
-        throw new AssertionError(failure + System.lineSeparator() + failure.violation());
-      }
-      return summary;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the simulation ran", e);
-    }
-  }
-
-  private SimulationPlan plan(long seed) {
-    SimulationPlan drawn = Simulation.plan(seed, profile, ms);
-    // These disks come from groups of the simulator's own state machine.
-    SimulationPlan plan =
-        drawn.withFaults(
-            drawn.faults().stream()
-                .filter(fault -> fault.kind() != FaultKind.MOUNT_FOREIGN_DISK)
-                .filter(fault -> fault.kind() != FaultKind.MOUNT_TWIN_DISK)
-                .toList());
-    Load load = plan.load();
-    return commandsPerSecond == 0 ? plan : plan.withLoad(load.withRate(commandsPerSecond));
+    return batch.run(() -> application);
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record IndexValues(List<List<Value>> columns) {
   /** A value as the parts of a key: one for a scalar, and several for a record. */
-  record Value(List<Object> parts) {
+  public record Value(List<Object> parts) {
     static Value nullOf(KeyType type) {
       return new Value(Collections.nCopies(type.partCount(), null));
     }

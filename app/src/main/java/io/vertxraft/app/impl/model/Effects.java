@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  * Reads what the log holds for one call of a transactional model. {@code docs/managed-format.md}
  * specifies the bytes; their first differs from that of a {@link Frame}.
  */
-final class Effects {
+public final class Effects {
   static final byte FORMAT = 2;
 
   /** Stands for a refusal that must fit into any entry. The limit follows. */
@@ -38,17 +38,17 @@ final class Effects {
   }
 
   /** Receives the operations. */
-  interface Sink extends RowChanges {
-    void addTimer(long id, long dueMs, String tag, byte[] payload);
+  public interface Sink extends RowChanges {
+    default void addTimer(long id, long dueMs, String tag, byte[] payload) {}
 
-    void removeTimer(long id);
+    default void removeTimer(long id) {}
 
-    void emit(long revision, String tag, byte[] payload);
+    default void emit(long revision, String tag, byte[] payload) {}
 
-    void declare(String path, String kind);
+    default void declare(String path, String kind) {}
 
     /** Receives the tag of the write or timer, and the counters after it. */
-    void end(String tag, long revision, long lastCall, long lastTimer);
+    default void end(String tag, long revision, long lastCall, long lastTimer) {}
   }
 
   private final ByteBuffer in;
@@ -58,7 +58,7 @@ final class Effects {
   }
 
   /** Returns whether a command holds effects instead of a write. */
-  static boolean isIn(ByteBuffer command) {
+  public static boolean isIn(ByteBuffer command) {
     return command.hasRemaining() && (command.get(0) == FORMAT || command.get(0) == TOO_LARGE);
   }
 
@@ -75,7 +75,7 @@ final class Effects {
   }
 
   /** Passes the operations to a sink, and returns the reply. */
-  static Buffer read(ByteBuffer command, Sink sink) {
+  public static Buffer read(ByteBuffer command, Sink sink) {
     if (command.get() == TOO_LARGE) {
       return DataRefusals.of(tooLarge(command.getInt())).toReply();
     }

@@ -59,7 +59,7 @@ public record KeyedWrite(String key, long retentionMs, Frame write) {
     return frame.tag().equals(TAG);
   }
 
-  static KeyedWrite parse(Frame frame) {
+  public static KeyedWrite parse(Frame frame) {
     List<Object> head = frame.head();
     return new KeyedWrite(
         (String) head.get(0), (Long) head.get(1), requireNonNull(frame.inner(), "write"));

@@ -294,6 +294,18 @@ public final class Model<S> implements RaftModel<S> {
     return with(copy -> OperatorCalls.of(this, isWritable).forEach(copy::index));
   }
 
+  /** Returns this complete model with a listener that runs before each handler that may write. */
+  public Model<S> observed(Runnable listener) {
+    return with(
+        copy -> {
+          all().stream()
+              .filter(each -> each.kind() == Kind.WRITE)
+              .forEach(each -> copy.index(each.observed(listener)));
+          BiConsumer<S, WriteContext> first = (state, context) -> listener.run();
+          copy.sessionEnd = hasSessionEnd() ? first.andThen(sessionEnd) : sessionEnd;
+        });
+  }
+
   private void put(Registered<S> registered) {
     index(registered);
     last = registered;

@@ -110,6 +110,15 @@ public record Registered<S>(
     }
   }
 
+  Registered<S> observed(Runnable listener) {
+    WriteHandler<S, Object, Object> observed =
+        (state, write, context) -> {
+          listener.run();
+          return handler.handle(state, write, context);
+        };
+    return new Registered<>(kind, tag, type, since, encoding, reply, observed);
+  }
+
   private CodecException failure(String verb, Exception cause) {
     OutOfMemory.rethrowFrom(cause);
     return new CodecException(problem(verb, cause), false, cause);

@@ -1,12 +1,15 @@
 package io.vertxraft.testkit.impl.run;
 
+import io.vertx.core.AsyncResult;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.StateMachine;
 import io.vertxraft.testkit.sim.SimRandom;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * An application's state machine, workload and checks for the simulator.
@@ -21,4 +24,29 @@ public record Application<S extends StateMachine>(
     Supplier<S> stateMachines,
     Function<SimRandom, Buffer> commands,
     Consumer<? super S> invariant,
-    ToLongFunction<? super S> stateHash) {}
+    ToLongFunction<? super S> stateHash,
+    Companion companion) {
+  /** Creates an application without a companion. */
+  public Application(
+      Supplier<S> stateMachines,
+      Function<SimRandom, Buffer> commands,
+      Consumer<? super S> invariant,
+      ToLongFunction<? super S> stateHash) {
+    this(stateMachines, commands, invariant, stateHash, new Companion() {});
+  }
+
+  /** The application's part in one run beside its state machines, such as workers and oracles. */
+  public interface Companion {
+    /** Learns the cluster, before any member starts. */
+    default void join(SimCluster cluster) {}
+
+    /** Prepares the state before the faults, with a function that applies a command once. */
+    default void setUp(UnaryOperator<Buffer> apply) {}
+
+    /** Learns the outcome of a generated command. */
+    default void completed(Buffer command, AsyncResult<Buffer> outcome) {}
+
+    /** Runs the cluster until its healthy members have done their remaining work. */
+    default void settle(List<SimNode> healthy) {}
+  }
+}

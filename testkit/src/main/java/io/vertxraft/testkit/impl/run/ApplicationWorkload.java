@@ -3,6 +3,7 @@ package io.vertxraft.testkit.impl.run;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftClient;
@@ -17,12 +18,15 @@ import io.vertxraft.testkit.impl.sim.SimLoop;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** One client that sends an application's commands to random members at random instants. */
 final class ApplicationWorkload implements Workload {
   /** Short enough for the sessions of crashed members to expire within a run. */
   private static final long SESSION_TIMEOUT_MS = 3_000;
+
+  private static final long SETUP_TIMEOUT_MS = 300_000;
 
   private final SimCluster cluster;
   private final Application<?> application;
@@ -35,6 +39,7 @@ final class ApplicationWorkload implements Workload {
   /** The client of each member's current life; null if commands are sent without sessions. */
   private final Map<String, RaftClient> clients;
 
+  private RaftClient setupClient;
   private long gapNanosMean;
   private boolean running;
 
@@ -46,6 +51,7 @@ final class ApplicationWorkload implements Workload {
     this.context = cluster.world().clientContext("client");
     this.random = loop.random("application");
     this.commands = loop.random("commands");
+    application.companion().join(cluster);
   }
 
   /** A state machine for a new life of a member. */
@@ -57,6 +63,38 @@ final class ApplicationWorkload implements Workload {
       clients.remove(nodeId);
     }
     return stateMachine;
+  }
+
+  @Override
+  public void setUp() {
+    application.companion().setUp(this::applyOnce);
+  }
+
+  /** Its session stays open, because its end could undo the setup. */
+  private Buffer applyOnce(Buffer command) {
+    cluster.runUntil(() -> cluster.leader() != null, SETUP_TIMEOUT_MS);
+    SimNode node = Objects.requireNonNullElse(cluster.leader(), cluster.nodes().get(0));
+    if (setupClient == null) {
+      setupClient =
+          node.runtime()
+              .client(
+                  new SessionOptions()
+                      .setKeptMs(SETUP_TIMEOUT_MS)
+                      .setApplyTimeoutMs(SETUP_TIMEOUT_MS));
+    }
+    Future<Buffer> reply = setupClient.apply(command);
+    cluster.runUntil(reply::isComplete, 2 * SETUP_TIMEOUT_MS);
+    if (reply.cause() instanceof CommandRefusedException refusal) {
+      throw refusal;
+    } else if (!reply.succeeded()) {
+      throw cluster.violation("SETUP", "a command of the setup has failed: " + reply.cause());
+    }
+    return reply.result();
+  }
+
+  @Override
+  public void settle(List<SimNode> healthy) {
+    application.companion().settle(healthy);
   }
 
   @Override
@@ -108,7 +146,7 @@ final class ApplicationWorkload implements Workload {
     if (target != null) {
       outcomes[Outcome.PENDING.ordinal()]++;
       (clients == null ? target.apply(command) : clientOf(nodeId).apply(command))
-          .onComplete(this::completed);
+          .onComplete(done -> completed(command, done));
     }
   }
 
@@ -118,7 +156,8 @@ final class ApplicationWorkload implements Workload {
     return clients.computeIfAbsent(nodeId, id -> cluster.node(id).runtime().client(options));
   }
 
-  private void completed(AsyncResult<Buffer> done) {
+  private void completed(Buffer command, AsyncResult<Buffer> done) {
+    application.companion().completed(command, done);
     outcomes[Outcome.PENDING.ordinal()]--;
     Outcome outcome = Outcome.FATAL;
     if (done.succeeded() || done.cause() instanceof CommandRefusedException) {

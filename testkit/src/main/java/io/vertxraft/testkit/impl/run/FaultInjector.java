@@ -62,6 +62,7 @@ final class FaultInjector {
         .filter(fault -> fault.atMs() == 0 && OptionFaults.isAboutOptions(fault))
         .forEach(this::strike);
     cluster.bootAll();
+    workload.setUp();
     workload.start(plan.load().commandsPerSecond());
     long now = startMs;
     for (Fault fault : plan.faults()) {

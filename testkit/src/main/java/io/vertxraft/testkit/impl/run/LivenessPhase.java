@@ -104,6 +104,7 @@ final class LivenessPhase {
       new ReplayTrial(run, clock, core).play();
       converge();
     }
+    workload.settle(core);
   }
 
   /** Restarts a node to complete a rolling upgrade, or to end an isolation or a hanging save. */

@@ -161,12 +161,12 @@ public final class SimCluster {
   }
 
   /** Adds a listener that is called after each event of a node, before the oracles. */
-  void afterEachStep(Consumer<SimNode> listener) {
+  public void afterEachStep(Consumer<SimNode> listener) {
     stepListener = stepListener.andThen(listener);
   }
 
   /** Adds a listener that is called after each start of a node. */
-  void afterEachBoot(Consumer<SimNode> listener) {
+  public void afterEachBoot(Consumer<SimNode> listener) {
     bootListener = bootListener.andThen(listener);
   }
 
@@ -181,7 +181,7 @@ public final class SimCluster {
   }
 
   /** Returns a violation of a rule at the current instant. */
-  Violation violation(String rule, String text) {
+  public Violation violation(String rule, String text) {
     return new Violation(rule, text, world.loop().seed(), world.loop().nowNanos(), null);
   }
 

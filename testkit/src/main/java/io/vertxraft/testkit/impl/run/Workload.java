@@ -1,9 +1,16 @@
 package io.vertxraft.testkit.impl.run;
 
 import io.vertxraft.testkit.impl.sim.ClientOperation.Outcome;
+import java.util.List;
 
 /** The client workload of a run. */
 interface Workload {
+  /** Prepares the state, once the members have started and before any fault. */
+  default void setUp() {}
+
+  /** Checks that the healthy members do the work that the commands have left. */
+  default void settle(List<SimNode> healthy) {}
+
   /** Starts to send commands, or changes the rate. */
   void start(double commandsPerSecond);
 

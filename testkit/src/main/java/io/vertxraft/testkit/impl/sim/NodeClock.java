@@ -15,6 +15,7 @@ public final class NodeClock {
   private long anchorVirtual;
   private long anchorNode;
   private long wallJumpMs;
+  private long latestWallMs;
   private long stops;
   private Runnable rateListener = () -> {};
 
@@ -51,6 +52,11 @@ public final class NodeClock {
     return WALL_START_MS + loop.nowNanos() / 1_000_000 + wallJumpMs;
   }
 
+  /** Returns the latest time that the wall clock has ever shown. */
+  public long latestWallMillis() {
+    return Math.max(latestWallMs, wallMillis());
+  }
+
   /** Sets the listener for rate changes. */
   void onRateChange(Runnable listener) {
     this.rateListener = listener;
@@ -80,6 +86,7 @@ public final class NodeClock {
 
   /** Sets the wall clock forward or back. */
   public void jumpWall(long millis) {
+    latestWallMs = latestWallMillis();
     wallJumpMs += millis;
     if (millis < 0) {
       loop.reached(WorldMark.WALL_CLOCK_SET_BACK);

@@ -1,0 +1,83 @@
+package io.vertxraft.app.testkit.impl;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.DelegatingStateMachine;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.testkit.impl.run.SimNode;
+import java.util.List;
+
+/** Shows the oracles what a simulated member evaluates and applies. */
+public final class ObservedMember<S> extends DelegatingStateMachine implements EvaluatingState {
+  private final ModelStateMachine<S> machine;
+  private final ServiceOracles oracles;
+  private SimNode node;
+
+  public ObservedMember(ModelStateMachine<S> machine, ServiceOracles oracles) {
+    super(machine);
+    this.machine = machine;
+    this.oracles = oracles;
+  }
+
+  public ModelStateMachine<S> machine() {
+    return machine;
+  }
+
+  public void runsOn(SimNode started) {
+    node = started;
+  }
+
+  @Override
+  public Future<List<Buffer>> apply(List<Command> batch) {
+    oracles.committed(batch);
+    return super.apply(batch);
+  }
+
+  @Override
+  public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
+    return oracles.evaluate(
+        node, at, command, () -> machine.evaluate(at, sessionId, command, bytesMax));
+  }
+
+  @Override
+  public Buffer evaluateDue(Moment at) {
+    return oracles.evaluate(node, at, null, () -> machine.evaluateDue(at));
+  }
+
+  @Override
+  public Buffer evaluateBackground(Moment at) {
+    return oracles.evaluate(node, at, null, () -> machine.evaluateBackground(at));
+  }
+
+  @Override
+  public boolean evaluatesAt(int applicationVersion) {
+    return machine.evaluatesAt(applicationVersion);
+  }
+
+  @Override
+  public void restart() {
+    machine.restart();
+  }
+
+  @Override
+  public boolean hasBackgroundWork() {
+    return machine.hasBackgroundWork();
+  }
+
+  @Override
+  public long nextDeadlineMs() {
+    return machine.nextDeadlineMs();
+  }
+
+  @Override
+  public void servesAsLeader(boolean serves) {
+    machine.servesAsLeader(serves);
+  }
+
+  @Override
+  public String evaluating() {
+    return machine.evaluating();
+  }
+}

@@ -1,0 +1,393 @@
+package io.vertxraft.app.testkit.impl;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.Idempotent;
+import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.index.IndexDefinition;
+import io.vertxraft.app.impl.model.AttemptEnd;
+import io.vertxraft.app.impl.model.Effects;
+import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.KeyedWrite;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.Replies;
+import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.impl.rows.KeyBytes;
+import io.vertxraft.impl.rows.RowIndex;
+import io.vertxraft.impl.state.EvaluatingState.Moment;
+import io.vertxraft.protocol.Configuration;
+import io.vertxraft.testkit.impl.run.SimCluster;
+import io.vertxraft.testkit.impl.run.SimNode;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Checks the guarantees of idempotency keys, expiry and tasks in one simulation run. It keeps its
+ * own records, from the committed effects, the calls of handlers and workers, and the machines'
+ * clocks. It reads no state of a member. A command is committed once any member applies it.
+ */
+public final class ServiceOracles {
+  /** Longer than a quiescent leader sleeps between two looks at its clock. */
+  private static final long PATIENCE_MS = 90_000;
+
+  private static final long STEP_MS = 250;
+
+  private record Entry(long term, ByteBuffer effects) {}
+
+  /**
+   * How a leader has produced some effects.
+   *
+   * @param call null for work without a call
+   * @param passedMs what the wall clocks of the leader and of a quorum had reached
+   */
+  private record Evaluation(Frame call, int handlers, long timeMs, long passedMs) {}
+
+  private record Outcome(Frame write, Buffer reply, long untilMs) {}
+
+  /** The deadlines of the rows of one map, by key. */
+  private record Expiring(IndexDefinition index, NavigableMap<byte[], Instant> deadlines) {}
+
+  private final Map<Entry, Evaluation> evaluations = new HashMap<>();
+  private final Map<String, Outcome> outcomes = new HashMap<>();
+  private final Map<String, Set<Buffer>> repliesByKey = new HashMap<>();
+  private final Map<String, Expiring> expiring = new HashMap<>();
+
+  /** By term. A leader may rely on readings from before a membership change. */
+  private final Map<Long, Set<Configuration>> configurations = new HashMap<>();
+
+  /** The log time at which each waiting task is due, by its tag and id. */
+  private final Map<String, Long> waiting = new HashMap<>();
+
+  private final Set<String> enqueued = new HashSet<>();
+  private final Set<String> attempted = new HashSet<>();
+  private final Map<String, Long> timeoutsMs = new HashMap<>();
+
+  /** Only parses rows; null unless the model is transactional. */
+  private final ManagedState<?> empty;
+
+  private SimCluster cluster;
+  private long committedIndex;
+  private long committedTimeMs;
+  private int handlers;
+
+  public ServiceOracles(Model<?> model) {
+    empty = model.isTransactional() ? new ManagedState<>(model.schema()) : null;
+    if (empty != null) {
+      model.schema().expiries().stream()
+          .map(placed -> new Expiring(placed.definition(), new TreeMap<>(Arrays::compareUnsigned)))
+          .forEach(map -> expiring.put(map.index().map(), map));
+    }
+  }
+
+  public void join(SimCluster joined) {
+    cluster = joined;
+    cluster.afterEachStep(
+        node -> {
+          if (!expiring.isEmpty() && node.isRunning() && node.isLeader()) {
+            configurations
+                .computeIfAbsent(node.term(), term -> new HashSet<>())
+                .add(node.configuration());
+          }
+        });
+  }
+
+  private void require(boolean holds, String rule, String text, Object... values) {
+    if (!holds) {
+      cluster.world().loop().fail(rule, String.format(Locale.ROOT, text, values), null);
+    }
+  }
+
+  public void handlerRuns() {
+    handlers++;
+  }
+
+  /** Runs an evaluation, which may never commit, and remembers its circumstances. */
+  Buffer evaluate(SimNode leader, Moment at, Buffer command, Supplier<Buffer> evaluation) {
+    handlers = 0;
+    Buffer effects = evaluation.get();
+    if (effects != null) {
+      Frame call = command == null ? null : Frame.parse(command);
+      evaluations.put(
+          new Entry(at.term(), ByteBuffer.wrap(effects.getBytes())),
+          new Evaluation(call, handlers, at.timeMs(), passedMs(leader, at.term())));
+    }
+    return effects;
+  }
+
+  private long passedMs(SimNode leader, long term) {
+    long quorumMs =
+        configurations.getOrDefault(term, Set.of()).stream()
+            .mapToLong(each -> Math.min(majorityMs(each.voters()), majorityMs(each.outgoing())))
+            .max()
+            .orElse(0);
+    return Math.min(quorumMs, leader.machine().clock().latestWallMillis());
+  }
+
+  private long majorityMs(Set<String> voters) {
+    long[] rising =
+        voters.stream()
+            .mapToLong(id -> cluster.node(id).machine().clock().latestWallMillis())
+            .sorted()
+            .toArray();
+    return voters.isEmpty() ? Long.MAX_VALUE : rising[(rising.length - 1) / 2];
+  }
+
+  /** Checks the commands of a batch that no member has applied before. */
+  void committed(List<Command> batch) {
+    long knownIndex = committedIndex;
+    for (Command command : batch) {
+      if (command.index() > knownIndex) {
+        committedIndex = command.index();
+        committedTimeMs = command.timeMs();
+        if (empty != null && !command.isNotification() && Effects.isIn(command.payloadView())) {
+          check(command);
+        }
+      }
+    }
+  }
+
+  private void check(Command command) {
+    Evaluation origin = evaluations.get(new Entry(command.term(), command.payloadView()));
+    require(origin != null, "EFFECTS", "no leader has evaluated the entry %d", command.index());
+    if (origin == null) {
+      return;
+    }
+    Frame call = origin.call();
+    AttemptEnd end = call != null && AttemptEnd.isIn(call) ? AttemptEnd.parse(call) : null;
+    boolean wasWaiting = end != null && waiting.containsKey(end.key());
+    Changes changes = new Changes(origin, wasWaiting ? end.key() : null);
+    Buffer reply = Effects.read(command.payloadView(), changes);
+    if (end != null) {
+      checkEnd(end, wasWaiting, origin.handlers(), changes.hasFailedTask);
+    } else if (call != null && KeyedWrite.isIn(call)) {
+      checkKey(KeyedWrite.parse(call), origin, reply);
+    }
+  }
+
+  // --- idempotency keys -------------------------------------------------------------------------
+
+  private void checkKey(KeyedWrite call, Evaluation origin, Buffer reply) {
+    String key = call.key();
+    repliesByKey.computeIfAbsent(key, none -> new HashSet<>()).add(reply);
+    CommandRefusedException refusal = CommandRefusedException.in(reply);
+    Outcome first = outcomes.get(key);
+    if (origin.handlers() > 0) {
+      require(
+          first == null || origin.timeMs() > first.untilMs(),
+          "KEY",
+          "a second write with the retained key '%s' has run",
+          key);
+      boolean mayRetry =
+          refusal != null
+              && (refusal.kind().equals(WriteHandler.FAILED)
+                  || Replies.forCaller(refusal) != refusal);
+      outcomes.put(
+          key,
+          mayRetry ? null : new Outcome(call.write(), reply, origin.timeMs() + call.retentionMs()));
+    } else if (first != null) {
+      boolean isOther =
+          refusal != null
+              && refusal.kind().equals(Idempotent.KEY_REUSED)
+              && !call.write().equals(first.write());
+      require(
+          isOther || reply.equals(first.reply()),
+          "KEY",
+          "a call with the key '%s' has another outcome than the first",
+          key);
+    }
+  }
+
+  /** Checks the reply or refusal that a caller has received. */
+  public void received(Frame call, Buffer reply) {
+    if (KeyedWrite.isIn(call)) {
+      String key = KeyedWrite.parse(call).key();
+      require(
+          repliesByKey.getOrDefault(key, Set.of()).contains(reply),
+          "KEY",
+          "a call with the key '%s' has an outcome that has not committed",
+          key);
+    }
+  }
+
+  // --- tasks ------------------------------------------------------------------------------------
+
+  public void hasWorker(String tag, long timeoutMs) {
+    timeoutsMs.put(tag, timeoutMs);
+  }
+
+  public void attemptStarts(String tag, UUID id) {
+    String task = tag + ":" + id;
+    require(
+        enqueued.contains(task), "TASK", "the task %s runs before its write has committed", task);
+    attempted.add(task);
+  }
+
+  private void checkEnd(AttemptEnd end, boolean wasWaiting, int results, boolean hasFailed) {
+    String task = end.key();
+    require(
+        wasWaiting || results == 0,
+        "TASK",
+        "a result of the task %s is applied after its end",
+        task);
+    if (wasWaiting && !hasFailed) {
+      boolean hasEnded = !waiting.containsKey(task);
+      require(
+          hasEnded == (end.error() == null) && results == (end.result() == null ? 0 : 1),
+          "TASK",
+          "the task %s has %s with %d results, but its attempt has %s",
+          task,
+          hasEnded ? "ended" : "not ended",
+          results,
+          end.error() == null ? "succeeded" : "failed");
+      require(
+          !hasEnded || attempted.contains(task),
+          "TASK",
+          "the task %s has ended without running",
+          task);
+    }
+  }
+
+  // --- liveness ---------------------------------------------------------------------------------
+
+  /** Requires that the rows that are overdue now go, and that the due tasks get an outcome. */
+  public void settle(List<SimNode> healthy) {
+    Instant now =
+        Instant.ofEpochMilli(
+            healthy.stream()
+                .mapToLong(node -> node.machine().clock().wallMillis())
+                .min()
+                .orElseThrow());
+    for (Expiring map : expiring.values()) {
+      awaitNone(
+          "EXPIRY",
+          "overdue rows of " + map.index().map(),
+          0,
+          () -> map.deadlines().values().stream().filter(at -> at.isBefore(now)).count());
+    }
+    timeoutsMs.forEach(
+        (tag, timeoutMs) -> {
+          Map<String, Long> due = new HashMap<>(waiting);
+          due.entrySet()
+              .removeIf(
+                  task ->
+                      !task.getKey().startsWith(tag + ":") || task.getValue() > committedTimeMs);
+          awaitNone(
+              "TASK",
+              format("due tasks '%s'", tag),
+              timeoutMs,
+              () -> {
+                due.entrySet().retainAll(waiting.entrySet());
+                return due.size();
+              });
+        });
+  }
+
+  private void awaitNone(String rule, String what, long extraMs, LongSupplier count) {
+    long idleMs = 0;
+    for (long left = count.getAsLong(); left > 0; ) {
+      cluster.run(STEP_MS);
+      long before = left;
+      left = count.getAsLong();
+      idleMs = left < before ? 0 : idleMs + STEP_MS;
+      if (idleMs > PATIENCE_MS + extraMs) {
+        throw cluster.violation(
+            rule, format("a healthy group has left %d %s for %d ms", left, what, idleMs));
+      }
+    }
+  }
+
+  /** Follows the rows of one entry. */
+  private final class Changes implements Effects.Sink {
+    private final Evaluation origin;
+
+    /** The waiting task whose attempt the entry reports, or null. */
+    private final String reported;
+
+    /** Whether it records a failure of that task. */
+    boolean hasFailedTask;
+
+    Changes(Evaluation origin, String reported) {
+      this.origin = origin;
+      this.reported = reported;
+    }
+
+    @Override
+    public void put(String container, byte[] key, byte[] value) {
+      if (container.equals(RowIndex.TASKS)) {
+        putTask((String) KeyBytes.parts(key).get(0), value);
+      } else if (container.equals(RowIndex.FAILED_TASKS)) {
+        hasFailedTask = true;
+      } else if (expiring.containsKey(container)) {
+        putRow(expiring.get(container), key, value);
+      }
+    }
+
+    private void putTask(String task, byte[] row) {
+      if (task.equals(reported)) {
+        hasFailedTask = row != null;
+      } else {
+        require(
+            row != null && enqueued.add(task),
+            "TASK",
+            "the task %s changes without an attempt, or after its end",
+            task);
+      }
+      waiting.compute(
+          task,
+          (same, old) -> row == null ? null : Buffer.buffer(row).toJsonObject().getLong("dueMs"));
+    }
+
+    private void putRow(Expiring map, byte[] key, byte[] row) {
+      String name = map.index().map();
+      if (row != null) {
+        var values = map.index().valuesOf(key, empty.table(name).indexes().parse(row));
+        map.deadlines()
+            .put(
+                key,
+                values.isListed()
+                    ? (Instant) values.columns().get(0).get(0).parts().get(0)
+                    : Instant.MAX);
+        return;
+      }
+      // Null for a row that a conversion has stored.
+      Instant deadline = map.deadlines().remove(key);
+      Instant passed = Instant.ofEpochMilli(origin.passedMs());
+      require(
+          origin.handlers() > 0 || deadline == null || !deadline.isAfter(passed),
+          "EXPIRY",
+          "a row of %s with the deadline %s is removed, but the clocks of the leader and of a quorum have reached only %s",
+          name,
+          deadline,
+          passed);
+    }
+
+    @Override
+    public void clear(String container, byte[] low, byte[] high) {
+      if (expiring.containsKey(container)) {
+        expiring
+            .get(container)
+            .deadlines()
+            .keySet()
+            .removeIf(
+                key ->
+                    Arrays.compareUnsigned(key, low) >= 0
+                        && (high == null || Arrays.compareUnsigned(key, high) < 0));
+      }
+    }
+  }
+}
