@@ -48,7 +48,7 @@ public final class BugPlanter {
   }
 
   /** Returns the source of each class that a bug changes, with its edits. Needs no compiler. */
-  static Map<String, String> edit(ProductSources sources, PlantedBug bug) {
+  public static Map<String, String> edit(ProductSources sources, PlantedBug bug) {
     Map<String, String> changed = new LinkedHashMap<>();
     for (SourceEdit edit : bug.edits()) {
       String text = changed.get(edit.className());
