@@ -341,7 +341,7 @@ class RowsBrowserTest {
     page.click("#task-confirm");
     assertThat(page.locator("#task-outcome")).hasText("Done. Removed 1 task.");
     page.click("#task-leave");
-    assertThat(page.locator("#rows-tags")).containsText("send 601 tasks");
+    assertThat(page.locator("#rows-tags")).containsText("send: 601 tasks");
 
     page.click("#rows-tags button:text('Retry all…')");
     page.click("#task-confirm");
