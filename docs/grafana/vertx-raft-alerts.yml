@@ -173,6 +173,13 @@ groups:
         annotations:
           summary: "{{ $labels.group }} has not reached application version {{ $value }} for an hour"
           description: "A member is older or down, so commands that need this version are rejected. 'raftctl status' shows which."
+      - alert: RaftTasksFailed
+        expr: max by (cluster, group, tag) (raft_tasks{state="FAILED"} or raft_host_tasks{state="FAILED"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Tasks '{{ $labels.tag }}' of {{ or $labels.group $labels.cluster }} have failed, and are not retried"
+          description: "Fix the cause. Then use the console, 'raftctl rows retry-tasks' or 'raftctl rows remove-tasks'."
       - alert: RaftAlarm
         expr: raft_alarm{code!~"STATE_DIVERGED|SECOND_GROUP|SPLIT_BRAIN|WITNESS_LOG|DISK_FULL"} == 1
         for: 1m

@@ -577,3 +577,24 @@ tests:
             exp_annotations:
               summary: "The witness n3 retains 60% of its log limit"
               description: "A data member of orders is behind. Start or replace it: at the limit, writes fail."
+
+  - name: failed tasks fire one alert for each tag, and waiting ones none
+    interval: 1m
+    input_series:
+      - {series: 'raft_tasks{cluster="shop", group="orders", node="n1", tag="mail", state="FAILED"}', values: '0x5 2x15'}
+      - {series: 'raft_tasks{cluster="shop", group="orders", node="n2", tag="mail", state="FAILED"}', values: '0x5 2x15'}
+      - {series: 'raft_tasks{cluster="shop", group="orders", node="n1", tag="bill", state="WAITING"}', values: '9x20'}
+      - {series: 'raft_host_tasks{cluster="farm", node="n1", tag="sync", state="FAILED"}', values: '0x5 1x15'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: RaftTasksFailed}
+      - eval_time: 15m
+        alertname: RaftTasksFailed
+        exp_alerts:
+          - exp_labels: {cluster: shop, group: orders, tag: mail, severity: warning}
+            exp_annotations:
+              summary: "Tasks 'mail' of orders have failed, and are not retried"
+              description: "Fix the cause. Then use the console, 'raftctl rows retry-tasks' or 'raftctl rows remove-tasks'."
+          - exp_labels: {cluster: farm, tag: sync, severity: warning}
+            exp_annotations:
+              summary: "Tasks 'sync' of farm have failed, and are not retried"
+              description: "Fix the cause. Then use the console, 'raftctl rows retry-tasks' or 'raftctl rows remove-tasks'."

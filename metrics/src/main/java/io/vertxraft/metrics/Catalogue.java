@@ -5,7 +5,6 @@ import static io.vertxraft.metrics.Metric.flag;
 import static io.vertxraft.metrics.Metric.gauge;
 import static io.vertxraft.metrics.Metric.seconds;
 
-import io.micrometer.core.instrument.Tags;
 import io.vertxraft.FollowerStatus;
 import io.vertxraft.LatencyStatus;
 import io.vertxraft.NodeState;
@@ -19,7 +18,6 @@ import io.vertxraft.WitnessStatus;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.ServingLeader;
-import io.vertxraft.metrics.StateMeters.Figure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,14 +189,19 @@ final class Catalogue {
           "disk", p -> 1 - ratio(p.getDiskFreeBytes(), p.getDiskTotalBytes()),
           "descriptors", p -> ratio(p.getOpenFiles(), p.getOpenFilesMax()));
 
-  /** Metrics of each container and index. Kubernetes has taken the label {@code container}. */
-  static final StateMeters.Parts CONTAINERS =
-      new StateMeters.Parts(
-          part ->
-              Tags.of("name", part.getString("name"), "index_of", part.getString("indexOf", "")),
-          List.of(
-              Figure.sum("container.rows", "Rows of a container, or entries of an index", "rows"),
-              Figure.sum("container.bytes", "Size of its encoded keys and values", "bytes")));
+  /** This and the next three get the prefix of a member or a host from {@link StateMeters}. */
+  static final Metric<Long> ROWS =
+      gauge("container.rows", "Rows of a container, or entries of an index", rows -> rows);
+
+  static final Metric<Long> ROW_BYTES =
+      gauge("container.bytes", "Size of a container's encoded keys and values", bytes -> bytes);
+  static final Metric<Long> TASKS =
+      gauge("tasks", "Tasks that wait or run, or whose last attempt has failed", tasks -> tasks);
+  static final Metric<Long> OLDEST_TASK =
+      gauge(
+          "tasks.oldest.seconds",
+          "Time since the oldest of these tasks was enqueued, 0 without one",
+          atMs -> seconds(Math.max(0, System.currentTimeMillis() - atMs)));
 
   /** Metrics of the member's snapshots. */
   static final List<Metric<SnapshotStatus>> SNAPSHOTS =

@@ -131,7 +131,7 @@ final class HostMeters {
     this.registry = registry;
     this.tags = Tags.of("cluster", clusterId, "node", first.nodeId());
     this.status = first;
-    this.containers = new StateMeters(registry, "raft.host.", tags, Catalogue.CONTAINERS);
+    this.containers = new StateMeters(registry, "raft.host.", tags);
   }
 
   Tags tags() {

@@ -46,7 +46,7 @@ final class Meters {
             "cluster", String.valueOf(status.getClusterId()),
             "group", String.valueOf(status.getGroupId()),
             "node", String.valueOf(status.getNodeId()));
-    this.containers = new StateMeters(registry, "raft.", tags, Catalogue.CONTAINERS);
+    this.containers = new StateMeters(registry, "raft.", tags);
   }
 
   Tags tags() {

@@ -5,65 +5,58 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.rows.RowIndex;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.LongBinaryOperator;
-import java.util.function.LongToDoubleFunction;
 
 /**
- * The gauges of the parts of a model's state, for one member or summed over the replicas of a host.
- * Their labels are names that the model declares. Thread-safe.
+ * The gauges of a model's containers and tasks, for one member or summed over the replicas of a
+ * host. Their labels are names that the model declares. Thread-safe.
  */
 final class StateMeters {
-  /**
-   * A number that the status gives for each part.
-   *
-   * @param key its JSON key
-   * @param merge combines those of two replicas
-   */
-  record Figure(
-      String name, String about, String key, LongBinaryOperator merge, LongToDoubleFunction unit) {
-    static Figure sum(String name, String about, String key) {
-      return new Figure(name, about, key, Long::sum, value -> value);
-    }
-  }
-
-  /** A list in the status, with the labels and figures of its elements. */
-  record Parts(Function<JsonObject, Tags> labels, List<Figure> figures) {}
-
-  private record Series(Figure figure, Tags labels) {}
+  private record Series(Metric<Long> metric, Tags labels) {}
 
   private final MeterRegistry registry;
   private final String prefix;
   private final Tags tags;
-  private final Parts parts;
   private final Map<Series, Meter> meters = new HashMap<>();
   private volatile Map<Series, Long> values = Map.of();
   private boolean isRemoved;
 
-  StateMeters(MeterRegistry registry, String prefix, Tags tags, Parts parts) {
+  StateMeters(MeterRegistry registry, String prefix, Tags tags) {
     this.registry = registry;
     this.prefix = prefix;
     this.tags = tags;
-    this.parts = parts;
   }
 
-  /** Publishes a list of the status, which is null if it is empty. */
-  void take(JsonArray elements) {
+  /** Publishes the containers of a status, which are null if there are none. */
+  void take(JsonArray containers) {
     Map<Series, Long> next = new HashMap<>();
-    for (int i = 0; elements != null && i < elements.size(); i++) {
-      JsonObject part = elements.getJsonObject(i);
-      Tags labels = parts.labels().apply(part);
-      for (Figure figure : parts.figures()) {
-        next.merge(
-            new Series(figure, labels),
-            part.getLong(figure.key(), 0L),
-            figure.merge()::applyAsLong);
+    for (int i = 0; containers != null && i < containers.size(); i++) {
+      JsonObject container = containers.getJsonObject(i);
+      String name = container.getString("name");
+      // Kubernetes has taken the label "container".
+      Tags labels = Tags.of("name", name, "index_of", container.getString("indexOf", ""));
+      next.merge(new Series(Catalogue.ROWS, labels), container.getLong("rows"), Long::sum);
+      next.merge(new Series(Catalogue.ROW_BYTES, labels), container.getLong("bytes"), Long::sum);
+      JsonArray tasks = container.getJsonArray("tags", JsonArray.of());
+      for (int k = 0; k < tasks.size(); k++) {
+        addTasks(
+            next,
+            name.equals(RowIndex.FAILED_TASKS) ? "FAILED" : "WAITING",
+            tasks.getJsonObject(k));
       }
     }
     publish(next);
+  }
+
+  private static void addTasks(Map<Series, Long> next, String state, JsonObject tasks) {
+    Tags labels = Tags.of("tag", tasks.getString("tag"), "state", state);
+    long count = tasks.getLong("rows");
+    long oldestAtMs = count == 0 ? Long.MAX_VALUE : tasks.getLong("oldestAtMs");
+    next.merge(new Series(Catalogue.TASKS, labels), count, Long::sum);
+    next.merge(new Series(Catalogue.OLDEST_TASK, labels), oldestAtMs, Long::min);
   }
 
   private synchronized void publish(Map<Series, Long> next) {
@@ -80,10 +73,12 @@ final class StateMeters {
   }
 
   private Meter register(Series series) {
-    Figure figure = series.figure();
-    return Metric.<Long>gauge(prefix + figure.name(), figure.about(), figure.unit()::applyAsDouble)
-        .register(
-            registry, tags.and(series.labels()), this, now -> now.values.getOrDefault(series, 0L));
+    Metric<Long> metric = series.metric();
+    return Metric.<Long>gauge(
+            prefix + metric.name(),
+            metric.about(),
+            value -> value == null ? Double.NaN : metric.value().applyAsDouble(value))
+        .register(registry, tags.and(series.labels()), this, now -> now.values.get(series));
   }
 
   synchronized void remove() {

@@ -18,6 +18,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotActivity;
 import io.vertxraft.SnapshotStatus;
 import io.vertxraft.StageStatus;
+import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.ObservedState;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -27,7 +28,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A member whose report and events a test writes by hand; it does nothing else. */
 final class Scripted {
-  static final ObservedState.Container CONTAINER = new ObservedState.Container("orders", 5, 500);
+  static final ObservedState.Container CONTAINER =
+      new ObservedState.Container(
+          RowIndex.FAILED_TASKS, 5, 500, null, List.of(new ObservedState.Tasks("mail", 5, 1)));
 
   final AtomicInteger questions = new AtomicInteger();
   final Map<String, RaftStatus> peers = new ConcurrentHashMap<>();

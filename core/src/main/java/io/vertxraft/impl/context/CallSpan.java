@@ -24,7 +24,7 @@ public final class CallSpan {
   /** Hands a span to the client, whose public methods have no parameter for it. */
   private static final ThreadLocal<CallSpan> CURRENT = ThreadLocal.withInitial(() -> NONE);
 
-  private static final TagExtractor<List<Map.Entry<String, String>>> TAGS =
+  static final TagExtractor<List<Map.Entry<String, String>>> TAGS =
       new TagExtractor<>() {
         @Override
         public int len(List<Map.Entry<String, String>> tags) {

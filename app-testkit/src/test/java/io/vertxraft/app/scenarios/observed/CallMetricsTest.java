@@ -3,8 +3,10 @@ package io.vertxraft.app.scenarios.observed;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.micrometer.MicrometerMetricsFactory;
@@ -15,9 +17,12 @@ import io.vertxraft.app.AppConsoleOptions;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.scenarios.observed.Notes.Count;
 import io.vertxraft.app.scenarios.observed.Notes.Crash;
+import io.vertxraft.app.scenarios.observed.Notes.Mail;
 import io.vertxraft.app.scenarios.observed.Notes.Put;
+import io.vertxraft.app.scenarios.observed.Notes.Send;
 import io.vertxraft.app.scenarios.observed.Notes.Work;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.metrics.RaftHostMetrics;
@@ -131,6 +136,47 @@ class CallMetricsTest {
     assertThat(own.get("raft.host.container.rows").tag("name", "notes").gauges())
         .singleElement()
         .matches(gauge -> gauge.value() == 4);
+  }
+
+  private double tasks(String metric, String state) {
+    return registry.get(metric).tags("tag", "mail", "state", state).gauge().value();
+  }
+
+  @Test
+  void tasksAreCountedAsWaitingAndThenAsFailed() {
+    RaftApp<?> app = new RaftApp<>(Notes.model(), options());
+    vertx.deployVerticle(app).await();
+    assertThat(tasks("raft.tasks", "FAILED")).isZero();
+
+    app.applyEach(List.of(new Send("a"), new Send("b"))).await();
+    Await.until(() -> tasks("raft.tasks", "WAITING") == 2);
+    Await.until(() -> tasks("raft.tasks.oldest.seconds", "WAITING") > 0);
+    assertThat(tasks("raft.tasks.oldest.seconds", "FAILED")).isZero();
+
+    app.worker(
+        Mail.class, new WorkerOptions().setAttemptsMax(1), task -> Future.failedFuture("down"));
+    Await.until(() -> tasks("raft.tasks", "FAILED") == 2);
+    assertThat(tasks("raft.tasks", "WAITING")).isZero();
+    assertThat(tasks("raft.tasks.oldest.seconds", "WAITING")).isZero();
+    assertThat(tasks("raft.tasks.oldest.seconds", "FAILED")).isPositive();
+  }
+
+  @Test
+  void aHostReportsTheOldestTaskOfAnyGroup() {
+    AppGroups groups = AppGroups.start(vertx, Notes.model(), options()).await();
+    MeterRegistry own = new SimpleMeterRegistry();
+    RaftHostMetrics metrics =
+        RaftMetrics.bind(vertx, groups.host(), own, new RaftMetricsOptions()).await();
+    for (String id : List.of("a", "b", "idle")) {
+      groups.host().createGroup(id, new GroupOptions().setReplicas("n1")).await();
+    }
+    groups.group("a").apply(new Send("1")).await();
+    groups.group("b").apply(new Send("2")).await();
+    metrics.refresh().await();
+
+    assertThat(own.get("raft.host.tasks").tag("state", "WAITING").gauge().value()).isEqualTo(2);
+    Gauge age = own.get("raft.host.tasks.oldest.seconds").tag("state", "WAITING").gauge();
+    Await.until(() -> age.value() > 0);
   }
 
   @Test

@@ -26,10 +26,13 @@ import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.rx.RxAppClient;
 import io.vertxraft.app.scenarios.observed.Notes.Count;
 import io.vertxraft.app.scenarios.observed.Notes.Crash;
+import io.vertxraft.app.scenarios.observed.Notes.Mail;
 import io.vertxraft.app.scenarios.observed.Notes.Put;
+import io.vertxraft.app.scenarios.observed.Notes.Send;
 import io.vertxraft.app.scenarios.observed.Notes.Work;
 import io.vertxraft.app.testkit.TestCluster;
 import io.vertxraft.impl.context.PausingClock;
@@ -268,6 +271,54 @@ class CallSpansTest {
       assertThat(Integer.parseInt(text(retried, "attempts"))).isGreaterThan(1);
       assertThat(ms(retried, "leader_wait")).isGreaterThan(ms(late, "leader_wait"));
       assertStages(retried, "queue", "handler", "commit");
+    }
+  }
+
+  @Test
+  void eachAttemptOfATaskStartsATraceThatItsWorkersCallsJoin() {
+    try (TestCluster cluster = TestCluster.start(vertx, 1, Notes.model())) {
+      RaftApp<?> app = cluster.leader();
+      app.worker(
+          Mail.class,
+          new WorkerOptions().setBackoffMs(1),
+          task ->
+              app.read(new Count())
+                  .compose(
+                      count ->
+                          task.attempt() == 1
+                              ? Future.failedFuture("down")
+                              : Future.succeededFuture()));
+
+      app.apply(new Send("secret")).await();
+      Await.until(() -> spans.size() == 4);
+
+      List<SpanData> attempts = List.of(spans.get(1), spans.get(3));
+      assertThat(spans)
+          .extracting(CallSpansTest::summary)
+          .containsExactly("count query OK", "mail task FAILED", "count query OK", "mail task OK");
+      assertThat(attempts).extracting(span -> text(span, "attempts")).containsExactly("1", "2");
+      assertThat(attempts).noneMatch(span -> span.getParentSpanContext().isValid());
+      assertThat(text(attempts.get(0), "task_id"))
+          .isNotNull()
+          .isEqualTo(text(attempts.get(1), "task_id"));
+      assertThat(spans.get(2).getParentSpanContext()).isEqualTo(attempts.get(1).getSpanContext());
+      assertThat(spans.toString()).doesNotContain("secret");
+    }
+  }
+
+  @Test
+  void theSpanOfAnAttemptEndsAtItsTimeout() {
+    try (TestCluster cluster = TestCluster.start(vertx, 1, Notes.model())) {
+      RaftApp<?> app = cluster.leader();
+      app.worker(
+          Mail.class,
+          new WorkerOptions().setTimeoutMs(1).setAttemptsMax(1),
+          task -> Promise.<Put>promise().future());
+
+      app.apply(new Send("a")).await();
+
+      Await.until(() -> !spans.isEmpty());
+      assertThat(spans).extracting(CallSpansTest::summary).containsExactly("mail task FAILED");
     }
   }
 

@@ -30,6 +30,10 @@ final class Notes {
 
   record Crash() implements Write<Void> {}
 
+  record Send(String text) implements Write<Void> {}
+
+  record Mail(String text) {}
+
   record Count() implements Query<Integer> {}
 
   private Notes() {}
@@ -52,6 +56,8 @@ final class Notes {
             (s, w, ctx) -> {
               throw new IllegalStateException("secret");
             })
+        .writeVoid("send", Send.class, (s, w, ctx) -> ctx.enqueue(new Mail(w.text())))
+        .task("mail", Mail.class)
         .query(
             "count",
             Count.class,

@@ -11,6 +11,7 @@ import io.vertxraft.app.impl.model.AttemptEnd;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.service.TaskFeed;
 import io.vertxraft.app.impl.service.TaskView;
+import io.vertxraft.impl.context.WorkSpan;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.state.Thrown;
 import java.lang.System.Logger;
@@ -190,6 +191,8 @@ public final class TaskRunner {
     /** Null once the worker has ended or timed out. */
     private Runnable cancelTimeout;
 
+    private WorkSpan span = WorkSpan.NONE;
+
     Attempt(Pool pool, Group group, TaskView.Entry task) {
       this.pool = pool;
       this.group = group;
@@ -200,9 +203,19 @@ public final class TaskRunner {
       pool.running++;
       group.running.add(task.id());
       cancelTimeout = loop.schedule(pool.handler.options().getTimeoutMs(), this::timedOut);
-      pool.handler
-          .run(task, group.id)
-          .onComplete(done -> loop.execute(() -> ended(done.result(), done.cause())));
+      Future<Frame> result = WorkSpan.isTraced() ? runInSpan() : pool.handler.run(task, group.id);
+      result.onComplete(done -> loop.execute(() -> ended(done.result(), done.cause())));
+    }
+
+    private Future<Frame> runInSpan() {
+      span =
+          WorkSpan.start(
+              pool.handler.tag(),
+              List.of(
+                  Map.entry("raft.kind", "task"),
+                  Map.entry("raft.task_id", task.id().toString()),
+                  Map.entry("raft.attempts", Integer.toString(task.row().attempts() + 1))));
+      return span.around(() -> pool.handler.run(task, group.id));
     }
 
     private void timedOut() {
@@ -215,6 +228,7 @@ public final class TaskRunner {
         cancelTimeout.run();
         cancelTimeout = null;
         report(result, failure);
+        span.end(failure);
       }
     }
 
