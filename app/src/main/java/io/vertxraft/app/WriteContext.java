@@ -26,7 +26,10 @@ public interface WriteContext {
    */
   long revision();
 
-  /** Returns the session of the caller, or the session that has ended; 0 for a timer, and for the write that a worker returns. */
+  /**
+   * Returns the session of the caller, or the session that has ended; 0 for a timer, and for the
+   * write that a worker returns.
+   */
   long sessionId();
 
   /**

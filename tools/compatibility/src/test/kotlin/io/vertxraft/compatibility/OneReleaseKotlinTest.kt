@@ -130,7 +130,7 @@ class OneReleaseKotlinTest {
     private var index = 0L
 
     fun apply(write: Frame): String {
-      val call = RecordedCall(++index, 0, 1, 0, machine.formatVersion(), write, null, listOf())
+      val call = RecordedCall(++index, 0, 0, 1, 0, machine.formatVersion(), write, null, listOf())
       val reply = call.applyTo(model, machine).reply()
       CommandRefusedException.`in`(reply)?.let { throw it }
       return reply.toString()

@@ -13,7 +13,6 @@ import io.vertxraft.app.impl.service.TaskFeed;
 import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.impl.context.WorkSpan;
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.impl.state.Thrown;
 import java.lang.System.Logger;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -176,7 +175,7 @@ public final class TaskRunner {
                 "attempt %d of the task %s has failed with %s; %s",
                 end.attempt(),
                 task.key(),
-                Thrown.name(cause),
+                cause.getClass().getName(),
                 end.backoffMs() < 0 ? "it was the last" : "it will be retried");
         LOG.log(Logger.Level.WARNING, text, cause);
       }

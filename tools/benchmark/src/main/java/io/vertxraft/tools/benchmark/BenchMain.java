@@ -1,9 +1,9 @@
 package io.vertxraft.tools.benchmark;
 
-import io.vertxraft.tools.benchmark.database.ServicesCommand;
 import io.vertxraft.tools.benchmark.app.StartCommand;
 import io.vertxraft.tools.benchmark.cluster.ClusterCommand;
 import io.vertxraft.tools.benchmark.database.DatabaseCommand;
+import io.vertxraft.tools.benchmark.database.ServicesCommand;
 import io.vertxraft.tools.benchmark.groups.GroupsCommand;
 import io.vertxraft.tools.benchmark.reads.ReadsCommand;
 import io.vertxraft.tools.harness.WorkDirectory;

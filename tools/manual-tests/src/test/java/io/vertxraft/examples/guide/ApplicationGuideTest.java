@@ -142,7 +142,13 @@ class ApplicationGuideTest {
         new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
     arguments.addAll(List.of("-d", directory.toString()));
     for (String page :
-        List.of("application", "app-events", "app-services", "app-state", "app-versions", "app-releases")) {
+        List.of(
+            "application",
+            "app-events",
+            "app-services",
+            "app-state",
+            "app-versions",
+            "app-releases")) {
       for (String block : blocks(page + ".md", "java")) {
         arguments.add(source(block, arguments.size()));
       }

@@ -98,7 +98,8 @@ public final class DatabaseCommand implements Callable<Integer> {
 
   private void warmUp(List<Caller> callers) throws InterruptedException {
     progress("warming up");
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmUpSeconds) * callers.size() / 2;
+    long end =
+        System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmUpSeconds) * callers.size() / 2;
     for (int turn = 0; System.nanoTime() - end < 0; turn++) {
       Work work = works.get(turn % works.size());
       // Most turns have many clients, because the compilers count calls.

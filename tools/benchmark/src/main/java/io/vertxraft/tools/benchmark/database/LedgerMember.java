@@ -1,18 +1,9 @@
 package io.vertxraft.tools.benchmark.database;
 
-import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Consistency;
-import io.vertxraft.app.AppClient;
-import io.vertxraft.app.RaftApp;
-import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.tools.benchmark.member.MemberMain;
 import io.vertxraft.tools.benchmark.peer.Completion;
-import io.vertxraft.tools.benchmark.peer.RaftMember;
 import io.vertxraft.tools.benchmark.peer.ReadKind;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -135,7 +135,8 @@ public final class ServicesCommand implements Callable<Integer> {
     for (int round = 0; round < options.rounds; round++) {
       for (int clients : options.clients) {
         double plain = load(Writes.PLAIN, clients).perSecond();
-        table.add("Writes/s, " + clients + " clients", plain, load(Writes.KEYED, clients).perSecond());
+        table.add(
+            "Writes/s, " + clients + " clients", plain, load(Writes.KEYED, clients).perSecond());
       }
     }
     return table;
@@ -211,7 +212,10 @@ public final class ServicesCommand implements Callable<Integer> {
     }
     spec.commandLine()
         .getErr()
-        .println("all rows were gone after " + Duration.between(deadline, Instant.now()).toMillis() + " ms");
+        .println(
+            "all rows were gone after "
+                + Duration.between(deadline, Instant.now()).toMillis()
+                + " ms");
   }
 
   private static double longestMs(LoadResult result) {
