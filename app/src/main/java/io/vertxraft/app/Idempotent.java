@@ -33,7 +33,7 @@ import java.time.Duration;
  *
  * @param key 1 to 255 characters; otherwise the call fails like one that cannot be encoded
  * @param retention how long the key is retained at least, from its first use; the time without a
- *     leader does not count
+ *     leader does not count. It may stay a twenty-fourth longer, or a second
  * @param <R> the type of the reply
  */
 public record Idempotent<R>(String key, Write<R> write, Duration retention) implements Write<R> {

@@ -235,8 +235,8 @@ public final class RaftApp<S> implements Deployable, AppClient {
 
   /**
    * Runs the {@linkplain WriteContext#enqueue tasks} of a class whenever this member leads and
-   * accepts writes. Call it on every member, before or after the deployment. A stop waits up to 10
-   * seconds for the running attempts.
+   * accepts writes. Call it on every member, before or after the deployment. A stop first waits up
+   * to 8 seconds for the running attempts.
    *
    * @param workerOptions copied
    * @return this

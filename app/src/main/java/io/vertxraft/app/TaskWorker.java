@@ -6,7 +6,7 @@ import io.vertx.core.Future;
  * Runs the tasks of one class on the leader. It may call other systems, which a handler must not.
  *
  * <p>A task runs at least once, and only after its write has committed. It can run again after a
- * failover or a timeout, even while an earlier attempt continues, so its receiver should
+ * change of leader or a timeout, even while an earlier attempt continues, so its receiver should
  * deduplicate by {@link Task#id()}. Tasks start in the order in which they become due, and end in
  * any order.
  *
@@ -19,7 +19,7 @@ import io.vertx.core.Future;
 public interface TaskWorker<T> {
   /**
    * Makes one attempt. An exception, a failed future and a timeout are retried as the {@link
-   * WorkerOptions} say.
+   * WorkerOptions} say. The start of the exception's message is stored with the task.
    *
    * @return a registered write, or a null result for none. The write is applied in the transaction
    *     that ends the task, so it takes effect once. If its handler fails, so does the attempt. If

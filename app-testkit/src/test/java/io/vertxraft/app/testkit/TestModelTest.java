@@ -72,7 +72,7 @@ class TestModelTest {
     UUID first = model.apply(send);
 
     assertThat(model.advance(Duration.ofHours(24)).apply(send)).isEqualTo(first);
-    assertThat(model.advance(Duration.ofSeconds(1)).apply(send)).isNotEqualTo(first);
+    assertThat(model.advance(Duration.ofHours(1)).apply(send)).isNotEqualTo(first);
   }
 
   @Test

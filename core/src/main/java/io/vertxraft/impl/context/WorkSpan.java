@@ -1,9 +1,11 @@
 package io.vertxraft.impl.context;
 
+import io.vertx.core.VertxException;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.spi.tracing.SpanKind;
 import io.vertx.core.spi.tracing.VertxTracer;
 import io.vertx.core.tracing.TracingPolicy;
+import io.vertxraft.impl.state.Thrown;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -50,7 +52,10 @@ public final class WorkSpan {
         own,
         failure -> {
           var outcome = Map.entry("raft.outcome", failure == null ? "OK" : "FAILED");
-          tracer.sendResponse(own, List.of(outcome), span, failure, CallSpan.TAGS);
+          // The message of an application's exception may quote data or secrets.
+          Throwable redacted =
+              failure == null ? null : new VertxException(Thrown.name(failure), true);
+          tracer.sendResponse(own, List.of(outcome), span, redacted, CallSpan.TAGS);
         });
   }
 

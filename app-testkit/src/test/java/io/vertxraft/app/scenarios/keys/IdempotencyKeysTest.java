@@ -102,10 +102,10 @@ class IdempotencyKeysTest {
     till.apply(brief);
 
     assertThat(till.advance(Duration.ofHours(1)).apply(brief)).isEqualTo(2);
-    assertThat(till.advance(Duration.ofSeconds(1)).apply(brief)).isEqualTo(3);
-    till.advance(Duration.ofHours(23).minusSeconds(1));
+    assertThat(till.advance(Duration.ofSeconds(150)).apply(brief)).isEqualTo(3);
+    till.advance(Duration.ofHours(23).minusSeconds(150));
     assertThat(add("day", 1)).isEqualTo(1);
-    till.advance(Duration.ofSeconds(1));
+    till.advance(Duration.ofHours(1));
     assertThat(add("day", 1)).isEqualTo(4);
   }
 
@@ -248,7 +248,7 @@ class IdempotencyKeysTest {
     RowBrowser rows = new RowBrowser(Model.of(Till.MODEL).schema().rowsOf(till.state()), List.of());
 
     assertThat(rows.page(RowIndex.KEY_EXPIRIES, RowFilter.of(new JsonObject())).encode())
-        .contains("000000086401000a", "000000086401000b");
+        .contains("000000090000000a", "000000090000000b");
     assertThat(
             rows.page(RowIndex.KEYS, RowFilter.of(JsonObject.of("key", "b"))).getJsonArray("rows"))
         .hasSize(1);

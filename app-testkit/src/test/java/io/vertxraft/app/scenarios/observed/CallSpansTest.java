@@ -286,7 +286,7 @@ class CallSpansTest {
                   .compose(
                       count ->
                           task.attempt() == 1
-                              ? Future.failedFuture("down")
+                              ? Future.failedFuture("secret is down")
                               : Future.succeededFuture()));
 
       app.apply(new Send("secret")).await();

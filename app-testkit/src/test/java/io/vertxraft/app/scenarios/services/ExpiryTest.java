@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.Expires;
+import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.Index;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.time.Instant;
@@ -135,6 +137,31 @@ class ExpiryTest {
     }
 
     assertThat(leader.state().sessions().size()).isEqualTo(2_000);
+  }
+
+  @Test
+  void aRemovalRaisesTheRevision() {
+    leader.apply(new Open(1, START));
+    Buffer position = new EventQuery(0, List.of()).toBuffer();
+    long before = EventQuery.Position.parse(leader.machine.query(position).result()).revision();
+
+    pass(leader, START);
+
+    assertThat(EventQuery.Position.parse(leader.machine.query(position).result()).revision())
+        .isGreaterThan(before);
+  }
+
+  @Test
+  void theKeysOfAnHourWakeAGroupOnce() {
+    leader.advanceTo(1);
+    leader.apply(Idempotent.of("first", new Now()));
+    leader.advanceTo(3_599_000);
+    leader.apply(Idempotent.of("last", new Now()));
+
+    assertThat(leader.machine.wakeAtMs()).isEqualTo(25 * 3_600_000);
+    leader.advanceTo(leader.machine.wakeAtMs());
+    leader.runDue();
+    assertThat(leader.machine.wakeAtMs()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test

@@ -6,10 +6,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.AppGroups;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.Task;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
@@ -130,6 +133,27 @@ class ServicesInAGroupTest {
 
       assertThat(cluster.client().read(new Counts()).await()).isEqualTo(Map.of("a", 1L));
     }
+  }
+
+  @Test
+  void aGracefulStopFinishesTheAttemptsBeforeItsLaterSteps() {
+    Vertx vertx = PausingClock.install(Vertx.vertx());
+    Promise<Map<String, Long>> whenDrained = Promise.promise();
+    RaftApp<Mail> app = new RaftApp<>(Mail.MODEL, new RaftAppOptions().setTemporary(true));
+    app.worker(Send.class, this::send);
+    GracefulStop stop =
+        GracefulStop.of(vertx)
+            .setDelayMs(0)
+            .onWithdraw(
+                () -> Future.succeededFuture(vertx.setTimer(500, id -> receiver.complete())))
+            .onDrain(() -> app.read(new Counts()).onComplete(whenDrained));
+    vertx.deployVerticle(app).await();
+    app.apply(new Post("a")).await();
+    Await.until("an attempt", () -> !attempts.isEmpty());
+
+    stop.stop().await();
+
+    assertThat(whenDrained.future().result()).isEqualTo(Map.of("a", 1L));
   }
 
   @Nested

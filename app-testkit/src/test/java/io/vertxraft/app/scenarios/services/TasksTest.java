@@ -260,6 +260,23 @@ class TasksTest {
   }
 
   @Test
+  void aFailureThatCannotBeRecordedDelaysNoOtherTask() {
+    options.setConcurrency(1).setBackoffMsMax(5_000);
+    List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
+    start(this::record);
+    network = command -> Future.failedFuture(new CommandRefusedException("HANDLER_FAILED", "big"));
+    runs.get(0).result().fail("down");
+    loop.run();
+    network = command -> submit(leader, command);
+
+    finish(1, null);
+    pass(4_999);
+    assertThat(runs).hasSize(2);
+    pass(1);
+    assertThat(runs).map(run -> run.task().value().text()).containsExactly("a", "b", "a");
+  }
+
+  @Test
   void tasksEndAndFailInAFullState() {
     List.of("a", "b", "c").forEach(text -> leader.apply(new Post(text)));
     leader.fill();

@@ -41,8 +41,8 @@ final class ServiceBugs {
             "a second write with the retained key",
             app(
                 "service.IdempotencyKeys",
-                "(untilMs / INTERVAL_MS + 1)",
-                "(untilMs / INTERVAL_MS - 1)")),
+                "(untilMs / intervalMs + 1)",
+                "(untilMs / intervalMs - 1)")),
         bug(
             "another write with a key gets no refusal, and a repetition does",
             "has another outcome than the first",

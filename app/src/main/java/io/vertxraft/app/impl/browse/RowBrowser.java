@@ -65,11 +65,8 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
    * @param taskTags those of the model, which are listed even without tasks
    */
   public JsonObject containers(Collection<String> taskTags) {
-    List<ObservedState.Container> sizes = new ArrayList<>(state.sizes());
-    sizes.removeIf(each -> RowIndex.WITH_TASKS.contains(each.name()));
-    sizes.addAll(TaskView.of(state, 0).containers(taskTags));
     JsonArray all = new JsonArray();
-    for (ObservedState.Container each : sizes) {
+    for (ObservedState.Container each : TaskView.of(state, 0).countedIn(state, taskTags)) {
       IndexTree index = index(each.name());
       if (index == null) {
         all.add(describe(each, keysOf(each.name()), each.name()));

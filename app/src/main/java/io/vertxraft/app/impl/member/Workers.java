@@ -3,16 +3,20 @@ package io.vertxraft.app.impl.member;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.app.impl.worker.TaskRunner;
+import io.vertxraft.impl.context.StopSequence;
+import io.vertxraft.impl.context.StopSequence.Phase;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /** The verticle on whose event loop the workers of a member or host run. */
 final class Workers implements Deployable, TaskRunner.Loop {
-  /** How long a stop waits for the running attempts, as it does for a leader task. */
-  private static final long DRAIN_MS = 10_000;
+  /** How long a stop waits for the running attempts, as it does for a hook by default. */
+  private static final long DRAIN_MS = 8_000;
 
   private final TaskRunner runner = new TaskRunner(this);
+  private final Promise<Void> undeployed = Promise.promise();
   private volatile Context context;
   private Future<Void> drained;
 
@@ -24,12 +28,14 @@ final class Workers implements Deployable, TaskRunner.Loop {
   @Override
   public Future<?> deploy(Context own) {
     context = own;
+    // The next leader would repeat the running attempts, and later hooks may close what they use.
+    StopSequence.of(own.owner()).add(Phase.WITHDRAW, limitMs -> drain(), undeployed.future());
     return Future.succeededFuture();
   }
 
   @Override
   public Future<?> undeploy(Context own) {
-    return drain();
+    return drain().andThen(done -> undeployed.complete());
   }
 
   /** The next leader repeats an attempt that takes longer. */

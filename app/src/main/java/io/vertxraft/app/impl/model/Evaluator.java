@@ -292,6 +292,10 @@ final class Evaluator<S> {
     }
     AttemptEnd failed =
         end.failed(format("its result was refused: %s: %s", refusal.kind(), refusal.getMessage()));
+    if (isFinal(refusal) && !applied.isProbed()) {
+      String text = format("the task %s has failed, because %s was refused", end.key(), subject());
+      applied.failures().log(AttemptEnd.TAG + tag, text, null, at.timeMs());
+    }
     return evaluate(isFinal(refusal) ? failed.last() : failed, at, bytesMax);
   }
 
@@ -335,7 +339,7 @@ final class Evaluator<S> {
     Buffer reply = keys.replyTo(keyed.key(), digest);
     if (reply == null) {
       reply = first.get();
-      keys.add(keyed.key(), digest, reply, at.timeMs() + keyed.retentionMs(), out);
+      keys.add(keyed.key(), digest, reply, at.timeMs(), keyed.retentionMs(), out);
     }
     return reply;
   }

@@ -46,7 +46,8 @@ final class HandlerFailures {
     log(handler, text, cause, timeMs);
   }
 
-  private void log(String handler, String text, Throwable cause, long timeMs) {
+  /** Logs a failure without an alarm; the cause may be null. */
+  void log(String handler, String text, Throwable cause, long timeMs) {
     String kind = handler + (cause == null ? "" : cause.getClass().getName());
     Long lastMs = loggedMs.get(kind);
     if (lastMs == null || timeMs - lastMs >= QUIET_MS) {

@@ -28,7 +28,6 @@ import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.TimedState;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -247,12 +246,7 @@ public final class ModelStateMachine<S>
   @Override
   public List<Container> containers() {
     ManagedState<?> rows = replica.managed();
-    Map<String, Container> all = new LinkedHashMap<>();
-    if (rows != null) {
-      rows.sizes().forEach(each -> all.put(each.name(), each));
-      tasks.view().containers(model.taskTags()).forEach(each -> all.put(each.name(), each));
-    }
-    return List.copyOf(all.values());
+    return rows == null ? List.of() : tasks.view().countedIn(rows, model.taskTags());
   }
 
   @Override

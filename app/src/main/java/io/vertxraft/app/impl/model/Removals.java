@@ -55,6 +55,11 @@ final class Removals {
     }
     removable -= removed;
     knownWeight -= removed;
-    return removed == 0 ? null : out.finish(revisions, Buffer.buffer(0));
+    if (removed == 0) {
+      return null;
+    }
+    // Like a timer, it changes the state without a write.
+    revisions.nextCall(true);
+    return out.finish(revisions, Buffer.buffer(0));
   }
 }

@@ -13,8 +13,10 @@ import java.util.Base64;
 
 /** The retained idempotency keys of a state. */
 public final class IdempotencyKeys implements DueRows {
-  /** The keys of one interval are removed together. */
-  private static final long INTERVAL_MS = 1_000;
+  /** The keys of one interval are removed together, because each removal wakes an idle group. */
+  private static final long INTERVALS_PER_RETENTION = 24;
+
+  private static final long INTERVAL_MS_MIN = 1_000;
 
   /** By key: the digest of the write, a space and its encoded reply, as one JSON string. */
   private final TextRows outcomes;
@@ -50,10 +52,13 @@ public final class IdempotencyKeys implements DueRows {
     return outcomes.get(key) != null;
   }
 
-  /** Retains a new key until a log time, as part of the current write. */
-  public void add(String key, String digest, Buffer reply, long untilMs, RowChanges effects) {
+  /** Retains a new key from a log time on, as part of the current write. */
+  public void add(
+      String key, String digest, Buffer reply, long timeMs, long retentionMs, RowChanges effects) {
     String outcome = digest + " " + Base64.getEncoder().encodeToString(reply.getBytes());
-    long dueMs = (untilMs / INTERVAL_MS + 1) * INTERVAL_MS;
+    long intervalMs = Math.max(INTERVAL_MS_MIN, retentionMs / INTERVALS_PER_RETENTION);
+    long untilMs = timeMs + retentionMs;
+    long dueMs = (untilMs / intervalMs + 1) * intervalMs;
     outcomes.put(key, ('"' + outcome + '"').getBytes(UTF_8), effects);
     expiries.put(TextRows.padded(dueMs) + key, TextRows.PRESENT, effects);
   }

@@ -103,14 +103,18 @@ public record TaskView(Table waiting, Table queue, Table failed, long timeMs) {
     return all;
   }
 
-  /** Returns the sizes of the waiting and the failed tasks, with at least the given tags. */
-  public List<ObservedState.Container> containers(Collection<String> tags) {
+  /** Returns the sizes of a state, with its tasks counted by their tags and the given ones. */
+  public List<ObservedState.Container> countedIn(ManagedState<?> state, Collection<String> tags) {
+    List<ObservedState.Container> sizes = new ArrayList<>(state.sizes());
+    sizes.removeIf(each -> RowIndex.WITH_TASKS.contains(each.name()));
     Set<String> all = new TreeSet<>(tags);
     all.addAll(waitingTags());
     all.addAll(tagsIn(failed.rows()));
-    return all.isEmpty()
-        ? List.of()
-        : List.of(count(RowIndex.TASKS, waiting, all), count(RowIndex.FAILED_TASKS, failed, all));
+    if (!all.isEmpty()) {
+      sizes.add(count(RowIndex.TASKS, waiting, all));
+      sizes.add(count(RowIndex.FAILED_TASKS, failed, all));
+    }
+    return sizes;
   }
 
   private static ObservedState.Container count(String name, Table tasks, Set<String> tags) {

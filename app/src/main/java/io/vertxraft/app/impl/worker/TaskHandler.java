@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.util.Objects.requireNonNull;
 
 import io.vertx.core.Future;
+import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.Task;
 import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.WorkerOptions;
@@ -73,6 +74,10 @@ public final class TaskHandler<T> {
   }
 
   private Frame encode(Write<?> result) {
+    if (result instanceof Idempotent) {
+      throw new IllegalArgumentException(
+          "the worker returned an Idempotent write: remove the key, since it is applied once anyway");
+    }
     return result == null ? null : Frame.of(model.registered(Kind.WRITE, result), result);
   }
 

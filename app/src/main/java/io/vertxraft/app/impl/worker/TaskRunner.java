@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.impl.model.AttemptEnd;
@@ -249,10 +250,14 @@ public final class TaskRunner {
     /** A leader repeats the report rather than the attempt. Otherwise the next one decides. */
     private void sent(AttemptEnd end, Throwable failure) {
       if (failure == null || !group.feed.leads()) {
-        pool.running--;
-        group.running.remove(task.id());
-        group.changed();
-        checkDrained();
+        forget();
+        release();
+      } else if (failure instanceof CommandRefusedException) {
+        // The task is still due, and must neither hold up the others nor run again at once.
+        String text = format("the failure of the task %s cannot be recorded", task.key());
+        LOG.log(Logger.Level.WARNING, text, failure);
+        loop.schedule(pool.handler.options().getBackoffMsMax(), this::forget);
+        release();
       } else if (end.result() != null
           && failure instanceof Rejected rejected
           && OF_RESULT.contains(rejected.reason())) {
@@ -260,6 +265,17 @@ public final class TaskRunner {
       } else {
         loop.schedule(REPORT_PAUSE_MS, () -> send(end));
       }
+    }
+
+    private void forget() {
+      group.running.remove(task.id());
+      group.changed();
+    }
+
+    private void release() {
+      pool.running--;
+      group.changed();
+      checkDrained();
     }
   }
 }
