@@ -23,7 +23,8 @@ public interface TaskWorker<T> {
    *
    * @return a registered write, or a null result for none. The write is applied in the transaction
    *     that ends the task, so it takes effect once. If its handler fails, so does the attempt. If
-   *     its handler refuses it, the task fails without another attempt
+   *     its handler refuses it, the task fails without another attempt. If the state has no room
+   *     for it, it waits
    */
   Future<? extends Write<?>> run(Task<T> task) throws Exception;
 }

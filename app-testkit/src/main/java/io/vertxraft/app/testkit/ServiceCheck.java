@@ -23,10 +23,14 @@ import java.util.TreeMap;
  * Checks that the next release can run the recorded tasks, and deletes no rows by surprise.
  *
  * @param changes receives the changes
- * @param upgrade receives the problems by name
+ * @param upgrade receives the problems by name, like {@code rollback}
  */
 record ServiceCheck(
-    ModelRelease release, Model<?> next, List<String> changes, Map<String, String> upgrade) {
+    ModelRelease release,
+    Model<?> next,
+    List<String> changes,
+    Map<String, String> upgrade,
+    Map<String, String> rollback) {
   /** Returns the name of a task among the types of a release. */
   static String nameOf(String tag) {
     return format("%s '%s'", Kind.TASK, tag);
@@ -95,7 +99,8 @@ record ServiceCheck(
     for (var expiry : next.schema().expiries()) {
       String map = expiry.definition().map();
       String by = expiry.definition().by().get(0);
-      String before = recorded.remove(map);
+      String before = recorded.get(map);
+      recorded.remove(map, by);
       if (!by.equals(before) && release.types.get(ModelRelease.STATE).containsKey("." + map)) {
         Table table = rows.table(map);
         IndexTree deadlines = table.indexes().trees().get(expiry.position());
@@ -112,7 +117,19 @@ record ServiceCheck(
                 change, overdue, table.rows().size(), deadlines.entries().size() - overdue));
       }
     }
-    recorded.keySet().forEach(map -> changes.add(map + " no longer expires"));
+    recorded.forEach(this::checkEnd);
+  }
+
+  private void checkEnd(String map, String by) {
+    changes.add(format("%s no longer expires by %s", map, by));
+    if (next.schema().positionOf(map) >= 0) {
+      rollback.put(
+          "expiry of " + map,
+          format(
+              "the recorded release deletes the rows of %s whose %s has passed, which this one"
+                  + " keeps: accept this problem if they may go, or if you will not roll back",
+              map, by));
+    }
   }
 
   /** A release is deployed no earlier than today, and than the end of the recording. */

@@ -105,7 +105,7 @@ final class UpgradeCheck {
       new TransactionalCheck(release, next, changes, upgrade, rollback)
           .run(hasRows ? machine : null);
       if (hasRows) {
-        new ServiceCheck(release, next, changes, upgrade).run(machine);
+        new ServiceCheck(release, next, changes, upgrade, rollback).run(machine);
       }
     }
   }
@@ -279,6 +279,13 @@ final class UpgradeCheck {
                     ? ", but waiting tasks"
                     : ", but callers and timers")
                 + " have the old form: keep it, and add a new one. To change only the rows, give the call a class of its own with the same JSON");
+      } else if (type.startsWith(Kind.TASK.toString())) {
+        both(
+            name,
+            change
+                + ", which waiting tasks lack, and with which the recorded release fails a task:"
+                + " set it only in the release after this one, and accept this problem if this one"
+                + " neither sets nor requires it");
       }
       return;
     }

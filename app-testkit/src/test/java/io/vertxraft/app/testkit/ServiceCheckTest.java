@@ -156,16 +156,20 @@ class ServiceCheckTest {
 
     assertThat(report.toString())
         .contains("by endsAt instead of idleAt, which deletes 1 of the 3 recorded rows at once");
+    assertThat(report.rollbackProblems()).singleElement().asString().contains("whose idleAt has");
     report.accept("expiry of logins").assertSafe();
   }
 
   @Test
-  void expiryMayEndAndANewMapMayHaveIt() {
+  void theEndOfAnExpiryMakesARollbackUnsafeAndANewMapMayHaveOne() {
     UpgradeReport report =
         withLogins(logins(ByIdle.class, ByIdle::logins))
             .check(logins(WithNewMap.class, WithNewMap::logins));
 
-    assertThat(report.assertSafe().changes()).contains("logins no longer expires");
+    assertThat(report.upgradeProblems()).isEmpty();
+    assertThat(report.rollbackProblems()).singleElement().asString().contains("whose idleAt has");
+    assertThat(report.accept("expiry of logins").assertSafe().changes())
+        .contains("logins no longer expires by idleAt");
   }
 
   @Test
@@ -184,6 +188,21 @@ class ServiceCheckTest {
         .contains("does not enqueue it", "[pending task 'mail']");
     assertThat(saved(draining).check(touching(null)).assertSafe().changes())
         .containsExactly("task 'mail' is removed");
+  }
+
+  @Test
+  void aNewComponentOfATaskIsAProblemEvenIfNoneIsPending() {
+    record CopiedMail(String to, String copy) {}
+    TestModel<Last> model = TestModel.of(touching(new Mail("ada")).task("mail", Mail.class));
+    model.apply(new Touch());
+    model.runTasks(Mail.class, task -> Future.succeededFuture());
+
+    UpgradeReport report =
+        saved(model).check(touching(new CopiedMail("ada", "bob")).task("mail", CopiedMail.class));
+
+    assertThat(report.rollbackProblems()).singleElement().asString().contains("fails a task");
+    assertThat(report.upgradeProblems()).hasSize(1);
+    report.accept("task 'mail'.copy").assertSafe();
   }
 
   @Test

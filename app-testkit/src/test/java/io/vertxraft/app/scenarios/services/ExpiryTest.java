@@ -209,12 +209,17 @@ class ExpiryTest {
 
   record Misspelt(@Expires(by = "expires") StateMap<Long, Session> sessions) {}
 
+  record Marked(@Expires(by = "at") Instant at) {}
+
+  record InARow(StateMap<Long, Marked> rows) {}
+
   @Test
   void aDeclarationThatCannotWorkIsRefusedWithItsRemedy() {
     assertRefused(RaftModel.transactional(OfText.class), "a String: name an Instant");
     assertRefused(RaftModel.transactional(OfList.class), "a collection of Instant");
     assertRefused(RaftModel.transactional(OfValue.class), "only to a StateMap");
     assertRefused(RaftModel.transactional(Misspelt.class), "use one of expiresAt, user");
+    assertRefused(RaftModel.transactional(InARow.class), "annotate the StateMap");
     assertRefused(RaftModel.managed(Undecodable.class), "of a transactional model");
     assertRefused(MODEL.retire(Session.class, "expiresAt"), "name its replacement in @Expires");
   }

@@ -105,6 +105,10 @@ final class Member<S> {
     machine.countIn(new StateAccount(new StateBudget(new StateBudget.Limit("n1", 1))));
   }
 
+  void raiseLimit() {
+    machine.countIn(StateAccount.unlimited());
+  }
+
   S state() {
     return machine.state();
   }

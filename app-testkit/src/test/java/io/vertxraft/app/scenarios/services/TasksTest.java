@@ -288,8 +288,31 @@ class TasksTest {
     loop.run();
 
     assertThat(leader.state().counts()).containsOnlyKeys("a");
-    assertThat(waiting(leader)).map(TaskRow::attempts).containsExactly(1, 1);
+    assertThat(waiting(leader)).map(TaskRow::attempts).containsExactly(0, 1);
+    assertThat(waiting(leader).get(1).error()).as("a text that would grow the state").isEmpty();
     assertThatThrownBy(() -> leader.apply(new Post("d"))).isInstanceOf(Rejected.class);
+
+    pass(400);
+    leader.raiseLimit();
+    pass(200);
+    assertThat(leader.state().counts()).hasSize(2);
+    assertThat(runs).filteredOn(run -> run.task().value().text().equals("b")).hasSize(1);
+  }
+
+  @Test
+  void workersThatOutlastTheirTimeoutHoldBackNewAttemptsButNotForEver() {
+    options.setConcurrency(2).setTimeoutMs(100).setAttemptsMax(1);
+    for (int i = 0; i < 10; i++) {
+      leader.apply(new Post("a" + i));
+    }
+    start(this::record);
+
+    pass(1_000);
+    assertThat(runs).hasSize(4);
+    finish(3, null);
+    assertThat(runs).hasSize(5);
+    pass(3_000);
+    assertThat(runs).hasSize(10);
   }
 
   record Picky(String text) {

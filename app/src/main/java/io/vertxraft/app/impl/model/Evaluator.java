@@ -276,8 +276,8 @@ final class Evaluator<S> {
       return onlyReply(NO_REPLY, at, bytesMax);
     }
     EffectsWriter out = new EffectsWriter(tag, bytesMax, at.entryBytesMax());
-    // A failure is recorded in a full state too, or its task would hold up the others.
-    boolean isLimited = end.error() == null;
+    // A full state records a failure too, without its text, or the task would hold up the others.
+    boolean isLimited = !"".equals(end.error());
     Outcome outcome =
         run(
             new HandlerCall(fork, at, 0, false, out),
@@ -287,7 +287,9 @@ final class Evaluator<S> {
     CommandRefusedException refusal = refusalIn(outcome, at);
     if (refusal == null) {
       return pending(outcome.effects().array());
-    } else if (end.error() != null) {
+    } else if (end.error() != null && StateSize.isFull(refusal)) {
+      return evaluate(end.failed(""), at, bytesMax);
+    } else if (end.error() != null || StateSize.isFull(refusal)) {
       return onlyReply(refusal.toReply(), at, bytesMax);
     }
     AttemptEnd failed =

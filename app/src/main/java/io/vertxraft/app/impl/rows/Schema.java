@@ -9,6 +9,7 @@ import static java.util.stream.Collectors.toSet;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.vertxraft.Codec;
+import io.vertxraft.app.Expires;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.impl.evolution.Removal;
@@ -24,6 +25,7 @@ import io.vertxraft.app.impl.types.TypePath;
 import io.vertxraft.app.impl.types.ValueType;
 import io.vertxraft.app.impl.types.ValueTypes;
 import io.vertxraft.impl.bytes.Digests;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -195,6 +197,18 @@ public final class Schema<S> {
     records.put(type, List.of(""));
     kinds.forEach((path, kind) -> paths.put(TypePath.parse(path), kind));
     values.records().forEach(record -> classes.put(record.type(), record.stored()));
+    classes.keySet().forEach(Schema::requireNoExpiry);
+  }
+
+  private static void requireNoExpiry(Class<?> stored) {
+    for (Field field : stored.getDeclaredFields()) {
+      if (field.isAnnotationPresent(Expires.class)) {
+        throw new IllegalArgumentException(
+            format(
+                "%s.%s has @Expires, which has no effect within a row: annotate the StateMap",
+                stored.getSimpleName(), field.getName()));
+      }
+    }
   }
 
   private Container container(String name, JavaType declared, ValueTypes values) {

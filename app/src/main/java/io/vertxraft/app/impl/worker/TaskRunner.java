@@ -10,6 +10,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.impl.model.AttemptEnd;
 import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.service.TaskFeed;
 import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.impl.context.WorkSpan;
@@ -50,6 +51,9 @@ public final class TaskRunner {
 
   /** How long the further failures of a tag are not logged. */
   private static final long QUIET_MS = 10_000;
+
+  /** After so many further timeouts, a worker that has not returned is taken to be lost. */
+  private static final int ABANDONED_TIMEOUTS = 10;
 
   /** The rejections that a result would get again. */
   private static final Set<Rejected.Reason> OF_RESULT =
@@ -143,6 +147,10 @@ public final class TaskRunner {
     final Set<Group> turns = new LinkedHashSet<>();
 
     int running;
+
+    /** The attempts that have timed out, but whose worker may still be busy. */
+    int abandoned;
+
     private boolean isQuiet;
 
     Pool(TaskHandler<?> handler) {
@@ -150,7 +158,9 @@ public final class TaskRunner {
     }
 
     void fill() {
-      int concurrency = handler.options().getConcurrency();
+      // A receiver that is slower than the timeout would otherwise get ever more calls at once.
+      int allowed = handler.options().getConcurrency();
+      int concurrency = allowed - Math.max(0, abandoned - allowed);
       while (running < concurrency && !turns.isEmpty() && !isDraining) {
         int share = Math.max(1, (concurrency - running) / turns.size());
         Iterator<Group> first = turns.iterator();
@@ -202,8 +212,8 @@ public final class TaskRunner {
     void start() {
       pool.running++;
       group.running.add(task.id());
-      cancelTimeout = loop.schedule(pool.handler.options().getTimeoutMs(), this::timedOut);
       Future<Frame> result = WorkSpan.isTraced() ? runInSpan() : pool.handler.run(task, group.id);
+      cancelTimeout = loop.schedule(pool.handler.options().getTimeoutMs(), () -> timedOut(result));
       result.onComplete(done -> loop.execute(() -> ended(done.result(), done.cause())));
     }
 
@@ -218,8 +228,19 @@ public final class TaskRunner {
       return span.around(() -> pool.handler.run(task, group.id));
     }
 
-    private void timedOut() {
+    private void timedOut(Future<?> result) {
       long timeoutMs = pool.handler.options().getTimeoutMs();
+      Promise<Void> over = Promise.promise();
+      Runnable cancel = loop.schedule(ABANDONED_TIMEOUTS * timeoutMs, over::tryComplete);
+      result.onComplete(late -> loop.execute(over::tryComplete));
+      pool.abandoned++;
+      over.future()
+          .onComplete(
+              done -> {
+                cancel.run();
+                pool.abandoned--;
+                pool.fill();
+              });
       ended(null, new TimeoutException(format("no result within %d ms (timeoutMs)", timeoutMs)));
     }
 
@@ -252,7 +273,8 @@ public final class TaskRunner {
       if (failure == null || !group.feed.leads()) {
         forget();
         release();
-      } else if (failure instanceof CommandRefusedException) {
+      } else if (failure instanceof CommandRefusedException refusal
+          && !(Replies.forCaller(refusal) instanceof Rejected)) {
         // The task is still due, and must neither hold up the others nor run again at once.
         String text = format("the failure of the task %s cannot be recorded", task.key());
         LOG.log(Logger.Level.WARNING, text, failure);
