@@ -16,7 +16,7 @@ record Outbox(
     StateValue<Long> delivered,
     @Expires(by = "expiresAt") StateMap<UUID, Session> sessions) {
   static final int MESSAGES = 100_000;
-  static final String BODY = "x".repeat(100);
+  static final int BODY_CHARS = 100;
 
   static final RaftModel<Outbox> MODEL =
       RaftModel.transactional(Outbox.class)

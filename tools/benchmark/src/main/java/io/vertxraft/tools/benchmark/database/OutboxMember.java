@@ -34,6 +34,7 @@ public final class OutboxMember extends ModelProcess {
   /** Returns the number of sessions. */
   static final String SESSIONS = "sessions";
 
+  private static final String BODY = "x".repeat(Outbox.BODY_CHARS);
   private static final int CONCURRENCY = 256;
   private static final int OPENED_PER_WRITE = 2_000;
 
@@ -60,12 +61,12 @@ public final class OutboxMember extends ModelProcess {
     int id = random.nextInt(Outbox.MESSAGES);
     Write<Void> write =
         switch (writes) {
-          case PLAIN -> new Outbox.Store(id, Outbox.BODY + random.nextInt());
+          case PLAIN -> new Outbox.Store(id, BODY + random.nextInt());
           case KEYED ->
               Idempotent.of(
                   new UUID(random.nextLong(), random.nextLong()).toString(),
-                  new Outbox.Store(id, Outbox.BODY + random.nextInt()));
-          case WITH_TASK -> new Outbox.Accept(id, Outbox.BODY + random.nextInt());
+                  new Outbox.Store(id, BODY + random.nextInt()));
+          case WITH_TASK -> new Outbox.Accept(id, BODY + random.nextInt());
         };
     client.apply(write).onComplete(done -> completion.done(done.cause()));
   }

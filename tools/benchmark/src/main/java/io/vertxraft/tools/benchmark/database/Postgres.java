@@ -177,7 +177,7 @@ final class Postgres implements AutoCloseable {
             Locale.ROOT,
             "\\set id random(1, %d)%nselect accept(:id, '%s' || random());%nselect deliver();%n",
             Outbox.MESSAGES,
-            Outbox.BODY));
+            "x".repeat(Outbox.BODY_CHARS)));
     return pgbench("--file=outbox.sql", clients, seconds);
   }
 

@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
       "Prints Markdown tables; progress goes to standard error."
     })
 public final class ServicesCommand implements Callable<Integer> {
+  /** In the order of their measurement. Keys are last, because they stay. */
   enum Part {
     TASKS,
     EXPIRY,
@@ -44,9 +45,7 @@ public final class ServicesCommand implements Callable<Integer> {
   }
 
   private static final long SETTLE_MILLIS = 200;
-
-  /** A generous bound on the time that opening a session takes. */
-  private static final long OPENING_MICROS = 30;
+  private static final int OPENED_PER_REQUEST = 100_000;
 
   @Spec private CommandSpec spec;
   @Mixin private OptionChecks checks;
@@ -56,7 +55,7 @@ public final class ServicesCommand implements Callable<Integer> {
       names = "--parts",
       split = ",",
       defaultValue = "TASKS,EXPIRY,KEYS",
-      description = "What to measure, each on a new cluster (${DEFAULT-VALUE}).")
+      description = "What to measure (${DEFAULT-VALUE}).")
   private List<Part> parts;
 
   @Option(
@@ -74,11 +73,12 @@ public final class ServicesCommand implements Callable<Integer> {
     Path programs = parts.contains(Part.TASKS) ? options.findPostgres(checks) : null;
     Path directory = Files.createTempDirectory(options.parent, "raft-bench-").toAbsolutePath();
     PrintWriter out = spec.commandLine().getOut();
-    for (Part part : parts.stream().distinct().toList()) {
-      spec.commandLine().getErr().println("measuring " + part);
-      try (AppProcesses started = new AppProcesses()) {
-        processes = started;
-        started.start(directory.resolve(part.name()), List.of(ModelProcess.CLIENT), this::command);
+    try (AppProcesses started = new AppProcesses()) {
+      processes = started;
+      started.start(directory.resolve("ours"), List.of(ModelProcess.CLIENT), this::command);
+      warmUp(options.warmUpSeconds, Writes.WITH_TASK, Writes.PLAIN);
+      for (Part part : parts.stream().distinct().sorted().toList()) {
+        spec.commandLine().getErr().println("measuring " + part);
         out.println(
             switch (part) {
               case TASKS -> tasks(programs, directory.resolve("postgres"));
@@ -120,9 +120,9 @@ public final class ServicesCommand implements Callable<Integer> {
     return Long.parseLong(processes.client().ask(command));
   }
 
-  private void warmUp(Writes... kinds) throws InterruptedException {
+  private void warmUp(int seconds, Writes... kinds) throws InterruptedException {
     processes.leader();
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmUpSeconds);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     for (int turn = 0; System.nanoTime() - end < 0; turn++) {
       load(kinds[turn % kinds.length], options.clients.get(turn % options.clients.size()));
       count(OutboxMember.DRAIN);
@@ -130,7 +130,7 @@ public final class ServicesCommand implements Callable<Integer> {
   }
 
   private PairedTable keys() throws InterruptedException {
-    warmUp(Writes.PLAIN, Writes.KEYED);
+    warmUp(options.warmUpSeconds / 4, Writes.KEYED);
     PairedTable table = new PairedTable("Without a key", "With a key");
     for (int round = 0; round < options.rounds; round++) {
       for (int clients : options.clients) {
@@ -149,7 +149,6 @@ public final class ServicesCommand implements Callable<Integer> {
       if (postgres != null) {
         postgres.start(Collections.max(options.clients));
       }
-      warmUp(Writes.WITH_TASK);
       for (int round = 0; round < options.rounds; round++) {
         double best = postgres == null ? Double.NaN : 0;
         for (int clients : options.clients.stream().sorted().toList()) {
@@ -173,30 +172,39 @@ public final class ServicesCommand implements Callable<Integer> {
   }
 
   private PairedTable expiry() throws InterruptedException {
-    warmUp(Writes.PLAIN);
+    // A first round warms up the removal, and shows how long the rows take to be stored.
+    Instant start = Instant.now();
+    open(start);
+    Duration opening = Duration.between(start, Instant.now());
+    awaitRemoval(start);
     PairedTable table = new PairedTable("Before", "During the expiry");
-    // The first round only warms up the removal.
-    expire(new PairedTable("", ""));
     for (int round = 0; round < options.rounds; round++) {
-      expire(table);
+      expire(table, opening);
     }
     return table;
   }
 
+  private void open(Instant deadline) throws InterruptedException {
+    for (int left = rows; left > 0; left -= OPENED_PER_REQUEST) {
+      int count = Math.min(left, OPENED_PER_REQUEST);
+      processes.client().ask(OutboxMember.OPEN + " " + count + " " + deadline);
+    }
+  }
+
   /** A measurement counts only if all rows outlast its baseline, and some outlast itself. */
-  private void expire(PairedTable table) throws InterruptedException {
+  private void expire(PairedTable table, Duration opening) throws InterruptedException {
     List<Integer> clients = options.clients.stream().sorted(Collections.reverseOrder()).toList();
     Instant deadline =
         Instant.now()
-            .plusMillis(rows * OPENING_MICROS / 1_000)
-            .plusSeconds((options.seconds + 1L) * clients.size());
-    processes.client().ask(OutboxMember.OPEN + " " + rows + " " + deadline);
+            .plus(opening.plus(opening.dividedBy(2)))
+            .plusSeconds((options.seconds + 2L) * clients.size());
+    open(deadline);
     LoadResult[] before = new LoadResult[clients.size()];
     for (int i = 0; i < before.length; i++) {
       before[i] = load(Writes.PLAIN, clients.get(i));
     }
     if (count(OutboxMember.SESSIONS) != rows) {
-      throw new MemberFailure("rows have expired during the baseline: use a faster machine");
+      throw new MemberFailure("rows have expired during the baseline: raise --seconds");
     }
     TimeUnit.MILLISECONDS.sleep(Duration.between(Instant.now(), deadline).toMillis());
     for (int i = 0; i < before.length; i++) {
@@ -207,6 +215,10 @@ public final class ServicesCommand implements Callable<Integer> {
         table.add("Longest write in ms" + load, longestMs(before[i]), longestMs(during));
       }
     }
+    awaitRemoval(deadline);
+  }
+
+  private void awaitRemoval(Instant deadline) throws InterruptedException {
     while (count(OutboxMember.SESSIONS) > 0) {
       TimeUnit.MILLISECONDS.sleep(100);
     }
