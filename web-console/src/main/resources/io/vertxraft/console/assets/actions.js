@@ -1,9 +1,10 @@
 // The dialog that previews and confirms an action. The server's dry run decides whether it can be confirmed.
 
 import { act } from './api.js';
-import { byId, h, show, table } from './dom.js';
+import { byId, h, table } from './dom.js';
 import { count } from './format.js';
 import { FORMS } from './forms.js';
+import { done, Outcome } from './outcome.js';
 
 /** The pause after typing before the next dry run. */
 const TYPING_MS = 350;
@@ -65,6 +66,7 @@ export class ActionDialog {
     this.fields = byId('action-fields');
     this.confirm = byId('action-confirm');
     this.accept = byId('action-accept');
+    this.outcome = new Outcome(byId('action-outcome'));
     this.form = null;
     this.fixed = {};
     /** Counts edits, so that the answer to an outdated request is ignored. */
@@ -128,12 +130,6 @@ export class ActionDialog {
     return this.form.request?.(values) ?? values;
   }
 
-  say(kind, label, text, ...more) {
-    const outcome = byId('action-outcome');
-    outcome.className = `outcome ${kind}`;
-    show(outcome, h('p', {}, label && h('b', {}, `${label}: `), text), more);
-  }
-
   /** Withdraws the last preview, and returns the new version. */
   reset() {
     clearTimeout(this.timer);
@@ -149,9 +145,9 @@ export class ActionDialog {
     const invalid = this.fields.querySelector(':invalid');
     if (invalid) {
       const name = invalid.labels[0].textContent;
-      this.say('muted', '', invalid.value === '' ? `Fill in “${name}” to preview the effect.` : `“${name}” has the wrong format.`);
+      this.outcome.say({ kind: 'muted', text: invalid.value === '' ? `Fill in “${name}” to preview the effect.` : `“${name}” has the wrong format.` });
     } else {
-      this.say('muted', '', 'Checking the effect');
+      this.outcome.say({ kind: 'muted', text: 'Checking the effect' });
       this.timer = setTimeout(() => this.preview(version), delayMs);
     }
   }
@@ -163,10 +159,10 @@ export class ActionDialog {
     }
     const { effect } = answer;
     if (answer.outcome !== 'DRY_RUN' || effect.refusal) {
-      this.say('bad', 'Not possible', effect?.refusal ?? answer.error ?? answer.text);
+      this.outcome.say({ kind: 'critical', label: 'Not possible', text: effect?.refusal ?? answer.error ?? answer.text });
       return;
     }
-    this.say('', 'Effect', effect.text, effectTable(effect), stepTable(effect));
+    this.outcome.say({ kind: '', label: 'Effect', text: effect.text, more: [effectTable(effect), stepTable(effect)] });
     const isRisky = effect.toleratesAfter < effect.toleratesBefore;
     byId('action-risk').hidden = !isRisky;
     byId('action-risk').lastElementChild.textContent
@@ -177,23 +173,18 @@ export class ActionDialog {
   async run() {
     const { title, action } = this.form;
     const request = this.request();
-    const version = this.reset();
     const controls = [...this.fields.querySelectorAll('select, input')];
-    controls.forEach((one) => { one.disabled = true; });
+    this.reset();
     byId('action-close').focus();
-    this.say('muted', '', 'Running. It continues if you close this dialog.');
-    const answer = await act(action, request, false).catch((problem) => ({
-      // Without a response the action may have run.
-      outcome: problem.status >= 400 && problem.status < 500 && problem.status !== 404 ? 'REFUSED' : 'UNKNOWN', error: problem.message }));
-    const isDone = answer.outcome === 'DONE';
-    const label = { DONE: 'Done', REFUSED: 'Refused', UNKNOWN: 'Outcome unknown' }[answer.outcome] ?? 'Failed';
-    const text = answer.error ?? answer.text;
-    if (version === this.version && this.dialog.open) {
-      this.say(isDone ? 'ok' : 'bad', label, text);
-      this.confirm.hidden = isDone;
-      controls.forEach((one) => { one.disabled = isDone; });
-    } else {
-      this.page.notify(isDone ? 'ok' : 'critical', `${title}. ${label}: ${text}`);
+    let answer = null;
+    const isShown = await this.outcome.send(title, async () => {
+      answer = await act(action, request, false);
+      const label = { REFUSED: 'Refused', UNKNOWN: 'Outcome unknown' }[answer.outcome] ?? 'Failed';
+      return answer.outcome === 'DONE' ? done(answer.text) : { kind: 'critical', label, text: answer.error ?? answer.text };
+    }, controls);
+    if (isShown && answer?.outcome === 'DONE') {
+      this.confirm.hidden = true;
+      controls.forEach((one) => { one.disabled = true; });
     }
     this.page.acted();
   }

@@ -2,6 +2,10 @@
 
 const POLL_MS = 1000;
 const SILENT_MS = 10_000;
+/** A response counts as lost after this time, which is longer than a member's own timeouts. */
+const LOST_MS = 90_000;
+
+const silence = (ms) => `the member has not responded for ${ms / 1000} s`;
 
 /** A failed request, with the server's error message. */
 export class Refused extends Error {
@@ -14,29 +18,27 @@ export class Refused extends Error {
   }
 }
 
-/** Sends a request, and reports a network failure as Refused. */
+/** Sends a request, and returns the JSON of its response. Every failure is a Refused. */
 async function request(address, options) {
+  const lost = AbortSignal.timeout(LOST_MS);
+  let response, body;
   try {
-    return await fetch(address, { ...options, cache: 'no-store' });
+    response = await fetch(address, { ...options, cache: 'no-store', signal: AbortSignal.any([lost, options.signal ?? lost]) });
+    body = (response.headers.get('Content-Type') ?? '').includes('json') ? await response.json() : null;
   } catch {
-    throw new Refused(0, { error: 'the member cannot be reached' });
+    throw new Refused(0, { error: lost.aborted ? silence(LOST_MS) : 'the member cannot be reached' });
   }
-}
-
-async function read(response) {
-  const isJson = (response.headers.get('Content-Type') ?? '').includes('json');
-  const body = isJson ? await response.json() : null;
   if (!response.ok) {
     throw new Refused(response.status, body);
   }
-  if (!isJson) {
+  if (body === null) {
     throw new Refused(response.status, { error: 'the response is not JSON: you may need to sign in' });
   }
   return body;
 }
 
 /** `api/v1/` + path + the parameters that have a value, as JSON. */
-export async function get(path, parameters = {}) {
+export async function get(path, parameters = {}, { signal = null } = {}) {
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(parameters)) {
     if (value !== null && value !== undefined && value !== '') {
@@ -44,13 +46,13 @@ export async function get(path, parameters = {}) {
     }
   }
   const text = query.toString();
-  return read(await request(`api/v1/${path}${text ? `?${text}` : ''}`, { headers: { Accept: 'application/json' } }));
+  return request(`api/v1/${path}${text ? `?${text}` : ''}`, { headers: { Accept: 'application/json' }, signal });
 }
 
 /** Posts JSON to `api/v1/` + path, and returns the response. */
-export async function post(path, body, headers = {}) {
-  return read(await request(`api/v1/${path}`, {
-    method: 'POST', headers: { 'Content-Type': 'application/json', 'X-Raft-Console': '1', ...headers }, body: JSON.stringify(body) }));
+export async function post(path, body, { headers = {}, signal = null } = {}) {
+  return request(`api/v1/${path}`, {
+    method: 'POST', headers: { 'Content-Type': 'application/json', 'X-Raft-Console': '1', ...headers }, body: JSON.stringify(body), signal });
 }
 
 /**
@@ -58,7 +60,7 @@ export async function post(path, body, headers = {}) {
  * does not fail. It is not aborted, because a slow member's response is still of use.
  */
 export function watched(response, onSilence) {
-  const timer = setTimeout(() => onSilence(`the member has not responded for ${SILENT_MS / 1000} s`), SILENT_MS);
+  const timer = setTimeout(() => onSilence(silence(SILENT_MS)), SILENT_MS);
   return response.finally(() => clearTimeout(timer));
 }
 
@@ -72,7 +74,7 @@ function pause(ms) {
 export async function act(name, parameters, isDryRun) {
   try {
     let answer = await post(
-      `actions/${encodeURIComponent(name)}${isDryRun ? '?dryRun=true' : ''}`, parameters, { Prefer: 'respond-async, wait=1' });
+      `actions/${encodeURIComponent(name)}${isDryRun ? '?dryRun=true' : ''}`, parameters, { headers: { Prefer: 'respond-async, wait=1' } });
     while (answer.outcome === 'RUNNING') {
       await pause(POLL_MS);
       answer = await get(`runs/${answer.runId}`);

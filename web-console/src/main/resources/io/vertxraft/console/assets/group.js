@@ -4,7 +4,7 @@ import { ActionDialog } from './actions.js';
 import { Admin } from './admin.js';
 import { get } from './api.js';
 import { AppTables } from './apptables.js';
-import { bannerOf, changeStrip, consoleLinks, kindOf, sign, verdictBanner, warningStrips } from './banner.js';
+import { bannerOf, changeStrip, consoleLinks, kindOf, verdictBanner, warningStrips } from './banner.js';
 import { openBundle } from './bundle.js';
 import { byId, h, show, webAddress } from './dom.js';
 import { EventLog } from './eventlog.js';
@@ -18,6 +18,7 @@ import { Menu } from './menu.js';
 import { Metrics } from './metrics.js';
 import { setNames } from './names.js';
 import { nodeMenu } from './nodemenu.js';
+import { clearNotices, notify } from './notices.js';
 import { Outages } from './outages.js';
 import { Overview } from './overview.js';
 import { Recording } from './recording.js';
@@ -26,7 +27,7 @@ import { replaceRoute, route } from './route.js';
 import { Rows } from './rows.js';
 import { Runbook } from './runbook.js';
 import { seriesOfFrames } from './series.js';
-import { delegate, files } from './shell.js';
+import { delegate, dismissOnBackdrop, files } from './shell.js';
 import { Stream } from './stream.js';
 import { moment, when } from './time.js';
 import { TimeBar } from './timebar.js';
@@ -77,6 +78,7 @@ export class GroupPage {
     };
     this.keys = new Keys(this.shortcuts());
     delegate(this.handlers());
+    dismissOnBackdrop();
     files(byId('file'), (file) => this.openFile(file));
     offerZones(() => this.schedule());
     addEventListener('hashchange', () => this.schedule());
@@ -118,7 +120,6 @@ export class GroupPage {
       'table-turn': ({ dataset }) => views.tables.named(dataset.table).turn(dataset.to === 'Next'),
       'assume-down': ({ dataset }) => views.admin.whatIf.toggle(dataset.member),
       action: ({ dataset }) => this.actions.open(dataset.action, JSON.parse(dataset.fixed ?? '{}')),
-      dismiss: () => show(byId('notice')),
       help: () => this.keys.help(),
       open: () => byId('file').click(),
       reload: () => location.reload(),
@@ -240,19 +241,14 @@ export class GroupPage {
       Object.assign(this, { bundle, capabilities: NOTHING, newest: bundle.frames.at(-1) });
       this.recording.open(bundle);
       this.outages.replace(bundle.outages);
-      show(byId('notice'));
+      clearNotices();
       this.tour.end();
       this.linked('bundle');
       replaceRoute({ tab: 'overview' });
       this.travel.go(this.timeline.lastMs);
     } catch (problem) {
-      this.notify('critical', `${file.name} cannot be opened: ${problem instanceof TypeError ? 'its content is malformed' : problem.message}`);
+      notify('critical', `${file.name} cannot be opened: ${problem instanceof TypeError ? 'its content is malformed' : problem.message}`);
     }
-  }
-
-  /** Shows a message until the user dismisses it. */
-  notify(kind, text) {
-    show(byId('notice'), h('p', { class: `strip ${kind}` }, sign(kind, 18), h('span', {}, text), button('dismiss', 'Dismiss')));
   }
 
   /** Refreshes what an action may have changed. */

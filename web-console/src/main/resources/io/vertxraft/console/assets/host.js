@@ -27,7 +27,7 @@ function upgradeNote({ finalizationsPending }) {
 }
 
 export class HostPage {
-  /** @param shell the page that owns the menu, the action dialog and the notices */
+  /** @param shell the page that owns the menu and the action dialog */
   constructor(shell, capabilities) {
     this.shell = shell;
     this.capabilities = capabilities;
@@ -74,10 +74,6 @@ export class HostPage {
   /** Whether the page shows the present, so that the user can act on it. */
   get isCurrent() {
     return this.newest !== null && this.problem === null;
-  }
-
-  notify(kind, text) {
-    this.shell.notify(kind, text);
   }
 
   acted() {

@@ -44,8 +44,8 @@ export class ChartPanel {
    */
   draw({ marks, meaning, saved = null, atMs = null }) {
     const ranges = Object.keys(RANGES).filter((name) => !saved || saved[name]);
-    const range = ranges.find((name) => name === route().range) ?? ranges[0];
-    show(byId(`${this.prefix}ranges`), ranges.map((name) => h('a', { href: href({ range: name }), 'aria-current': name === range && 'true' }, RANGES[name][0])));
+    const range = ranges.find((name) => name === route().filters.range) ?? ranges[0];
+    show(byId(`${this.prefix}ranges`), ranges.map((name) => h('a', { href: href({ filters: { range: name } }), 'aria-current': name === range && 'true' }, RANGES[name][0])));
     const { answer, problem } = saved ? { answer: saved[range], problem: null } : this.series.poll('series', { range }, RANGES[range][1]);
     if (answer) {
       this.drawCharts(answer, marks, atMs);

@@ -18,14 +18,16 @@ export function delegate(handlers) {
       run(event);
     }
   });
-  for (const dialog of document.querySelectorAll('dialog')) {
-    dialog.addEventListener('click', (event) => {
-      // A click on the backdrop targets the dialog itself; its content is in a child.
-      if (event.target === dialog) {
-        dialog.close();
-      }
-    });
-  }
+}
+
+/** Closes a dialog that only shows something when its backdrop is pressed. All others may hold an edit or a request. */
+export function dismissOnBackdrop() {
+  document.addEventListener('pointerdown', ({ target }) => {
+    // The backdrop counts as the dialog itself; its content is in a child.
+    if (target instanceof HTMLDialogElement && target.hasAttribute('data-dismissible')) {
+      target.close();
+    }
+  });
 }
 
 /** Calls back with a file that was chosen or dropped. */
@@ -51,7 +53,9 @@ export function files(input, opened) {
     document.body.classList.remove('dropping');
     if (event.dataTransfer.files.length > 0) {
       event.preventDefault();
-      opened(event.dataTransfer.files[0]);
+      if (!document.querySelector('dialog[open]')) {
+        opened(event.dataTransfer.files[0]);
+      }
     }
   });
 }
