@@ -3,7 +3,8 @@
 import { post } from './api.js';
 import { byId, h } from './dom.js';
 import { count } from './format.js';
-import { failure, indented, onConfirm } from './rowedit.js';
+import { indented } from './jsontree.js';
+import { failure, onConfirm } from './rowinput.js';
 
 const tasks = (number) => `${count(number)} ${number === 1 ? 'task' : 'tasks'}`;
 const isFailed = (container) => container.name === 'raft.tasks.failed';

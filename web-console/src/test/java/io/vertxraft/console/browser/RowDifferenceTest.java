@@ -86,8 +86,10 @@ class RowDifferenceTest {
     return visitor
         .page()
         .evaluate(
-            "async (json) => { const { difference, merged } = await import("
-                + "document.querySelector('link[href$=\"/rowedit.js\"]').href); return "
+            "async (json) => { const load = (name) =>"
+                + " import(document.querySelector(`link[href$='/${name}.js']`).href);"
+                + " const { difference } = await load('rowdiff');"
+                + " const { merged } = await load('rowmerge'); return "
                 + expression
                 + "; }",
             Stream.of(values).map(json -> json == null ? null : json.replace('\'', '"')).toList());

@@ -1,0 +1,24 @@
+// The texts that are derived from a row's key and value.
+
+import { component } from './jsontree.js';
+
+/** The component of a row that an index names, such as `address.city`, `key.article` or `value`. */
+export function indexed(row, path) {
+  const names = path.split('.');
+  const value = row.complete ?? row.value;
+  const root = new Map([['key', row.key], ['value', value]]).get(names[0]);
+  return component(value, names) ?? (root && component(root, names.slice(1))) ?? '–';
+}
+
+/** The write of a timer's row: its tag, and its payload unless a codec has encoded it. Invisible characters are escaped. */
+export function scheduledWrite(row) {
+  const { tag, payload } = JSON.parse(row.value);
+  const escaped = (character) => character.split('').map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`).join('');
+  try {
+    const json = new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.from(atob(payload), (byte) => byte.charCodeAt(0)));
+    JSON.parse(json);
+    return `${tag} ${json.trim().replace(/\p{C}/gu, escaped)}`;
+  } catch {
+    return tag;
+  }
+}
