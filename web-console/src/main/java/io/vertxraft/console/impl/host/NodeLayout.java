@@ -46,6 +46,10 @@ public final class NodeLayout {
     }
   }
 
+  List<Cohort> cohorts() {
+    return cohorts;
+  }
+
   /** Returns the number of listed groups that have a node as a member. */
   int replicas(String nodeId) {
     return placement.replicas(nodeId);
