@@ -304,7 +304,8 @@ paths:
 
         A failure has the status of HttpFailures, or 409 with the code ROW_CHANGED if the row is not the expected one.
         Its field current then has that row's key, value and complete; the last two are null if it does not exist. With
-        console.rowsReadOnly, any change gets 403 with the code ROWS_READ_ONLY.
+        console.rowsReadOnly, any change gets 403 with the code ROWS_READ_ONLY. A read or query never has the outcome
+        UNKNOWN; one that throws gets 500 with the code QUERY_FAILED.
       parameters:
         - {name: operation, in: path, required: true, schema: {type: string, enum: [read, put, remove, retry-tasks, remove-tasks, call]}}
         - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
@@ -1256,6 +1257,7 @@ components:
         writable: {type: boolean, description: Whether corrections and writes are permitted.}
         container: {type: string, description: 'The container of the rows, also for an index.'}
         total: {type: integer, format: int64, description: The rows on all pages.}
+        offset: {type: integer, format: int64, description: The rows before this page.}
         rows: {type: array, items: {type: object, description: 'key, value and complete. A page ends at about 256 KiB.'}}
         next: {type: [string, 'null'], description: The value of after for the next page or batch.}
         outcome: {type: string, enum: [DONE]}

@@ -517,6 +517,7 @@ final class GroupMember {
     StatusBuilder.addCore(target, core, notices.roleSince(), now);
     health.describe(target, opened.storage().room(), now);
     stateLimit.describe(target.getProcess());
+    logTime.describe(target);
     replicas.describe(target).setEffectiveApplicationVersion(effectiveVersion());
     boolean damaged = core.eligibility().isDamaged();
     target

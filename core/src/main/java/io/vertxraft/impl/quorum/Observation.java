@@ -50,6 +50,9 @@ public record Observation(
   /** The status attribute of such a leader if it has applied no write for seconds. */
   public static final String STALLED = "raft.stalled";
 
+  /** The status attribute with a leader's log time, which only its clock knows between entries. */
+  public static final String LOG_TIME_MS = "raft.logTimeMs";
+
   /** Returns the observation of a report that has just arrived. */
   public static Observation of(RaftStatus status) {
     return new Observation(status.getNodeId(), status, 0, true, -1);

@@ -2,7 +2,9 @@ package io.vertxraft.runtime.command;
 
 import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.RaftScheduler;
@@ -85,6 +87,12 @@ public final class LogTime {
         applied.logTimeMs(),
         runningNanos(),
         serves() ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+  }
+
+  /** Adds a leader's log time to its status, so that a console can show when timers are due. */
+  public void describe(RaftStatus target) {
+    String timeMs = core.isLeader() && core.isReady() ? Long.toString(nowMs()) : null;
+    target.setAttributes(Observation.with(target.getAttributes(), Observation.LOG_TIME_MS, timeMs));
   }
 
   /** Returns whether this member leads, and can append entries. */

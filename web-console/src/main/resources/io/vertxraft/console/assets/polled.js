@@ -1,4 +1,5 @@
-// Data that is fetched only while it is drawn. A request that fails or stays unanswered is repeated.
+// Data that is fetched only while it is drawn. A request that fails or stays unanswered is repeated, unless it
+// is denied.
 
 import { get, watched } from './api.js';
 
@@ -59,9 +60,13 @@ export class Polled {
         this.changed();
       }
     };
+    let pauseMs = intervalMs;
     const result = await watched(this.send(path, parameters, { signal: pending.signal }), (problem) => report({ problem }))
-      .then((answer) => ({ answer, problem: null }), (problem) => ({ problem: problem.message }));
-    const pauseMs = result.problem === null ? intervalMs : Math.min(intervalMs, RETRY_MS);
+      .then((answer) => ({ answer, problem: null }), (problem) => {
+        // The audit log records each denied request.
+        pauseMs = problem.status === 403 ? Infinity : Math.min(intervalMs, RETRY_MS);
+        return { problem: problem.message };
+      });
     if (this.pending === pending && pauseMs !== Infinity) {
       this.timer = setTimeout(() => report({ isDue: true }), pauseMs);
     }
