@@ -15,7 +15,8 @@ public final class RowFilterOptions {
   @Option(
       names = "--prefix",
       paramLabel = "KEY",
-      description = "The start of a text, or the first components of a record.")
+      description =
+          "The start of a text, also in a record; or the first components of a record as JSON.")
   private String prefix;
 
   @Option(names = "--from", paramLabel = "KEY", description = "Begin at this key or prefix.")

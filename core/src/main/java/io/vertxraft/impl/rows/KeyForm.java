@@ -119,7 +119,8 @@ public record KeyForm(String owner, List<Part> parts) {
 
   /**
    * Returns the bytes of a whole key, or those with which all keys of a prefix begin. A prefix is
-   * the first parts of a record, or the start of a key that is one string.
+   * the first parts of a record as an object or array, or the start of a first part that is a
+   * string. Only a string keeps the spaces around it.
    *
    * @param text null for the key of a single value
    * @param texts maps the parts that are strings
@@ -130,7 +131,7 @@ public record KeyForm(String owner, List<Part> parts) {
       List<String> tokens = text == null ? List.of() : tokens(text);
       require(isPrefix ? tokens.size() <= parts.size() : tokens.size() == parts.size());
       KeyBytes out = KeyBytes.unlimited();
-      if (isPrefix && !isRecord() && parts.get(0).kind() == KeyKind.STRING) {
+      if (isPrefix && !isStructure(text) && parts.get(0).kind() == KeyKind.STRING) {
         return out.addTextPrefix(texts.apply(tokens.get(0))).toArray();
       }
       for (int i = 0; i < tokens.size(); i++) {
@@ -157,12 +158,15 @@ public record KeyForm(String owner, List<Part> parts) {
         isPrefix && isRecord() ? ", or its first parts" : "");
   }
 
+  private boolean isStructure(String text) {
+    String start = text.stripLeading();
+    return isRecord() && (start.startsWith("{") || start.startsWith("["));
+  }
+
   /** Returns the text of each of the first parts, or null for one that is null. */
   private List<String> tokens(String text) throws IOException {
     require(text.length() <= CHARS_MAX);
-    String start = text.stripLeading();
-    boolean isStructure = isRecord() && (start.startsWith("{") || start.startsWith("["));
-    if (!isStructure && !text.startsWith("\"")) {
+    if (!isStructure(text) && !text.startsWith("\"")) {
       return List.of(text);
     }
     try (JsonParser in = PARSERS.createParser(text)) {

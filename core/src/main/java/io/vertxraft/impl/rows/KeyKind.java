@@ -60,7 +60,7 @@ public enum KeyKind {
 
   /** Returns the part for {@link KeyBytes#add}, or throws an exception that may quote the text. */
   Object parse(String text) {
-    return parser.apply(text);
+    return parser.apply(this == STRING ? text : text.strip());
   }
 
   /** Returns the name of the kind, with an example unless its form is obvious. */

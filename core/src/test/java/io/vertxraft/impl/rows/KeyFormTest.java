@@ -84,7 +84,17 @@ class KeyFormTest {
     assertThat(encode(STOCK, "{\"lot\":true,\"bin.row\":-3,\"bin.sku\":\"a\"}", false))
         .isEqualTo(whole);
     assertThat(encode(STOCK, "[\"a\", -3, true]", false)).isEqualTo(whole);
-    assertThat(encode(STOCK, "a", true)).isEqualTo(key("a"));
+  }
+
+  @Test
+  void aTextIsTheStartOfARecordsFirstPartButJsonNamesWholeParts() {
+    assertThat(key("adam", 1L, true)).startsWith(encode(STOCK, "ada", true));
+    assertThat(encode(STOCK, "[\"ada\"]", true)).isEqualTo(key("ada"));
+  }
+
+  @Test
+  void spacesAroundANumberAreIgnored() {
+    assertThat(encode(KeyForm.TIMERS, " 42 ", false)).isEqualTo(key(42L));
   }
 
   @Test
