@@ -75,7 +75,9 @@ public record Container(String name, KeyType keyType, ValueType valueType) {
   }
 
   public static String reason(RuntimeException e) {
-    return e.getClass() == IllegalArgumentException.class || e instanceof InvalidData
+    return e.getClass() == IllegalArgumentException.class
+            || e instanceof WrongKind
+            || e instanceof InvalidData
         ? e.getMessage()
         : e.toString();
   }

@@ -119,12 +119,12 @@ public final class RecordType implements ValueType {
     return record;
   }
 
-  /** Names the field of a scalar that does not fit, because the message does not quote it. */
+  /** Names the innermost field whose value does not fit, because the message does not quote it. */
   private Object read(Component component, JsonParser in) throws IOException {
     try {
       return component.type().readOrAbsent(in);
     } catch (IllegalArgumentException e) {
-      if (!(component.type() instanceof Scalar)) {
+      if (!(e instanceof WrongKind || component.type() instanceof Scalar)) {
         throw e;
       }
       String field = components.name(component.position());

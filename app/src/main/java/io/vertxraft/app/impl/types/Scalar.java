@@ -221,7 +221,7 @@ public record Scalar(
   @Override
   public Object read(JsonParser in) throws IOException {
     if (in.currentToken() == null || !in.currentToken().isScalarValue()) {
-      throw new IllegalArgumentException("it has " + in.currentToken() + " instead of a " + kind);
+      throw new WrongKind(in.currentToken(), "a " + kind);
     }
     return parse(in.getText());
   }

@@ -63,7 +63,7 @@ public final class SealedType implements ValueType {
   @Override
   public Object read(JsonParser in) throws IOException {
     ValueType.expect(in.currentToken(), JsonToken.START_OBJECT);
-    ValueType.expect(in.nextToken(), JsonToken.FIELD_NAME);
+    requireOneSubtype(in.nextToken() == JsonToken.FIELD_NAME);
     Subtype subtype = byName.get(in.currentName());
     if (subtype == null) {
       throw new IllegalArgumentException(
@@ -71,8 +71,14 @@ public final class SealedType implements ValueType {
     }
     in.nextToken();
     Object value = subtype.encoding().read(in);
-    ValueType.expect(in.nextToken(), JsonToken.END_OBJECT);
+    requireOneSubtype(in.nextToken() == JsonToken.END_OBJECT);
     return value;
+  }
+
+  private void requireOneSubtype(boolean hasOne) {
+    if (!hasOne) {
+      throw new WrongKind("it must have exactly one of the subtypes " + byName.keySet());
+    }
   }
 
   @Override

@@ -128,7 +128,7 @@ public interface ValueType {
 
   static void expect(JsonToken found, JsonToken expected) {
     if (found != expected) {
-      throw new IllegalArgumentException("it has " + found + " instead of " + expected);
+      throw new WrongKind(found, WrongKind.describe(expected));
     }
   }
 }
