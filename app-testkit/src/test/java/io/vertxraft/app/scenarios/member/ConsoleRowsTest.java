@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,6 +150,25 @@ class ConsoleRowsTest {
                   return ctx.schedule(Duration.ofHours(1), new Cancel(0));
                 })
             .write("cancel", Cancel.class, (s, w, ctx) -> ctx.cancel(w.timer()));
+  }
+
+  /** Has a row with nested values, and a query that throws. */
+  interface Orders {
+    sealed interface Pay {}
+
+    record Card(List<String> tags) implements Pay {}
+
+    record Cash() implements Pay {}
+
+    record Order(Pay pay) {}
+
+    record State(StateValue<Order> order) {}
+
+    record Broken() implements Query<String> {}
+
+    RaftModel<State> MODEL =
+        RaftModel.transactional(State.class)
+            .query("broken", Broken.class, (s, q) -> s.order().get().toString());
   }
 
   record Plain(StateMap<String, String> names) {}
@@ -315,6 +335,7 @@ class ConsoleRowsTest {
           assertThat(page.getInteger("total")).isEqualTo(4);
           assertThat(page.getLong("revision"))
               .isEqualTo(app.readWithRevision(new Find("")).await().revision());
+          assertThat(page.getInteger("offset")).isEqualTo(keys.size() % 4);
           keys.addAll(column("key", page));
           after = page.getString("next");
         } while (after != null);
@@ -406,6 +427,50 @@ class ConsoleRowsTest {
       assertThat(warnings.containing("handler")).isEmpty();
       assertThat(app.node().status().await().getAlarms()).isEmpty();
     }
+  }
+
+  @Test
+  void aValueOfAnotherKindIsRefusedWithItsComponent() {
+    deploy(Orders.MODEL, "a", withRows());
+
+    Map.of(
+            "{'pay':{'Card':{'tags':'secret'}}}", "a text instead of a list (field tags of Card);",
+            "{'pay':{'Card':{'tags':[{}]}}}", "pay.Card.tags[0] must be a valid String",
+            "{'pay':7}", "a number instead of an object (field pay of Order);",
+            "{'pay':{'Card':{},'Cash':{}}}",
+                "one of the subtypes [Card, Cash] (field pay of Order);",
+            "[]", "order: it has a list instead of an object;")
+        .forEach(
+            (value, error) -> {
+              JsonObject response = post("put", "container", "order", "value", json(value));
+              assertFails(response, 400, error);
+              assertThat(response.encode()).doesNotContain("secret");
+            });
+  }
+
+  @Test
+  void aQueryThatThrowsHasNoUnknownOutcome() {
+    deploy(Orders.MODEL, "a", withRows());
+
+    JsonObject response = post("call", "tag", "broken");
+
+    assertFails(response, 500, "NullPointerException");
+    assertThat(response.getMap())
+        .containsEntry("outcome", "REFUSED")
+        .containsEntry("code", "QUERY_FAILED");
+  }
+
+  @Test
+  void aLeaderReportsTheLogTimeThatTimersAreDueBy() {
+    RaftApp<?> app = deploy(Holds.MODEL, "a", withRows());
+    app.apply(new Holds.Place("A1", "ada", null)).await();
+    String timer = column("value", post("read", "container", "raft.timers")).get(0);
+    long scheduledMs = new JsonObject(timer).getLong("dueMs") - Duration.ofHours(1).toMillis();
+
+    Await.until(
+        () ->
+            Long.parseLong(app.node().status().await().getAttributes().get("raft.logTimeMs"))
+                > scheduledMs);
   }
 
   @Test

@@ -195,6 +195,7 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
       }
     }
     return JsonObject.of("container", keys.owner(), "total", total, "rows", page)
+        .put("offset", total - rest.size())
         .put("next", page.size() < rest.size() ? HexFormat.of().formatHex(cursor) : null);
   }
 

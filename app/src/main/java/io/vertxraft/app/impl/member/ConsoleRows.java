@@ -307,16 +307,20 @@ record ConsoleRows(
         : cause;
   }
 
+  /** A request without a subject is a read or a query, which never has an unknown outcome. */
   private static Result failed(Throwable cause, JsonObject subject) {
     JsonObject body = JsonObject.of("error", cause.getMessage(), "outcome", "REFUSED");
     HttpOutcome outcome = HttpOutcome.of(cause);
     if (cause instanceof IllegalArgumentException
         || (outcome != null && outcome.code().equals(OperatorCalls.INVALID))) {
       return new Result(400, body.put("code", OperatorCalls.INVALID), null);
+    } else if (outcome == null && subject == null) {
+      return new Result(500, body.put("code", "QUERY_FAILED"), null);
     } else if (outcome == null) {
       return new Result(500, body.put("outcome", "UNKNOWN"), subject);
     }
-    boolean isUnknown = cause instanceof RaftException && !(cause instanceof Rejected);
+    boolean isUnknown =
+        subject != null && cause instanceof RaftException && !(cause instanceof Rejected);
     return new Result(
         Map.of(RowCorrection.CHANGED, 409, READ_ONLY, 403)
             .getOrDefault(outcome.code(), outcome.status()),
