@@ -1,11 +1,11 @@
 // Describes a row state's containers and indexes. Other state machines, and the bundles of earlier releases, report none.
 
 import { h, table } from './dom.js';
-import { bytes, count, isAnswering } from './format.js';
+import { bytes, count, isAnswering, plural } from './format.js';
 
 const COLUMNS = [['Container'], ['Rows', 'number'], ['Bytes', 'number']];
 const ABOUT = new Map([['raft.timers', 'Writes that the application has scheduled. '],
-  ['raft.tasks', 'Tasks that wait or run. '], ['raft.tasks.failed', 'Tasks whose last attempt has failed. ']]);
+  ['raft.tasks', 'Tasks that wait or run. Their dueMs is log time, not the time of day. '], ['raft.tasks.failed', 'Tasks whose last attempt has failed, at the log time dueMs. ']]);
 
 function hasContainers(status) {
   return Array.isArray(status?.containers) && status.containers.length > 0;
@@ -65,7 +65,7 @@ export function containerHeading(container) {
   const code = (text) => h('code', {}, text);
   const kind = indexOf ? ['Index of ', code(indexOf), ' by ', code(by.join(', ')), '. ']
     : ABOUT.get(name) ?? (!key && 'A single value. ');
-  const size = `${count(container.rows)} ${container.rows === 1 ? 'row' : 'rows'}, ${bytes(container.bytes)}`;
+  const size = `${plural(container.rows, 'row', 'rows')}, ${bytes(container.bytes)}`;
   return [
     h('h2', {}, name, by && h('span', { class: unique ? 'tag lead' : 'tag' }, unique ? 'unique' : 'not unique'), ' ',
       h('small', { class: 'muted' }, size)),

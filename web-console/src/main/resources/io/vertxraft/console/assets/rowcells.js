@@ -1,6 +1,8 @@
 // The texts that are derived from a row's key and value.
 
+import { duration } from './format.js';
 import { component } from './jsontree.js';
+import { when } from './time.js';
 
 /** The component of a row that an index names, such as `address.city`, `key.article` or `value`. */
 export function indexed(row, path) {
@@ -21,4 +23,13 @@ export function scheduledWrite(row) {
   } catch {
     return tag;
   }
+}
+
+/** When a timer or a waiting task is due. Its `dueMs` is log time, which only the leader's status relates to the time of day. */
+export function due(row, leader) {
+  const leftMs = JSON.parse(row.value).dueMs - Number(leader?.attributes?.['raft.logTimeMs']);
+  if (Number.isNaN(leftMs)) {
+    return 'unknown';
+  }
+  return leftMs > 0 ? `${when(leader.timeMs + leftMs)}, in ${duration(leftMs)}` : 'now';
 }

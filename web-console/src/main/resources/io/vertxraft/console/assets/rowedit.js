@@ -2,9 +2,10 @@
 
 import { post } from './api.js';
 import { byId } from './dom.js';
+import { done, Outcome } from './outcome.js';
 import { scheduledWrite } from './rowcells.js';
 import { showDifference } from './rowdiff.js';
-import { failure, fill, onConfirm } from './rowinput.js';
+import { fill, onConfirm } from './rowinput.js';
 import { merged } from './rowmerge.js';
 
 /** A row's value with every component. */
@@ -12,9 +13,15 @@ function whole(row) {
   return row?.complete ?? null;
 }
 
+/** @returns {import('./outcome.js').Result} */
+function notApplied(text) {
+  return { kind: 'warning', label: 'Not applied', text };
+}
+
 export class RowEditor {
   constructor(changed) {
     this.changed = changed;
+    this.outcome = new Outcome(byId('row-outcome'));
     this.container = null;
     this.isNew = false;
     /** The row that the change expects, or null if it must not exist. */
@@ -46,18 +53,14 @@ export class RowEditor {
     }
   }
 
-  /** Shows only the given parts, and focuses the first. */
+  /** Shows only the given parts, and focuses the first. A pending change then reports its outcome in a notice. */
   showParts(...parts) {
-    for (const part of ['edit', 'conflict', 'difference', 'outcome', 'remove', 'review', 'back', 'leave', 'confirm']) {
+    this.outcome.clear();
+    for (const part of ['edit', 'conflict', 'difference', 'remove', 'review', 'back', 'leave', 'confirm']) {
       byId(`row-${part}`).hidden = !parts.includes(part);
     }
     byId('row-key').readOnly = !this.isNew || this.change !== null;
     byId(`row-${parts[0]}`).focus();
-  }
-
-  say(kind, text) {
-    Object.assign(byId('row-outcome'), { hidden: false, className: `outcome ${kind}`, textContent: text });
-    byId('row-outcome').scrollIntoView({ block: 'nearest' });
   }
 
   edit() {
@@ -71,7 +74,7 @@ export class RowEditor {
     try {
       JSON.parse(value);
     } catch (problem) {
-      this.say('bad', `The value is not valid JSON: ${problem.message}`);
+      this.outcome.say({ kind: 'critical', text: `The value is not valid JSON: ${problem.message}` });
       return;
     }
     const { key, timers } = this.container;
@@ -79,35 +82,32 @@ export class RowEditor {
     this.showParts(timers ? 'leave' : 'back', 'confirm');
     showDifference(byId('row-difference'), 'Your change', whole(this.row), value);
     const label = value === null ? 'Remove this row' : this.isNew && this.row ? 'Replace this row' : 'Store this row';
-    Object.assign(byId('row-confirm'), { disabled: false, textContent: timers ? 'Cancel this timer' : label });
+    byId('row-confirm').textContent = timers ? 'Cancel this timer' : label;
   }
 
   async confirm() {
-    const { change, container, row } = this;
-    const body = { container: container.name, key: change.key, expected: row?.value ?? null };
-    byId('row-confirm').disabled = true;
-    const answer = await (change.value === null ? post('rows/remove', body) : post('rows/put', { ...body, value: change.value }))
-      .catch((problem) => problem);
-    const current = answer.body?.code === 'ROW_CHANGED' ? currentRow(answer.body) : undefined;
+    const { change: { key, value }, container, row } = this;
+    const body = { container: container.name, key, expected: row?.value ?? null };
+    const title = `${value === null ? 'Remove' : 'Store'} ${key === null ? 'the value' : `the row ${key}`} of ${container.name}`;
+    const success = done(value !== null ? 'The row is stored.' : container.timers ? 'The timer is cancelled.' : 'The row is removed.');
+    let stored, current;
+    const isShown = await this.outcome.send(title, async () => {
+      try {
+        stored = await (value === null ? post('rows/remove', body) : post('rows/put', { ...body, value }));
+        return success;
+      } catch (problem) {
+        current = currentRow(problem.body);
+        throw problem;
+      }
+    }, [byId('row-confirm')]);
     this.changed();
-    if (change !== this.change) {
-      return;
-    }
-    if (current !== undefined) {
+    if (isShown && stored) {
+      this.showParts('leave');
+      showDifference(byId('row-difference'), 'Your change', whole(row), whole(stored));
+      this.outcome.say(success);
+    } else if (isShown && current !== undefined) {
       this.resume(current);
-    } else if (answer instanceof Error) {
-      this.say('bad', failure(answer));
-      byId(container.timers ? 'row-leave' : 'row-back').focus();
-    } else {
-      this.finish(answer);
     }
-  }
-
-  finish(stored) {
-    this.showParts('leave');
-    showDifference(byId('row-difference'), 'Your change', whole(this.row), whole(stored));
-    const removed = this.container.timers ? 'The timer is cancelled.' : 'The row is removed.';
-    this.say('ok', `Done. ${stored.value ? 'The row is stored as shown.' : removed}`);
   }
 
   /** After a conflict, offers the same change again for the current row, which is null if it has been removed. */
@@ -118,7 +118,7 @@ export class RowEditor {
     if (value === null && !current) {
       this.showParts('leave');
       const gone = this.container.timers ? 'the timer has already run or been cancelled' : 'the row is already gone';
-      this.say('warning', `Not applied: ${gone}.`);
+      this.outcome.say(notApplied(`${gone}.`));
       return;
     }
     const { text, overwritten } = value && base && current && !this.isNew ? merged(base, value, now) : { text: value ?? now, overwritten: [] };
@@ -135,11 +135,11 @@ export class RowEditor {
       : !base ? 'this row already exists. Your value would replace it'
         : `the row has changed meanwhile. Your ${value ? 'edit' : 'removal'} now applies to the current row`;
     const loss = overwritten.length > 0 ? `, and overwrites the other change of ${overwritten.join(', ')}` : '';
-    this.say('warning', `Not applied: ${news}${loss}. Review it again.`);
+    this.outcome.say(notApplied(`${news}${loss}. Review it again.`));
   }
 }
 
-/** The row that has caused a conflict; null if there is none, and undefined if it cannot be read. */
+/** The row that has caused a conflict; null if there is none, and undefined if it cannot be read or there is no conflict. */
 function currentRow({ current }) {
   return current && !current.value ? null : current;
 }

@@ -2,11 +2,16 @@
 
 import { branch, byLabel, pairByName, parse } from './jsontree.js';
 
+/** Whether two objects may be different subtypes of a sealed type, each of which is one component with its name. */
+function areAlternatives({ children: own }, { children: theirs }) {
+  return own.length === 1 && theirs.length === 1 && own[0].label !== theirs[0].label;
+}
+
 function mergedNode(base, edited, current, names, overwritten) {
   if (edited?.text === base?.text) {
     return current;
   }
-  if ([base, edited, current].some((node) => node?.bracket !== '{')) {
+  if ([base, edited, current].some((node) => node?.bracket !== '{') || areAlternatives(edited, current)) {
     if (current?.text !== base?.text && current?.text !== edited?.text) {
       overwritten.push(names.join('.') || 'the value');
     }
@@ -21,7 +26,7 @@ function mergedNode(base, edited, current, names, overwritten) {
 
 /**
  * The `text` of the current value, with those components of `edited` that differ from `base`, and the names of those
- * whose other change is `overwritten` by that. A list counts as one component.
+ * whose other change is `overwritten` by that. A list counts as one component, and so does a value whose subtypes differ.
  */
 export function merged(base, edited, current) {
   const overwritten = [];

@@ -2,11 +2,12 @@
 
 import { post } from './api.js';
 import { byId, h } from './dom.js';
-import { count } from './format.js';
+import { plural } from './format.js';
 import { indented } from './jsontree.js';
-import { failure, onConfirm } from './rowinput.js';
+import { done, failure, Outcome } from './outcome.js';
+import { onConfirm } from './rowinput.js';
 
-const tasks = (number) => `${count(number)} ${number === 1 ? 'task' : 'tasks'}`;
+const tasks = (number) => plural(number, 'task', 'tasks');
 const isFailed = (container) => container.name === 'raft.tasks.failed';
 
 /** The buttons for a selection, which is `data-row` or `data-tag`. Only a failed task can be retried. */
@@ -25,6 +26,7 @@ export function taskTags(container, isWritable) {
 export class TaskDialog {
   constructor(changed) {
     this.changed = changed;
+    this.outcome = new Outcome(byId('task-outcome'));
     /** The change that the dialog has shown last. */
     this.change = null;
     onConfirm(byId('task-confirm'), () => this.run());
@@ -32,37 +34,39 @@ export class TaskDialog {
 
   /** Asks before `verb` is applied to a row, or else to all tasks of a tag. */
   open(container, { verb, tag }, row) {
-    this.change = { verb, body: { container: container.name, key: row?.key, tag } };
     const kind = isFailed(container) ? 'failed' : 'waiting';
-    byId('task-title').textContent = row ? `${verb} this ${kind} task?` : `${verb} all ${kind} tasks of ${tag}?`;
+    const title = row ? `${verb} the ${kind} task ${row.key}` : `${verb} all ${kind} tasks of ${tag}`;
+    this.change = { verb, title, body: { container: container.name, key: row?.key, tag } };
+    byId('task-title').textContent = row ? `${verb} this ${kind} task?` : `${title}?`;
     byId('task-about').textContent = verb === 'Retry' ? 'A retried task is due at once, and has all its attempts again.'
       : `A removal cannot be undone.${isFailed(container) ? '' : ' A running attempt continues, but its result is discarded.'}`;
     Object.assign(byId('task-json'), { hidden: !row, textContent: row && `${row.key}\n${indented(row.value)}` });
     Object.assign(byId('task-confirm'), { hidden: false, textContent: row ? verb : `${verb} all` });
-    byId('task-outcome').hidden = true;
+    this.outcome.clear();
     byId('task').showModal();
   }
 
   /** Closing the dialog stops the change after the current batch. */
   async run() {
-    const { change } = this;
-    const isShown = () => change === this.change && byId('task').open;
-    const say = (kind, text) => isShown()
-      && Object.assign(byId('task-outcome'), { hidden: false, className: `outcome ${kind}`, textContent: text });
-    let [done, after] = [0, null];
-    const progress = () => `${change.verb === 'Retry' ? 'Retried' : 'Removed'} ${tasks(done)}`;
+    const { verb, title, body } = this.change;
+    let [changed, after] = [0, null];
+    const total = () => `${verb === 'Retry' ? 'Retried' : 'Removed'} ${tasks(changed)}`;
     byId('task-leave').focus();
     byId('task-confirm').hidden = true;
-    try {
-      do {
-        say('', `${progress()} so far. Close this dialog to stop.`);
-        const batch = await post(`rows/${change.verb.toLowerCase()}-tasks`, { ...change.body, after });
-        [done, after] = [done + batch.tasks, batch.next];
-      } while (after && isShown());
-      say('ok', `Done. ${progress()}.`);
-    } catch (problem) {
-      say('bad', done > 0 ? `${progress()}. ${failure(problem)}` : failure(problem));
-    }
+    await this.outcome.send(title, async (progress) => {
+      try {
+        while (progress(`${total()} so far. Close this dialog to stop after the current batch.`)) {
+          const batch = await post(`rows/${verb.toLowerCase()}-tasks`, { ...body, after });
+          [changed, after] = [changed + batch.tasks, batch.next];
+          if (!after) {
+            return done(`${total()}.`);
+          }
+        }
+        return { kind: 'warning', label: 'Stopped', text: `${total()}. The others are unchanged.` };
+      } catch (problem) {
+        return { ...failure(problem), text: `${problem.message}${changed > 0 ? `. ${total()} before that.` : ''}` };
+      }
+    });
     this.changed();
   }
 }

@@ -66,6 +66,18 @@ class RowDifferenceTest {
                 "{'a':2,'b':2,'c':1,'n':{'l':[2]}}",
                 "{'a':2,'b':1,'c':3,'n':{'l':[1,9]}}"))
         .isEqualTo(List.of("n.l"));
+
+    String[] subtypes = {
+      "{'a':1,'pay':{'Card':{'n':1}}}",
+      "{'a':1,'pay':{'Card':{'n':2}}}",
+      "{'a':2,'pay':{'Cash':{}}}"
+    };
+    assertThat(merged(subtypes[0], subtypes[1], subtypes[2]))
+        .isEqualTo("{'a':2,'pay':{'Card':{'n':2}}}");
+    assertThat(evaluate("merged(...json).overwritten", subtypes)).isEqualTo(List.of("pay"));
+    assertThat(merged("{'Card':{}}", "{'Cash':{}}", "{'Gift':{}}")).isEqualTo("{'Cash':{}}");
+    assertThat(merged("{'Card':{'m':1,'n':1}}", "{'Card':{'m':2,'n':1}}", "{'Card':{'m':1,'n':2}}"))
+        .isEqualTo("{'Card':{'m':2,'n':2}}");
   }
 
   private static String order(String... lines) {

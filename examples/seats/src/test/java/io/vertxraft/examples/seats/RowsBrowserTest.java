@@ -8,6 +8,7 @@ import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +91,8 @@ class RowsBrowserTest {
   private final Page page = browser.newPage();
   private final Locator rows = page.locator("#rows-body tbody tr");
   private final Locator outcome = page.locator("#row-outcome");
+  private final Locator notices = page.locator("#notice .strip");
+  private final Locator position = page.locator("#rows .pager [role=status]");
   private RaftModel<State> model = MODEL;
   private RaftApp<State> app;
 
@@ -150,7 +154,7 @@ class RowsBrowserTest {
     page.click("#rows button:text('Edit')");
     page.click("#row-remove");
     confirm("Done");
-    assertThat(page.locator("#rows-body")).containsText("No rows.");
+    assertThat(page.locator("#rows-body")).containsText("No row matches.");
     assertThat(note(KEY)).isNull();
   }
 
@@ -281,6 +285,7 @@ class RowsBrowserTest {
     open();
     choose("raft.timers");
     assertThat(rows).containsText("remove {\"key\":\"<b>é\\u202e\"}");
+    assertThat(rows.locator(".due")).containsText(Pattern.compile("\\d\\d:\\d\\d.*, in 2[34] h"));
     assertThat(page.locator("#rows button:text('Add row')")).hasCount(0);
 
     page.click("#rows button:text('Cancel…')");
@@ -307,6 +312,190 @@ class RowsBrowserTest {
 
   @Test
   void failedTasksAreRemovedAndRetriedOnlyAfterAConfirmation() {
+    openFailedTasks();
+    assertThat(rows).hasCount(50);
+    assertThat(page.locator("#rows button:text-matches('Edit|Add row')")).hasCount(0);
+    capture("tasks-desktop");
+
+    rows.first().getByText("Remove…").click();
+    assertThat(page.locator("#task-json")).containsText("<img src=x");
+    capture("tasks-dialog");
+    page.click("#task-confirm");
+    assertThat(page.locator("#task-outcome")).hasText("Done: Removed 1 task.");
+    page.click("#task-leave");
+    assertThat(page.locator("#rows-tags")).containsText("send: 601 tasks");
+
+    page.click("#rows-tags button:text('Retry all…')");
+    page.click("#task-confirm");
+    assertThat(page.locator("#task-outcome")).hasText("Done: Retried 601 tasks.");
+    assertThat(page.locator("#rows-body")).containsText("No rows.");
+  }
+
+  @Test
+  @Tag("extended")
+  void closingTheTaskDialogStopsAfterTheBatchAndReportsIt() {
+    openFailedTasks();
+    page.click("#rows-tags button:text('Remove all…')");
+    Route batch = delay("remove-tasks", () -> page.click("#task-confirm"));
+    assertThat(page.locator("#task-outcome")).containsText("Running: Removed 0 tasks so far");
+    page.keyboard().press("Escape");
+    batch.resume();
+
+    assertThat(notices).containsText("Remove all failed tasks of send. Stopped: Removed 500 tasks");
+    assertThat(page.locator("#rows-tags")).containsText("send: 102 tasks");
+  }
+
+  @Test
+  @Tag("extended")
+  void aCallShowsOnlyItsOwnOutcome() {
+    open();
+    Locator reply = page.locator("#call-reply");
+    call("remove", "{\"key\": \"note-100\"}");
+    page.click("#write-confirm");
+    assertThat(reply).containsText("Done");
+
+    page.click("#call-run");
+    Route second = delay("call", () -> page.click("#write-confirm"));
+    assertThat(reply).hasText(Pattern.compile("^Running"));
+    second.abort();
+    assertThat(reply).hasText("Outcome unknown: the member cannot be reached");
+
+    delay("call", () -> call("get", "{}")).abort();
+    assertThat(reply).hasText("Failed: the member cannot be reached");
+
+    call("remove", "{\"key\": \"note-101\"}");
+    Route left = delay("call", () -> page.click("#write-confirm"));
+    page.evaluate("location.hash = '#overview'");
+    assertThat(reply).isHidden();
+    left.resume();
+    assertThat(notices).containsText("Run the write remove. Done");
+  }
+
+  @Test
+  @Tag("extended")
+  void anEditorThatWasLeftReportsItsOutcomeInANotice() {
+    open();
+    choose("notes");
+    search("note-123");
+    review("plain 123", "first");
+    Route stored = delay("put", () -> page.click("#row-confirm"));
+    assertThat(outcome).containsText("Running");
+    page.keyboard().press("Escape");
+    stored.resume();
+    assertThat(notices).containsText("Store the row \"note-123\" of notes. Done");
+    assertThat(rows).containsText("first");
+
+    review("first", "second");
+    Route refused = delay("put", () -> page.click("#row-confirm"));
+    page.click("#row-back");
+    app.apply(new Put("note-123", new Note("other", 123))).await();
+    refused.resume();
+    assertThat(notices.nth(1)).containsText("Refused: the row of notes has another value");
+    assertThat(outcome).isHidden();
+    assertThat(page.inputValue("#row-value")).contains("second");
+
+    page.click("#row-review");
+    delay("put", () -> page.click("#row-confirm")).abort();
+    assertThat(outcome).containsText("Outcome unknown");
+  }
+
+  @Test
+  @Tag("extended")
+  void theTabShowsThatItLoadsAndRecoversFromAFailure() {
+    open();
+    assertThat(page.locator("#rows-browser")).isVisible();
+    page.navigate("about:blank");
+    Route first = delay("read", () -> page.navigate(app.consoleUrl() + "#rows/notes"));
+    assertThat(page.locator("#rows-loading")).containsText("Loading the rows");
+
+    page.route("**/rows/read", Route::abort);
+    first.abort();
+    assertThat(page.locator("#rows-problem")).containsText("the member cannot be reached");
+    page.unrouteAll();
+    assertThat(rows).hasCount(50);
+    assertThat(page.locator("#rows-problem")).isHidden();
+  }
+
+  @Test
+  @Tag("extended")
+  void theUrlKeepsTheContainerAndTheSearch() {
+    open();
+    choose("notes");
+    page.selectOption("#rows-order", "reverse");
+    page.fill("#rows-text", "note-12");
+    page.press("#rows-text", "Enter");
+    assertThat(position).hasText("1 to 10 of 10 matching");
+
+    page.reload();
+    assertThat(rows.first()).containsText("note-129");
+    choose("books");
+    assertThat(position).hasText("1 to 1 of 1");
+    page.goBack();
+    assertThat(rows.first()).containsText("note-129");
+    assertThat(page.locator("#rows-text")).hasValue("note-12");
+  }
+
+  @Test
+  @Tag("extended")
+  void aPageFollowsItsListAsItShrinks() {
+    open();
+    choose("notes");
+    page.click("#rows button:text('Next')");
+    assertThat(position).hasText("51 to 61 of 61");
+
+    remove(100, 110);
+    assertThat(position).hasText("41 to 51 of 51");
+    assertThat(page.locator("#rows-head")).containsText("51 rows");
+    remove(149, 160);
+    assertThat(position).hasText("1 to 40 of 40");
+  }
+
+  @Test
+  @Tag("extended")
+  void aRefreshMovesNoButtonUnderThePointerAndSubmitsNoDraft() {
+    open();
+    choose("notes");
+    page.fill("#rows-text", "typing");
+    rows.nth(2).getByText("Edit").hover();
+    remove(100, 101);
+    assertThat(page.locator("#rows-head")).containsText("60 rows");
+    for (int i = 0; i < 2; i++) {
+      page.waitForResponse(
+          response ->
+              response.url().endsWith("read") && response.request().postData().contains("notes"),
+          () -> {});
+    }
+    assertThat(page.locator("#rows-text")).isFocused();
+    assertThat(page.locator("#rows-text")).hasValue("typing");
+
+    page.mouse().down();
+    page.mouse().up();
+    assertThat(page.locator("#row-key")).hasValue("\"note-101\"");
+    assertThat(position).hasText("1 to 50 of 60");
+  }
+
+  /** Returns the next request of an operation, which waits until it is resumed or aborted. */
+  private Route delay(String operation, Runnable send) {
+    List<Route> held = new CopyOnWriteArrayList<>();
+    page.route(
+        "**/rows/" + operation,
+        route -> {
+          if (held.isEmpty()) {
+            held.add(route);
+          } else {
+            route.resume();
+          }
+        });
+    send.run();
+    page.waitForCondition(() -> !held.isEmpty());
+    return held.get(0);
+  }
+
+  private void remove(int fromId, int toId) {
+    IntStream.range(fromId, toId).forEach(id -> app.apply(new Remove("note-" + id)).await());
+  }
+
+  private void openFailedTasks() {
     model =
         MODEL
             .task("send", Note.class)
@@ -331,22 +520,6 @@ class RowsBrowserTest {
     isDown.set(false);
     page.reload();
     choose("raft.tasks.failed");
-    assertThat(rows).hasCount(50);
-    assertThat(page.locator("#rows button:text-matches('Edit|Add row')")).hasCount(0);
-    capture("tasks-desktop");
-
-    rows.first().getByText("Remove…").click();
-    assertThat(page.locator("#task-json")).containsText("<img src=x");
-    capture("tasks-dialog");
-    page.click("#task-confirm");
-    assertThat(page.locator("#task-outcome")).hasText("Done. Removed 1 task.");
-    page.click("#task-leave");
-    assertThat(page.locator("#rows-tags")).containsText("send: 601 tasks");
-
-    page.click("#rows-tags button:text('Retry all…')");
-    page.click("#task-confirm");
-    assertThat(page.locator("#task-outcome")).hasText("Done. Retried 601 tasks.");
-    assertThat(page.locator("#rows-body")).containsText("No rows.");
   }
 
   private void open() {

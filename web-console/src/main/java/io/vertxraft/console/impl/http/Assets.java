@@ -88,6 +88,7 @@ public final class Assets {
           "rowinput.js",
           "rowmerge.js",
           "rows.js",
+          "rowtable.js",
           "rowtasks.js",
           "rulers.js",
           "runbook.js",
