@@ -3,7 +3,13 @@ package io.vertxraft.console.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.impl.quorum.GroupOverview.Cohort;
+import io.vertxraft.impl.quorum.QuorumSummary;
+import io.vertxraft.impl.quorum.QuorumVerdict.State;
+import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import io.vertxraft.impl.text.Words;
+import java.util.List;
 
 /** One period in which a node was down, with its effect on the groups. Not thread-safe. */
 final class NodeOutage {
@@ -30,6 +36,12 @@ final class NodeOutage {
   /** The time of the last sample if it had unavailable groups, and otherwise 0. */
   private long unavailableAtMs;
 
+  /** The most groups that may still lack a successor for the node. It never grows. */
+  private int failingOver;
+
+  /** When that was last checked. */
+  private long checkedAtMs;
+
   /** How an outage has ended. The names are stored. */
   enum End {
     RETURNED,
@@ -44,6 +56,8 @@ final class NodeOutage {
     this.leaders = leaders;
     this.fromMs = fromMs;
     this.untilMs = fromMs;
+    this.failingOver = leaders;
+    this.checkedAtMs = fromMs;
   }
 
   /** Returns the outage of a node that has not answered since this one started. */
@@ -79,14 +93,45 @@ final class NodeOutage {
     return end == null;
   }
 
-  /** Notes that the node is still down, and how many local replicas have no leader. */
-  void lasts(int leaderless, long nowMs) {
-    leaderlessMax = Math.max(leaderlessMax, leaderless);
+  /** Notes that the node is still down. */
+  void lasts(long nowMs) {
     untilMs = nowMs;
   }
 
-  /** Notes how many of the cluster's groups are unavailable, and returns whether that is a peak. */
-  boolean affects(int unavailable, int total, long nowMs) {
+  /**
+   * Notes the groups that are unavailable because of the node, and returns whether their number is
+   * a peak. These lack a quorum without it, or a successor for it. Later elections, as in the drain
+   * of another node, have other causes.
+   *
+   * @param lost the groups without any replica that the node may hold
+   * @param leaderless the local replicas without a leader
+   */
+  boolean see(List<Cohort> cohorts, int lost, int leaderless, int total, long nowMs) {
+    int withoutQuorum = lost;
+    int electing = 0;
+    int undecided = 0;
+    for (Cohort cohort : cohorts) {
+      GroupInfo group = cohort.sample();
+      QuorumSummary summary = QuorumSummary.of(group);
+      if (!summary.voters().voters().contains(nodeId)) {
+        continue;
+      }
+      if (summary.state() == State.QUORUM_LOST) {
+        withoutQuorum += cohort.size();
+      } else if (summary.writes() == Writes.UNAVAILABLE) {
+        electing += cohort.size();
+      } else if (summary.writes() == Writes.UNKNOWN || nodeId.equals(group.leaderId())) {
+        undecided += cohort.size();
+      }
+    }
+    boolean isWatched = nowMs - checkedAtMs <= SAMPLE_GAP_MS_MAX;
+    failingOver = isWatched ? Math.min(failingOver, electing + undecided) : 0;
+    checkedAtMs = nowMs;
+    leaderlessMax = Math.max(leaderlessMax, Math.min(leaderless, withoutQuorum + failingOver));
+    return affects(withoutQuorum + Math.min(electing, failingOver), total, nowMs);
+  }
+
+  private boolean affects(int unavailable, int total, long nowMs) {
     long sinceMs = nowMs - unavailableAtMs;
     unavailableMs += sinceMs > 0 && sinceMs <= SAMPLE_GAP_MS_MAX ? sinceMs : 0;
     unavailableAtMs = unavailable > 0 ? nowMs : 0;
@@ -154,7 +199,7 @@ final class NodeOutage {
 
   private String effect() {
     if (unavailableMax == 0) {
-      return groups == 0 ? "" : " No group was seen unavailable.";
+      return groups == 0 ? "" : " No group was seen unavailable because of it.";
     }
     return format(
         " Up to %,d of %s %s unavailable%s.",

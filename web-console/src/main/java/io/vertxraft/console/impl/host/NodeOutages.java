@@ -12,7 +12,7 @@ import io.vertxraft.impl.host.HostNotes;
 import io.vertxraft.impl.host.ShardRegistry;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
+import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.RegisteredNodes;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -117,7 +117,7 @@ public final class NodeOutages {
         ongoing.remove(outage.nodeId());
         hasNews = true;
       } else if (!inherited.contains(outage)) {
-        outage.lasts(status.replicas().get(GroupState.NO_LEADER), nowMs);
+        outage.lasts(nowMs);
       }
     }
     store(nowMs);
@@ -144,10 +144,14 @@ public final class NodeOutages {
 
   /** Adds the verdict on the groups to the ongoing outages. */
   public void see(HostPicture picture, long nowMs) {
+    GroupOverview.Lost lost = picture.totals().lost();
+    int leaderless = picture.own().replicas().get(GroupState.NO_LEADER);
     for (NodeOutage outage : ongoing.values()) {
       if (!inherited.contains(outage)) {
+        int missing = lost.silent().contains(outage.nodeId()) ? lost.count() : 0;
         hasNews |=
-            outage.affects(picture.totals().count(Writes.UNAVAILABLE), picture.groupCount(), nowMs);
+            outage.see(
+                picture.layout().cohorts(), missing, leaderless, picture.groupCount(), nowMs);
       }
     }
     store(nowMs);
