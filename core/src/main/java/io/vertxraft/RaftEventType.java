@@ -18,8 +18,9 @@ public enum RaftEventType {
   ROLE_CHANGED,
   /**
    * The member learned of a leader, or lost it. If it lost another member as leader, the details
-   * contain {@code connectionRefused}. They also list the {@code voters} and, during joint
-   * consensus, the {@code outgoingVoters}.
+   * contain {@code connectionRefused}. A loss soon after a pause of this member has the pause's
+   * duration in {@code pausedMs}, and the time since its end in {@code pauseAgeMs}. The details
+   * also list the {@code voters} and, during joint consensus, the {@code outgoingVoters}.
    */
   LEADER_CHANGED,
   /** This leader has applied the first entry of its term and is serving. */
@@ -74,8 +75,11 @@ public enum RaftEventType {
   /** A stage's latency is back to its baseline. Details as for {@link #STAGE_SLOW}. */
   STAGE_NORMAL,
   /**
-   * A leader is known again. Details: the number of commands on this member that {@code waited} for
-   * a leader, ended as {@code unknown}, or were {@code rejected}.
+   * A leader is known again, in the term {@code ledTerm}. Further details: the number of this
+   * member's calls of {@link RaftNode#apply} that {@code waited} for a leader, ended as {@code
+   * unknown}, or were {@code rejected}; and {@code ofClientsMin}, a lower bound of the other calls
+   * that were delayed or failed, such as those of sessions. Only their clients, which retry, know
+   * their outcomes.
    */
   COMMANDS_DELAYED,
   /** Storage or the state machine failed. */

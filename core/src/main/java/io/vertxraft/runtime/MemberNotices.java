@@ -127,6 +127,7 @@ final class MemberNotices {
       events.publish(event.setTerm(changed.term()).setRole(StatusBuilder.role(changed.role())));
     } else if (notice instanceof Effects.LeadershipLost) {
       // Fail the affected commands before any subscriber learns that leadership is lost.
+      health.leadershipLost();
       router.leadershipLost();
     } else if (notice instanceof Effects.LeaderChanged changed) {
       leaderChanged(changed.leaderId());

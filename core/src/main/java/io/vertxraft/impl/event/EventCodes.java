@@ -22,7 +22,16 @@ public final class EventCodes {
   private static final String OUTGOING_VOTERS = "outgoingVoters";
   private static final String VOTES = "votes";
 
+  public static final String PAUSED_MS = "pausedMs";
+  public static final String PAUSE_AGE_MS = "pauseAgeMs";
+
   private EventCodes() {}
+
+  /** Adds a pause that ended {@code ageMs} ago to the details of the loss of a leader. */
+  public static void addPause(RaftEvent loss, long pausedMs, long ageMs) {
+    JsonObject details = loss.getDetails() == null ? new JsonObject() : loss.getDetails();
+    loss.setDetails(details.put(PAUSED_MS, pausedMs).put(PAUSE_AGE_MS, ageMs));
+  }
 
   /** Adds the voters in force to an event's details. */
   public static void addVoters(

@@ -18,6 +18,7 @@ import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.impl.context.BatchTrigger;
 import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.event.WriteCounts;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
@@ -85,10 +86,10 @@ public final class PendingProposals {
   private volatile RaftException refusal;
   private CommandValidation validation = new CommandValidation("", CommandValidator.NONE);
 
-  /** The numbers of commands that ended with an unknown outcome, and that were rejected. */
-  private long unknownCount;
+  private final boolean isHosted;
 
-  private long rejectedCount;
+  /** Null unless the writes are counted that wait or fail for lack of a leader. */
+  private DelayedWrites delayed;
 
   public PendingProposals(RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink) {
     this(scheduler, options, probe, sink, HostServices.NONE);
@@ -108,6 +109,7 @@ public final class PendingProposals {
     MemoryPool memory = host.budgets().memory();
     this.hostShare = memory == null ? null : new HostShare(memory, scheduler, options, budget);
     this.traffic = host.traffic();
+    this.isHosted = host != HostServices.NONE;
     this.deadlines =
         new Deadlines<>(
             scheduler, () -> budget.count() + keepAlives.count(), this::expired, this::flush);
@@ -155,21 +157,24 @@ public final class PendingProposals {
    * @param term see {@link Proposal.Conditions#requiredTerm}
    */
   public Future<Buffer> offer(byte[] entry, long timeoutMs, long term) {
-    return offer(entry, timeoutMs, term, CallTerms.UNKNOWN, CallStages.NONE);
+    return offer(entry, conditions(timeoutMs, term, CallTerms.UNKNOWN), CallStages.NONE, true);
   }
 
   /** Submits one attempt of a call; may be called on any thread. */
   public Future<Buffer> offer(
       byte[] entry, long timeoutMs, long term, CallTerms call, CallStages stages) {
+    return offer(entry, conditions(timeoutMs, term, call), stages, false);
+  }
+
+  private Proposal.Conditions conditions(long timeoutMs, long term, CallTerms call) {
     if (timeoutMs == 0 && term == 0 && call.timeoutMs() == 0) {
-      return offer(entry, usual, stages);
+      return usual;
     }
     long allowed =
         timeoutMs == 0
             ? usual.allowedNanos()
             : Math.max(1, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
-    return offer(
-        entry, new Proposal.Conditions(allowed, term, false, call, usual.source()), stages);
+    return new Proposal.Conditions(allowed, term, false, call, usual.source());
   }
 
   /** Submits an entry that another member has forwarded to the leader of {@code term}. */
@@ -178,10 +183,12 @@ public final class PendingProposals {
     return offer(
         entry,
         new Proposal.Conditions(usual.allowedNanos(), term, true, call, backlog.of(from)),
-        stages);
+        stages,
+        false);
   }
 
-  private Future<Buffer> offer(byte[] entry, Proposal.Conditions conditions, CallStages stages) {
+  private Future<Buffer> offer(
+      byte[] entry, Proposal.Conditions conditions, CallStages stages, boolean isDirect) {
     RaftException refused = refusal;
     if (refused != null) {
       return CallerFutures.failed(scheduler, refused);
@@ -197,6 +204,7 @@ public final class PendingProposals {
     Proposal proposal =
         new Proposal(entry, scheduler.callerContext(), now, conditions, requiredVersion);
     proposal.stages = stages;
+    proposal.isDirect = isDirect;
     // A stream needs its rejection now. A session's command may be a retry, which only admit()
     // knows.
     boolean isDecidedNow = proposal.commands > 0 && proposal.id == null;
@@ -491,7 +499,7 @@ public final class PendingProposals {
 
   public void succeed(Proposal proposal, Buffer reply) {
     if (proposal.finish(reply, null)) {
-      completions.add(proposal);
+      complete(proposal, null);
       answered = proposal;
       writes += proposal.isCheck || proposal.isKeepAlive || proposal.conditions.passedOn() ? 0 : 1;
     }
@@ -509,12 +517,15 @@ public final class PendingProposals {
 
   private void report(Proposal proposal, Throwable cause) {
     if (proposal.finish(null, cause)) {
-      if (!proposal.isCheck) {
-        unknownCount += cause instanceof Unknown ? 1 : 0;
-        rejectedCount += cause instanceof Rejected ? 1 : 0;
-      }
-      completions.add(proposal);
+      complete(proposal, cause);
     }
+  }
+
+  private void complete(Proposal proposal, Throwable failure) {
+    if (delayed != null) {
+      delayed.ended(proposal, failure);
+    }
+    completions.add(proposal);
   }
 
   /** Ends a proposal whose outcome is reported, and returns the retry that shares it, or null. */
@@ -570,14 +581,17 @@ public final class PendingProposals {
     budget.tellWaiting();
   }
 
-  /** Returns the number of commands with an unknown outcome since the node was created. */
-  public long unknownCount() {
-    return unknownCount;
+  /** Starts counting the writes that the lack of a leader affects, unless it has started. */
+  public DelayedWrites countDelayed() {
+    delayed = delayed == null ? new DelayedWrites(isHosted) : delayed;
+    return delayed;
   }
 
-  /** Returns the number of commands that were queued and then rejected. */
-  public long rejectedCount() {
-    return rejectedCount;
+  /** Ends that count, and returns it. */
+  public WriteCounts takeDelayed() {
+    WriteCounts counts = countDelayed().counts();
+    delayed = null;
+    return counts;
   }
 
   /** Checks the latency of commands; see {@link StageMeter#look}. */

@@ -54,6 +54,9 @@ public final class Proposal extends PendingCall {
   /** Whether it belongs to a session's ordered stream. */
   final boolean isOrdered;
 
+  /** Whether its outcome is that of a local call, and not of one attempt of a client. */
+  boolean isDirect;
+
   private byte[] encoded;
 
   /** Whether the {@link Backlog} counts it, and whether this member has taken it as leader. */

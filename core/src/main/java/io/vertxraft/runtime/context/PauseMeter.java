@@ -4,6 +4,8 @@ import io.vertxraft.PauseReason;
 import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -91,24 +93,28 @@ public final class PauseMeter {
       // Do not attribute the same resource usage to another pause.
       before = use;
     }
-    long now = scheduler.nanoTime();
-    long wallMs = scheduler.wallMillis();
-    long lateMs = TimeUnit.NANOSECONDS.toMillis(now - dueNanos);
-    long epoch = scheduler.clockEpoch();
-    if (epoch != clockEpoch) {
-      // The monotonic clock did not advance during the sleep, so use the wall clock.
-      clockEpoch = epoch;
-      long sleptMs = wallMs - dueWallMs;
-      if (sleptMs >= PAUSE_MS_MIN) {
-        add(new Pause(now, wallMs, sleptMs, PauseReason.SLEPT), PauseReason.SLEPT);
-      }
-    } else if (lateMs >= PAUSE_MS_MIN) {
-      unexplained = new Pause(now, wallMs, lateMs, PauseReason.UNKNOWN);
+    Pause overdue = overdue(scheduler.nanoTime());
+    clockEpoch = scheduler.clockEpoch();
+    if (overdue != null && overdue.reason() == PauseReason.SLEPT) {
+      add(overdue, PauseReason.SLEPT);
+    } else {
+      unexplained = overdue;
     }
     if (unexplained == null) {
       before = use;
     }
     arm();
+  }
+
+  /** Returns the pause by which the timer is late, or null. */
+  private Pause overdue(long now) {
+    long wallMs = scheduler.wallMillis();
+    // The monotonic clock does not advance during a sleep, so use the wall clock.
+    boolean hasSlept = scheduler.clockEpoch() != clockEpoch;
+    long ms = hasSlept ? wallMs - dueWallMs : TimeUnit.NANOSECONDS.toMillis(now - dueNanos);
+    return ms < PAUSE_MS_MIN
+        ? null
+        : new Pause(now, wallMs, ms, hasSlept ? PauseReason.SLEPT : PauseReason.UNKNOWN);
   }
 
   private PauseReason reason(Pause pause, ProcessUse after) {
@@ -134,6 +140,19 @@ public final class PauseMeter {
       recent.removeFirst();
     }
     listener.accept(explained);
+  }
+
+  /** Returns the recent pauses, and those that the listener has yet to receive. */
+  public List<Pause> noticed(long now) {
+    List<Pause> all = new ArrayList<>(recent);
+    if (unexplained != null) {
+      all.add(unexplained);
+    }
+    Pause overdue = timer == null ? null : overdue(now);
+    if (overdue != null) {
+      all.add(overdue);
+    }
+    return all;
   }
 
   /** Returns the pauses of the last 20 seconds, oldest first. */

@@ -91,6 +91,11 @@ public interface Supervision {
     return List.of();
   }
 
+  /** See {@link PauseMeter#noticed}. */
+  default List<PauseMeter.Pause> noticedPauses(long now) {
+    return List.of();
+  }
+
   /**
    * Takes a slot for one campaign, or queues for one.
    *

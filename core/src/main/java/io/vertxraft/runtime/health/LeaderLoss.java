@@ -2,10 +2,10 @@ package io.vertxraft.runtime.health;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.impl.event.WriteCounts;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.spi.RaftScheduler;
@@ -29,8 +29,7 @@ final class LeaderLoss {
   private final LongSupplier majorityHeardAgeMs;
   private final UnaryOperator<String> troubles;
   private boolean lost;
-  private long unknownBefore;
-  private long rejectedBefore;
+  private long ledTerm;
   private RaftScheduler.Timer timer;
 
   /**
@@ -55,17 +54,22 @@ final class LeaderLoss {
     this.troubles = troubles;
   }
 
+  /** Starts counting the delayed writes, after reporting those of the previous period. */
+  void begin() {
+    if (timer != null) {
+      tell();
+    }
+    lost = true;
+    proposals.countDelayed();
+  }
+
   /**
    * Records that no leader is known, and returns the event to publish.
    *
    * @param leader the previous leader, which may be this member
    */
   RaftEvent lost(String leader, String self) {
-    if (!lost) {
-      lost = true;
-      unknownBefore = proposals.unknownCount();
-      rejectedBefore = proposals.rejectedCount();
-    }
+    begin();
     RaftEvent event = events.event(RaftEventType.LEADER_CHANGED, null, "no leader known");
     if (leader == null) {
       return event;
@@ -81,39 +85,29 @@ final class LeaderLoss {
         .setDetails(EventCodes.leaderLoss(trouble))
         .setCause(
             format(
-                "no leader known: no message from %s for %d ms%s",
+                "no leader known: no message from %s for %,d ms%s",
                 leader, silentMs, trouble == null ? "" : ", " + trouble));
   }
 
   /** Records that a leader is known, and schedules the report on the delayed commands. */
-  void led() {
+  void led(long term) {
     if (lost && timer == null) {
-      int waiting = proposals.inFlight();
-      timer = scheduler.schedule(OUTCOMES_NANOS, () -> tell(waiting));
+      ledTerm = term;
+      proposals.countDelayed().led(scheduler.nanoTime());
+      timer = scheduler.schedule(OUTCOMES_NANOS, this::tell);
     }
   }
 
-  private void tell(int waiting) {
-    timer = null;
+  private void tell() {
+    stop();
     lost = false;
-    long unknown = proposals.unknownCount() - unknownBefore;
-    long rejected = proposals.rejectedCount() - rejectedBefore;
-    long waited = Math.max(0, waiting - unknown);
-    if (waited + unknown + rejected > 0) {
+    WriteCounts counts = proposals.takeDelayed();
+    if (!counts.equals(WriteCounts.NONE)) {
+      String cause = "while no leader was known, " + counts.text();
       events.publish(
           events
-              .event(
-                  RaftEventType.COMMANDS_DELAYED,
-                  null,
-                  format(
-                      "while there was no leader, %d commands were delayed, %d had an unknown outcome,"
-                          + " %d were rejected",
-                      waited, unknown, rejected))
-              .setDetails(
-                  new JsonObject()
-                      .put("waited", waited)
-                      .put("unknown", unknown)
-                      .put("rejected", rejected)));
+              .event(RaftEventType.COMMANDS_DELAYED, null, cause)
+              .setDetails(counts.toJson().put(WriteCounts.LED_TERM, ledTerm)));
     }
   }
 

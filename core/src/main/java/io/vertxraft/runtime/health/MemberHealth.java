@@ -170,14 +170,19 @@ public final class MemberHealth {
     return monitor.troubles(obstacles, failures);
   }
 
+  /** Records that this member no longer leads; call before its commands fail. */
+  public void leadershipLost() {
+    leaderLoss.begin();
+  }
+
   /** Records that no leader is known, and returns the event to publish. */
   public RaftEvent leaderLost(String previousLeader) {
-    return leaderLoss.lost(previousLeader, core.nodeId());
+    return vitals.withLastPause(leaderLoss.lost(previousLeader, core.nodeId()));
   }
 
   /** Records that a leader is known again. */
   public void leaderKnown() {
-    leaderLoss.led();
+    leaderLoss.led(core.term());
   }
 
   /** Raises the alarm of a member of a second group. */

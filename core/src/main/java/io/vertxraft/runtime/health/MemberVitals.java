@@ -9,6 +9,7 @@ import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStage;
+import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.PauseMeter.Pause;
@@ -36,6 +37,9 @@ final class MemberVitals implements StageMeter.PaceListener {
 
   /** Pauses within this interval are published as one event. */
   private static final long GATHER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** A member notices the loss of its leader within so many long pauses after it has resumed. */
+  private static final int PAUSE_AGE_FACTOR = 8;
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -139,6 +143,21 @@ final class MemberVitals implements StageMeter.PaceListener {
     }
   }
 
+  /**
+   * Adds a recent long pause to the loss of a leader. The pause's own event may come later, and a
+   * host publishes it only for a few replicas.
+   */
+  RaftEvent withLastPause(RaftEvent loss) {
+    long now = scheduler.nanoTime();
+    for (Pause pause : pauses == null ? supervision.noticedPauses(now) : pauses.noticed(now)) {
+      long ageMs = TimeUnit.NANOSECONDS.toMillis(now - pause.endNanos());
+      if (pause.ms() >= longPauseMs && ageMs <= PAUSE_AGE_FACTOR * longPauseMs) {
+        EventCodes.addPause(loss, pause.ms(), ageMs);
+      }
+    }
+    return loss;
+  }
+
   private void tellPauses(long now) {
     Pause first = gathered.get(0);
     Pause last = gathered.get(gathered.size() - 1);
@@ -146,8 +165,8 @@ final class MemberVitals implements StageMeter.PaceListener {
     PauseReason reason = mainReason(gathered);
     String what =
         gathered.size() == 1
-            ? format("for %d ms", totalMs)
-            : format("%d times, for %d ms in total", gathered.size(), totalMs);
+            ? format("for %,d ms", totalMs)
+            : format("%,d times, for %,d ms in total", gathered.size(), totalMs);
     RaftEvent event =
         events.event(RaftEventType.PAUSED, null, format("paused %s: %s", what, words(reason)));
     events.publish(
@@ -220,7 +239,7 @@ final class MemberVitals implements StageMeter.PaceListener {
         };
     String cause =
         type == RaftEventType.STAGE_SLOW
-            ? format("%s take %s ms (normally %s ms)", what, tookMs, usualMs)
+            ? format("%s take %,.1f ms (normally %,.1f ms)", what, tookMs, usualMs)
             : format("%s are back to normal latency", what);
     events.publish(
         events

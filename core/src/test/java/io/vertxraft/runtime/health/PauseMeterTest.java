@@ -53,6 +53,15 @@ class PauseMeterTest {
   }
 
   @Test
+  void aPauseIsNoticedBeforeItIsExplained() {
+    long resumedAt = scheduler.nanoTime() + 450 * MS;
+    assertThat(meter.noticed(resumedAt)).extracting(Pause::ms).containsExactly(350L);
+    scheduler.advance(450 * MS);
+    assertThat(pauses).isEmpty();
+    assertThat(meter.noticed(resumedAt)).extracting(Pause::ms).containsExactly(350L);
+  }
+
+  @Test
   void theCauseOfOnePauseIsNotReusedForTheNext() {
     scheduler.advance(450 * MS);
     used(1_350, 2_340, 3_000);

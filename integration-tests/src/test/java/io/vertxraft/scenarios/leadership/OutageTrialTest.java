@@ -33,7 +33,15 @@ class OutageTrialTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"KILL_LEADER_AND_FOLLOWERS", "KILL_ALL", "KILL_MAJORITY", "FREEZE"})
+  @EnumSource(
+      names = {
+        "KILL_LEADER_AND_FOLLOWERS",
+        "KILL_ALL",
+        "KILL_MAJORITY",
+        "FREEZE",
+        "FREEZE_MAJORITY",
+        "KILL_LEADER_AND_FREEZE_FOLLOWERS"
+      })
   void severalFailuresAndLateVotesAreReportedInEverySetting(Deed deed) {
     for (Setting setting : Setting.values()) {
       Verdict verdict = OutageTrial.run(deed.ordinal() + setting.ordinal(), deed, setting);

@@ -116,8 +116,8 @@ public final class ReplicaLoop {
     return grace.remaining(now);
   }
 
-  Iterable<PauseMeter.Pause> pauses(long now) {
-    return pauses.recent(now);
+  PauseMeter pauses() {
+    return pauses;
   }
 
   CampaignSlots<Supervised> campaigns() {

@@ -10,6 +10,7 @@ import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The host's side of one node's {@link Supervision}. Confined to the node's event loop. */
@@ -129,7 +130,12 @@ public final class ReplicaSupervision implements Supervision {
 
   @Override
   public Iterable<PauseMeter.Pause> pauses(long now) {
-    return loop.pauses(now);
+    return loop.pauses().recent(now);
+  }
+
+  @Override
+  public List<PauseMeter.Pause> noticedPauses(long now) {
+    return loop.pauses().noticed(now);
   }
 
   @Override

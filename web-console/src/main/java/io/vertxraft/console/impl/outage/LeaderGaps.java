@@ -9,6 +9,7 @@ import io.vertxraft.console.impl.outage.MajorityLoss.Loss;
 import io.vertxraft.console.impl.outage.Outage.Commands;
 import io.vertxraft.console.impl.outage.Outage.Kind;
 import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.impl.event.WriteCounts;
 import io.vertxraft.impl.quorum.VoterSets;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
@@ -17,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Finds the periods without a leader and writes a report for each. */
 final class LeaderGaps {
@@ -30,11 +33,11 @@ final class LeaderGaps {
   private static final long TOGETHER_MS = 3_000;
 
   /**
-   * One leader's tenure.
+   * The tenure of a leader that has served.
    *
    * @param wonMs when the member was elected
    * @param readyMs when it could serve; {@code wonMs} if no event reports it
-   * @param planned whether the previous leader transferred leadership to it
+   * @param planned whether only transfers lie between the previous such leader and this one
    */
   private record Reign(long term, String leader, long wonMs, long readyMs, boolean planned) {}
 
@@ -75,15 +78,27 @@ final class LeaderGaps {
         planned.merge(event.getTerm(), EventCodes.isPlannedElection(event), Boolean::logicalOr);
       }
     }
-    won.forEach(
-        (term, event) ->
-            reigns.add(
-                new Reign(
-                    term,
-                    event.getLeaderId(),
-                    event.getTimeMs(),
-                    Math.max(event.getTimeMs(), ready.getOrDefault(term, event.getTimeMs())),
-                    planned.getOrDefault(term, false))));
+    boolean isPlanned = true;
+    for (RaftEvent win : won.values()) {
+      long term = win.getTerm();
+      isPlanned &= planned.getOrDefault(term, false);
+      if (ready.containsKey(term) || !hasEndedUnready(win)) {
+        long readyMs = Math.max(win.getTimeMs(), ready.getOrDefault(term, win.getTimeMs()));
+        reigns.add(new Reign(term, win.getLeaderId(), win.getTimeMs(), readyMs, isPlanned));
+        isPlanned = true;
+      }
+    }
+  }
+
+  /** Returns whether the winner's own events, which lack its readiness, cover its whole tenure. */
+  private boolean hasEndedUnready(RaftEvent win) {
+    return evidence.by(win.getLeaderId(), win.getTimeMs(), Long.MAX_VALUE).stream()
+        .filter(event -> event.getType() == RaftEventType.LEADER_CHANGED)
+        .dropWhile(event -> event.getTerm() != win.getTerm() || event.getLeaderId() == null)
+        .skip(1)
+        .findFirst()
+        .filter(loss -> loss.getLeaderId() == null && loss.getPeerId() == null)
+        .isPresent();
   }
 
   /** Returns each member's last report of losing this leader, up to {@code untilMs}. */
@@ -113,13 +128,13 @@ final class LeaderGaps {
    */
   private long silentMs(Reign lost, Map<String, RaftEvent> losses) {
     List<RaftEvent> latestFirst = new ArrayList<>(losses.values());
-    latestFirst.sort(Comparator.comparingLong(MissingVoters::heardMs).reversed());
+    latestFirst.sort(Comparator.comparingLong(loss -> -Pause.heardMs(evidence, loss)));
     VoterSets voters = voters(latestFirst.get(0));
     List<String> hearing = new ArrayList<>(List.of(lost.leader()));
     long heardMs = 0;
     for (RaftEvent loss : latestFirst) {
       hearing.add(loss.getNodeId());
-      heardMs = MissingVoters.heardMs(loss);
+      heardMs = Pause.heardMs(evidence, loss);
       if (voters.tally(hearing).isQuorum()) {
         break;
       }
@@ -130,7 +145,9 @@ final class LeaderGaps {
   private Outage between(Reign before, Reign next) {
     Map<String, RaftEvent> losses = losses(before, next.readyMs());
     Loss others =
-        MajorityLoss.of(evidence, before.leader(), before.wonMs(), next.readyMs(), losses);
+        next.planned()
+            ? null
+            : MajorityLoss.of(evidence, before.leader(), before.wonMs(), next.readyMs(), losses);
     if (others != null) {
       return report(before, next, losses, others.cause().sinceMs(), others);
     }
@@ -171,14 +188,16 @@ final class LeaderGaps {
   private Loss leaderLoss(
       Reign before, Map<String, RaftEvent> losses, long silentMs, long untilMs) {
     String leader = before.leader();
-    LossCause cause = LossCause.of(evidence, leader, silentMs, untilMs, losses.values());
+    long noticedMs =
+        losses.values().stream().mapToLong(RaftEvent::getTimeMs).min().orElse(silentMs);
+    Silence silence = new Silence(silentMs, Math.max(0, noticedMs - silentMs), untilMs);
+    LossCause cause = LossCause.of(evidence, leader, silence, losses.values());
     List<String> down = new ArrayList<>(List.of(leader));
     StringBuilder text = new StringBuilder(cause.text());
     VoterSets voters = evidence.votersAt(silentMs);
-    for (String id : MissingVoters.of(evidence, voters, leader, losses, silentMs, untilMs)) {
+    for (String id : MissingVoters.of(evidence, voters, leader, losses, silence)) {
       down.add(id);
-      text.append(
-          format("; %s %s", id, LossCause.of(evidence, id, silentMs, untilMs, List.of()).text()));
+      text.append(format("; %s %s", id, LossCause.of(evidence, id, silence, List.of()).text()));
     }
     return new Loss(new LossCause(cause.cause(), text.toString(), cause.sinceMs(), leader), down);
   }
@@ -228,7 +247,7 @@ final class LeaderGaps {
     Commands commands = Commands.NONE;
     if (next != null) {
       tookOver(next, story);
-      commands = commands(fromMs, untilMs, story);
+      commands = commands(before, next, story);
       if (known == null && !allDown) {
         cameBack(before, next, cause, story);
       }
@@ -299,35 +318,25 @@ final class LeaderGaps {
             next.leader()));
   }
 
-  private Commands commands(long fromMs, long toMs, List<OutageSentence> story) {
-    long waited = 0;
-    long unknown = 0;
-    long rejected = 0;
+  private Commands commands(Reign before, Reign next, List<OutageSentence> story) {
+    long toMs = next.readyMs();
+    WriteCounts counts = WriteCounts.NONE;
+    Set<String> members = new TreeSet<>();
     for (RaftEvent event :
-        evidence.of(RaftEventType.COMMANDS_DELAYED, fromMs, toMs + OUTCOMES_MS)) {
-      waited += Phrases.number(event, "waited");
-      unknown += Phrases.number(event, "unknown");
-      rejected += Phrases.number(event, "rejected");
+        evidence.of(RaftEventType.COMMANDS_DELAYED, before.readyMs(), toMs + OUTCOMES_MS)) {
+      // An event without the term is from a release that counts attempts.
+      long ledTerm = Phrases.number(event, WriteCounts.LED_TERM);
+      if (ledTerm > before.term() && ledTerm <= next.term()) {
+        counts = counts.plus(WriteCounts.of(event.getDetails()));
+        members.add(event.getNodeId());
+      }
     }
-    List<String> outcomes = new ArrayList<>();
-    if (waited > 0) {
-      outcomes.add(Words.count(waited, "command", "commands") + " waited");
+    if (!members.isEmpty()) {
+      String text =
+          format("While %s knew no leader, %s", Words.list(List.copyOf(members)), counts.text());
+      story.add(new OutageSentence(text, toMs, null));
     }
-    if (unknown > 0) {
-      outcomes.add(
-          (waited > 0 ? unknown : Words.count(unknown, "command", "commands"))
-              + " ended as unknown");
-    }
-    if (rejected > 0) {
-      outcomes.add(
-          (waited + unknown > 0 ? rejected : Words.count(rejected, "command", "commands"))
-              + (rejected == 1 ? " was" : " were")
-              + " rejected");
-    }
-    if (!outcomes.isEmpty()) {
-      story.add(new OutageSentence(Words.list(outcomes), toMs, null));
-    }
-    return new Commands(waited, unknown, rejected);
+    return new Commands(counts.waited(), counts.unknown(), counts.rejected());
   }
 
   private void cameBack(Reign before, Reign next, LossCause cause, List<OutageSentence> story) {

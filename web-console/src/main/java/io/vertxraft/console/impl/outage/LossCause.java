@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.RaftRole;
 import io.vertxraft.impl.event.EventCodes;
 import java.util.Collection;
 import java.util.List;
@@ -23,72 +24,67 @@ record LossCause(OutageCause cause, String text, long sinceMs, String culprit) {
   /** Events this soon after the silence began do not show that the member kept running. */
   private static final long LAST_EVENTS_MS = 400;
 
+  /** A member records its shutdown or failure within this time after its last message. */
+  private static final long STOP_MS = 3_000;
+
   /**
-   * Derives the cause from the events.
+   * Derives the cause from the events. Each cause needs an event that shows it.
    *
-   * @param silentMs when the other members last heard from the leader
-   * @param untilMs when the next leader was ready
-   * @param losses the other members' reports of the loss
+   * @param losses the other members' reports of losing this one as their leader
    */
   static LossCause of(
-      Evidence evidence, String leader, long silentMs, long untilMs, Collection<RaftEvent> losses) {
-    List<RaftEvent> during = evidence.by(leader, silentMs - BEFORE_MS, untilMs);
-    LossCause told = byItself(evidence, leader, during, silentMs, untilMs);
+      Evidence evidence, String member, Silence silence, Collection<RaftEvent> losses) {
+    long silentMs = silence.sinceMs();
+    LossCause told = byItself(evidence, member, silence);
     if (told != null) {
       return told;
     }
-    List<RaftEvent> earlier = evidence.by(leader, Long.MIN_VALUE, silentMs);
+    List<RaftEvent> earlier = evidence.by(member, Long.MIN_VALUE, silentMs);
     if (!earlier.isEmpty() && earlier.get(earlier.size() - 1).getType() == RaftEventType.STOPPED) {
-      return new LossCause(OutageCause.CLOSED, "was closed", silentMs, leader);
+      return new LossCause(OutageCause.CLOSED, "was closed", silentMs, member);
     }
-    List<RaftEvent> after = evidence.by(leader, silentMs, Long.MAX_VALUE);
-    if (!after.isEmpty()) {
-      // A member that dies moments after another one may still report the loss of that one.
-      RaftEvent start = Downtime.start(evidence, leader, silentMs, Long.MAX_VALUE);
-      if (start != null
-          && evidence.by(leader, silentMs + LAST_EVENTS_MS, start.getTimeMs() - 1).isEmpty()) {
-        return new LossCause(OutageCause.ENDED, "was killed or crashed", silentMs, leader);
-      }
+    // A member that dies moments after another one may still report the loss of that one.
+    RaftEvent start = Downtime.start(evidence, member, silentMs, Long.MAX_VALUE);
+    if (start != null
+        && evidence.by(member, silentMs + LAST_EVENTS_MS, start.getTimeMs() - 1).isEmpty()) {
+      return new LossCause(OutageCause.ENDED, "was killed or crashed", silentMs, member);
+    }
+    if (!losses.isEmpty() && keptRunning(evidence, member, silence)) {
       return new LossCause(
-          OutageCause.CUT_OFF, "was isolated by a network partition", silentMs, leader);
+          OutageCause.CUT_OFF, "was isolated by a network partition", silentMs, member);
     }
-    boolean refused = losses.stream().anyMatch(EventCodes::isConnectionRefused);
-    return refused
-        ? new LossCause(OutageCause.ENDED, "went down (connection refused)", silentMs, leader)
+    return losses.stream().anyMatch(EventCodes::isConnectionRefused)
+        ? new LossCause(OutageCause.ENDED, "went down (connection refused)", silentMs, member)
         : new LossCause(
             OutageCause.UNKNOWN,
-            "became unreachable (crash or network partition)",
+            "became unreachable (crash, pause or network partition)",
             silentMs,
-            leader);
+            member);
   }
 
-  private static LossCause byItself(
-      Evidence evidence, String leader, List<RaftEvent> during, long silentMs, long untilMs) {
-    for (RaftEvent event : during) {
+  /** Returns whether a leader stepped down on time, without a restart, while nobody heard it. */
+  private static boolean keptRunning(Evidence evidence, String leader, Silence silence) {
+    long dueMs = silence.sinceMs() + 2 * silence.noticeMs() + BEFORE_MS;
+    return evidence.by(leader, silence.sinceMs(), dueMs).stream()
+        .takeWhile(event -> event.getType() != RaftEventType.STARTED)
+        .anyMatch(event -> event.getRole() != null && event.getRole() != RaftRole.LEADER);
+  }
+
+  private static LossCause byItself(Evidence evidence, String leader, Silence silence) {
+    long silentMs = silence.sinceMs();
+    Pause pause = Pause.explaining(evidence, leader, silence).orElse(null);
+    if (pause != null) {
+      return new LossCause(
+          OutageCause.PAUSED, pause.text(), Math.min(silentMs, pause.fromMs()), leader);
+    }
+    long stopMs = silentMs + silence.noticeMs() + STOP_MS;
+    for (RaftEvent event : evidence.by(leader, silentMs - BEFORE_MS, stopMs)) {
+      long sinceMs = Math.min(silentMs, event.getTimeMs());
       if (event.getType() == RaftEventType.FAULT) {
-        return new LossCause(
-            OutageCause.FAILED,
-            "failed: " + event.getCause(),
-            Math.min(silentMs, event.getTimeMs()),
-            leader);
+        return new LossCause(OutageCause.FAILED, "failed: " + event.getCause(), sinceMs, leader);
       }
       if (event.getType() == RaftEventType.STOPPED) {
-        return new LossCause(
-            OutageCause.CLOSED, "was closed", Math.min(silentMs, event.getTimeMs()), leader);
-      }
-    }
-    // A pause is reported only after it has ended.
-    for (RaftEvent pause : evidence.of(RaftEventType.PAUSED, silentMs, Long.MAX_VALUE)) {
-      long fromMs = Phrases.pausedFromMs(pause);
-      boolean explains = fromMs <= silentMs + BEFORE_MS && fromMs < untilMs;
-      if (pause.getNodeId().equals(leader) && explains) {
-        return new LossCause(
-            OutageCause.PAUSED,
-            format(
-                "paused for %s%s",
-                Phrases.duration(pause.getDurationMs()), Phrases.because(Phrases.reason(pause))),
-            Math.min(silentMs, fromMs),
-            leader);
+        return new LossCause(OutageCause.CLOSED, "was closed", sinceMs, leader);
       }
     }
     RaftEvent slow = slowDisk(evidence, leader, silentMs);

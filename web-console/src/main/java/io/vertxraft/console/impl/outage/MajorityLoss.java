@@ -1,7 +1,10 @@
 package io.vertxraft.console.impl.outage;
 
+import static java.util.stream.Collectors.joining;
+
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.impl.quorum.VoterSets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,41 +39,45 @@ final class MajorityLoss {
     if (stopped == null || stopped.getDurationMs() < SILENT_MS_MIN) {
       return null;
     }
-    // Surviving followers heard the leader until it stepped down. A partitioned leader went silent
-    // earlier.
     long stoppedMs = stopped.getTimeMs();
-    boolean wasHeard =
+    Silence silence =
+        new Silence(stoppedMs - stopped.getDurationMs(), stopped.getDurationMs(), untilMs);
+    List<RaftEvent> ofRunning =
         losses.values().stream()
+            .filter(loss -> Pause.explaining(evidence, loss.getNodeId(), silence).isEmpty())
+            .toList();
+    // Running followers heard the leader until it stepped down. A partitioned leader went silent
+    // earlier.
+    boolean wasHeard =
+        ofRunning.stream()
             .allMatch(loss -> loss.getTimeMs() - loss.getDurationMs() >= stoppedMs - SILENT_MS_MIN);
-    return wasHeard
-        ? ofOthers(evidence, leader, stoppedMs - stopped.getDurationMs(), untilMs, losses)
-        : null;
+    if (!wasHeard || Pause.explaining(evidence, leader, silence).isPresent()) {
+      return null;
+    }
+    List<String> running = new ArrayList<>(List.of(leader));
+    ofRunning.forEach(loss -> running.add(loss.getNodeId()));
+    return ofOthers(evidence, running, silence);
   }
 
-  private static Loss ofOthers(
-      Evidence evidence, String leader, long sinceMs, long untilMs, Map<String, RaftEvent> losses) {
-    List<String> gone = new ArrayList<>();
-    List<String> down = new ArrayList<>();
-    LossCause first = null;
-    for (String member : evidence.votersAt(sinceMs).voters()) {
-      if (member.equals(leader) || losses.containsKey(member)) {
-        continue;
-      }
-      LossCause cause = LossCause.of(evidence, member, sinceMs, untilMs, losses.values());
-      down.add(member);
-      gone.add(member + " " + cause.text());
-      if (first == null || first.cause() == OutageCause.UNKNOWN) {
-        first = new LossCause(cause.cause(), "", sinceMs, member);
-      }
-    }
-    return first == null
-        ? null
-        : new Loss(
-            new LossCause(
-                first.cause(),
-                "lost its quorum: " + String.join("; ", gone),
-                sinceMs,
-                first.culprit()),
-            down);
+  private static Loss ofOthers(Evidence evidence, List<String> running, Silence silence) {
+    VoterSets voters = evidence.votersAt(silence.sinceMs());
+    List<String> down =
+        voters.tally(running).isQuorum()
+            ? List.of()
+            : voters.voters().stream().filter(id -> !running.contains(id)).toList();
+    List<LossCause> causes =
+        down.stream().map(id -> LossCause.of(evidence, id, silence, List.of())).toList();
+    LossCause known =
+        causes.stream()
+            .filter(cause -> cause.cause() != OutageCause.UNKNOWN)
+            .findFirst()
+            .orElse(new LossCause(OutageCause.UNKNOWN, "", silence.sinceMs(), null));
+    String why =
+        causes.isEmpty()
+            ? "too few voters answered it"
+            : causes.stream().map(one -> one.culprit() + " " + one.text()).collect(joining("; "));
+    return new Loss(
+        new LossCause(known.cause(), "lost its quorum: " + why, silence.sinceMs(), known.culprit()),
+        down);
   }
 }

@@ -1,7 +1,6 @@
 package io.vertxraft.console.impl.outage;
 
 import io.vertxraft.RaftEvent;
-import io.vertxraft.RaftEventType;
 import io.vertxraft.impl.quorum.VoterSets;
 import java.util.Collection;
 import java.util.List;
@@ -21,18 +20,17 @@ final class MissingVoters {
    * Returns the missing voters other than the leader; empty if the rest were a quorum.
    *
    * @param losses the voters' reports of losing the leader
-   * @param silentMs when the leader was last heard
-   * @param untilMs when the next leader was ready; {@link Long#MAX_VALUE} if there is none
+   * @param silence that of the leader
    */
   static List<String> of(
       Evidence evidence,
       VoterSets voters,
       String leader,
       Map<String, RaftEvent> losses,
-      long silentMs,
-      long untilMs) {
-    long delayMs = losses.values().stream().mapToLong(RaftEvent::getDurationMs).min().orElse(0);
-    long noticedMs = silentMs + 2 * delayMs + NOTICE_MS;
+      Silence silence) {
+    long silentMs = silence.sinceMs();
+    long untilMs = silence.untilMs();
+    long noticedMs = silentMs + 2 * silence.noticeMs() + NOTICE_MS;
     Collection<String> absent = untilMs == Long.MAX_VALUE ? evidence.absent() : null;
     boolean wasLong = Math.min(untilMs, evidence.nowMs()) > noticedMs;
     List<String> others = voters.voters().stream().filter(id -> !id.equals(leader)).toList();
@@ -47,23 +45,14 @@ final class MissingVoters {
                   // A late report alone shows only that the member waited for its timeout.
                   boolean wasAway =
                       evidence.by(id, silentMs, noticedMs).isEmpty()
-                          && (loss == null || wasPaused(evidence, id, silentMs, untilMs));
-                  boolean wasPartitioned = loss != null && heardMs(loss) < silentMs - EARLIER_MS;
+                          && (loss == null || Pause.explaining(evidence, id, silence).isPresent());
+                  boolean wasPartitioned =
+                      loss != null && Pause.heardMs(evidence, loss) < silentMs - EARLIER_MS;
                   return Downtime.start(evidence, id, silentMs, untilMs) != null
                       || (wasLong && (wasAway || wasPartitioned));
                 })
             .toList();
     List<String> present = others.stream().filter(id -> !missing.contains(id)).toList();
     return voters.tally(present).isQuorum() ? List.of() : missing;
-  }
-
-  private static boolean wasPaused(Evidence evidence, String id, long fromMs, long toMs) {
-    return evidence.of(RaftEventType.PAUSED, fromMs, toMs).stream()
-        .anyMatch(pause -> pause.getNodeId().equals(id));
-  }
-
-  /** Returns when the reporter of a loss last heard from the leader. */
-  static long heardMs(RaftEvent loss) {
-    return loss.getTimeMs() - loss.getDurationMs();
   }
 }

@@ -12,7 +12,8 @@ import java.util.List;
  * epoch, by the clock of the reporting member.
  *
  * @param kind the type of outage
- * @param fromMs the start; for {@link Kind#NO_LEADER}, when a quorum last heard from the leader
+ * @param fromMs the start; for {@link Kind#NO_LEADER}, when the leader was last in contact with a
+ *     quorum
  * @param toMs the end, or {@link #ONGOING}; for {@link Kind#NO_LEADER}, when the new leader was
  *     ready
  * @param cause the cause, as far as the events reveal it
@@ -50,7 +51,8 @@ public record Outage(
   }
 
   /**
-   * The outcomes of commands while there was no leader, as reported by the surviving members.
+   * The outcomes of direct calls on the surviving members while they knew no leader. Clients retry,
+   * so only the report's text mentions their calls, with a lower bound.
    *
    * @param waited the number that waited for a leader
    * @param unknown the number that ended with an unknown outcome

@@ -28,7 +28,7 @@ public final class Phrases {
 
   /** {@code twice}, {@code 3 times}. */
   static String times(long count) {
-    return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+    return count == 1 ? "once" : count == 2 ? "twice" : Words.count(count, "time", "times");
   }
 
   /** Returns the clause that explains a pause, to follow its duration. */

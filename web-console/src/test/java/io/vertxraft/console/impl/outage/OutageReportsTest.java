@@ -7,6 +7,7 @@ import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
 import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.impl.event.WriteCounts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -99,7 +100,7 @@ class OutageReportsTest {
     assertThat(outage.cause()).isEqualTo(OutageCause.UNKNOWN);
     assertThat(outage.culprit()).isNull();
     assertThat(outage.text())
-        .contains("became unreachable (crash or network partition)")
+        .contains("became unreachable (crash, pause or network partition)")
         .endsWith("n3 has not rejoined.");
   }
 
@@ -137,6 +138,95 @@ class OutageReportsTest {
         .isEqualTo(
             "No writes for 22 s: n1, the leader of term 1, lost its quorum: n2 was killed"
                 + " or crashed; n3 was killed or crashed");
+  }
+
+  /** n1 loses its quorum at the 100th second. The others then read 10 s old heartbeats. */
+  private void followersResume() {
+    leads(10_000, "n1", 1, "n2", "n3");
+    add(101_000, "n1", 1, RaftEventType.LEADER_CHANGED).setDurationMs(1_000);
+    loses(110_070, "n2", 1, "n1", 70);
+    loses(110_090, "n3", 1, "n1", 90);
+    leads(110_200, "n2", 2, "n1", "n3");
+  }
+
+  private void paused(long untilMs, String node, long ms) {
+    add(untilMs, node, 1, RaftEventType.PAUSED)
+        .setDurationMs(ms)
+        .setDetails(JsonObject.of("reason", "COLLECTOR"));
+  }
+
+  @Test
+  void pausedFollowersAreNamedOnlyOnEvidenceAndNeverShortenTheOutage() {
+    followersResume();
+    String start = "No writes for 10 s: n1, the leader of term 1, lost its quorum: ";
+    assertThat(reports().get(0).headline()).isEqualTo(start + "too few voters answered it");
+    assertThat(reports().get(0).cause()).isEqualTo(OutageCause.UNKNOWN);
+
+    events.stream()
+        .filter(
+            event -> event.getType() == RaftEventType.LEADER_CHANGED && event.getPeerId() != null)
+        .forEach(loss -> EventCodes.addPause(loss, 10_000, 50));
+    assertThat(reports().get(0).headline())
+        .isEqualTo(start + "n2 paused for 10 s; n3 paused for 10 s");
+
+    paused(110_000, "n2", 9_900);
+    assertThat(reports().get(0).headline())
+        .contains("n2 paused for 9.9 s because of garbage collection; n3 paused");
+    assertThat(reports().get(0).cause()).isEqualTo(OutageCause.PAUSED);
+  }
+
+  @Test
+  void aLeaderThatNeverServedDoesNotEndTheOutage() {
+    fallsSilent();
+    leads(101_300, "n2", 2, "n1");
+    events.removeIf(event -> event.getType() == RaftEventType.LEADER_READY && event.getTerm() == 2);
+    add(102_400, "n2", 2, RaftEventType.LEADER_CHANGED).setDurationMs(1_100);
+    assertThat(reports()).singleElement().matches(Outage::isOngoing);
+
+    leads(105_000, "n1", 3, "n2");
+    assertThat(reports()).extracting(outage -> outage.durationMs(0)).containsExactly(5_000L);
+  }
+
+  @Test
+  void laterEventsOfTheLostLeaderAreNoEvidenceOfAPartition() {
+    fallsSilent();
+    events.forEach(event -> event.setDetails(EventCodes.leaderLoss("Connection refused")));
+    leads(101_300, "n2", 2, "n1");
+    String headline = reports().get(0).headline();
+    assertThat(headline).endsWith("went down (connection refused)");
+
+    add(500_000, "n3", 2, RaftEventType.READY).setRole(RaftRole.FOLLOWER);
+    assertThat(reports().get(0).headline()).isEqualTo(headline);
+  }
+
+  @Test
+  void neitherABriefPauseNorALaterShutdownReplacesAPartition() {
+    fallsSilent();
+    paused(100_400, "n3", 250);
+    add(101_500, "n3", 1, RaftEventType.ROLE_CHANGED).setRole(RaftRole.FOLLOWER);
+    add(130_000, "n3", 1, RaftEventType.STOPPED);
+    leads(140_000, "n2", 2, "n1");
+    assertThat(reports().get(0).cause()).isEqualTo(OutageCause.CUT_OFF);
+  }
+
+  @Test
+  void onlyTheCallsOfThisOutageAreCounted() {
+    fallsSilent();
+    leads(101_300, "n2", 2, "n1");
+    RaftEventType type = RaftEventType.COMMANDS_DELAYED;
+    add(103_300, "n1", 2, type)
+        .setDetails(new WriteCounts(1, 1_028, 1_200, 3).toJson().put(WriteCounts.LED_TERM, 2));
+    add(103_300, "n2", 2, type)
+        .setDetails(new WriteCounts(0, 0, 29, 2).toJson().put(WriteCounts.LED_TERM, 2));
+    // Of the next outage, and the attempts that an earlier release counts.
+    add(104_000, "n2", 3, type)
+        .setDetails(new WriteCounts(0, 0, 7, 0).toJson().put(WriteCounts.LED_TERM, 3));
+    add(103_300, "n3", 2, type).setDetails(JsonObject.of("rejected", 50));
+
+    assertThat(reports().get(0).text())
+        .contains(
+            "While n1 and n2 knew no leader, 1 write waited, 1,028 writes had an unknown outcome,"
+                + " 1,229 writes were rejected and at least 3 writes of clients were delayed or failed.");
   }
 
   @Test

@@ -16,15 +16,18 @@ import io.vertxraft.testkit.impl.sim.NodeClock;
 import io.vertxraft.testkit.impl.sim.SimMachine;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Tests outage reports: injects a fault into a simulated group, which may have a learner or a
  * pending membership change and may grow afterwards, lets the members exchange their events, and
- * compares their reports with the fault. The same seed reproduces the same trial.
+ * compares their reports with the fault, from the end of the outage until a later restart. The same
+ * seed reproduces the same trial.
  */
 public final class OutageTrial {
   /** The injected fault. */
@@ -66,7 +69,11 @@ public final class OutageTrial {
     /** The leader is killed, with so many followers that the rest cannot elect another. */
     KILL_LEADER_AND_FOLLOWERS(OutageCause.ENDED),
     /** All nodes are killed. */
-    KILL_ALL(OutageCause.ALL_DOWN);
+    KILL_ALL(OutageCause.ALL_DOWN),
+    /** So many followers pause that the leader has no majority. */
+    FREEZE_MAJORITY(OutageCause.PAUSED),
+    /** The leader is killed while so many followers pause that the rest cannot elect another. */
+    KILL_LEADER_AND_FREEZE_FOLLOWERS(OutageCause.ENDED);
 
     private final OutageCause cause;
 
@@ -75,7 +82,11 @@ public final class OutageTrial {
     }
 
     private boolean losesQuorum() {
-      return this == KILL_MAJORITY || this == KILL_LEADER_AND_FOLLOWERS || this == KILL_ALL;
+      return switch (this) {
+        case KILL_MAJORITY, KILL_LEADER_AND_FOLLOWERS, KILL_ALL -> true;
+        case FREEZE_MAJORITY, KILL_LEADER_AND_FREEZE_FOLLOWERS -> true;
+        default -> false;
+      };
     }
 
     private boolean isSlowness() {
@@ -139,7 +150,8 @@ public final class OutageTrial {
 
   private static final long NANOS_PER_MS = 1_000_000;
   private static final long SETTLE_MS = 8_000;
-  private static final long REST_MS = 10_000;
+  private static final long REST_MS = 8_000;
+  private static final long READ_INTERVAL_MS = 250;
 
   /** Allows for one heartbeat interval and the message delay. */
   private static final long TIME_ERROR_MS_MAX = 160;
@@ -162,6 +174,9 @@ public final class OutageTrial {
   private long struckMs;
   private long servedMs;
   private final List<RaftEvent> events = new ArrayList<>();
+
+  /** Each version of the report that was read after the outage had ended. */
+  private final List<Outage> versions = new ArrayList<>();
 
   private OutageTrial(long seed, Deed deed, Setting setting) {
     this.seed = seed;
@@ -213,11 +228,28 @@ public final class OutageTrial {
     strike(victim, ms);
     watch(term, ms);
     mend();
-    cluster.run(REST_MS);
+    for (long passed = 0; passed < REST_MS; passed += READ_INTERVAL_MS) {
+      read(READ_INTERVAL_MS);
+    }
     if (setting == Setting.ADDED_LATER) {
       addExtra();
     }
+    restartFollower();
     return judge();
+  }
+
+  /** Kills and restarts a follower, if possible one that had the fault. No report may change. */
+  private void restartFollower() {
+    SimNode follower =
+        voters.stream()
+            .skip(1)
+            .filter(voter -> voter != cluster.leader())
+            .max(Comparator.comparing(voter -> struck.contains(voter.nodeId())))
+            .orElseThrow();
+    follower.machine().kill();
+    cluster.run(500);
+    cluster.restart(follower);
+    cluster.run(2_000);
   }
 
   private void addExtra() {
@@ -255,11 +287,19 @@ public final class OutageTrial {
       case HAND_OVER -> node.runtime().transferLeadership();
       case KILL_MAJORITY -> {
         struck.clear();
-        killFollowers(node);
+        strikeFollowers(node, SimMachine::kill);
+      }
+      case FREEZE_MAJORITY -> {
+        struck.clear();
+        strikeFollowers(node, follower -> follower.freeze(ms * NANOS_PER_MS));
+      }
+      case KILL_LEADER_AND_FREEZE_FOLLOWERS -> {
+        machine.kill();
+        strikeFollowers(node, follower -> follower.freeze(ms * NANOS_PER_MS));
       }
       case KILL_LEADER_AND_FOLLOWERS -> {
         machine.kill();
-        killFollowers(node);
+        strikeFollowers(node, SimMachine::kill);
       }
       case KILL_ALL -> {
         cluster.nodes().stream().filter(SimNode::isRunning).forEach(one -> one.machine().kill());
@@ -269,11 +309,11 @@ public final class OutageTrial {
     }
   }
 
-  /** Kills followers until a majority of the voters is down. */
-  private void killFollowers(SimNode leader) {
+  /** Injects a fault into followers until a majority of the voters has one. */
+  private void strikeFollowers(SimNode leader, Consumer<SimMachine> fault) {
     for (SimNode follower : voters) {
       if (follower != leader && struck.size() <= voters.size() / 2) {
-        follower.machine().kill();
+        fault.accept(follower.machine());
         struck.add(follower.nodeId());
       }
     }
@@ -314,15 +354,25 @@ public final class OutageTrial {
 
   // --- judgement --------------------------------------------------------------------------------
 
-  private Verdict judge() {
+  /** Lets the first member poll the others for some time, and returns its reports. */
+  private List<Outage> read(long ms) {
     SimNode reader = cluster.nodes().get(0);
     List<String> members = cluster.nodes().stream().map(SimNode::nodeId).toList();
     members.forEach(id -> reader.runtime().memberStatus(id));
-    cluster.run(500);
+    cluster.run(ms - 10);
+    events.clear();
     reader.runtime().history().onSuccess(events::addAll);
     cluster.run(10);
     long nowMs = reader.machine().clock().wallMillis();
     List<Outage> reports = OutageReports.of(events, members, reader.nodeId(), nowMs);
+    reports.stream()
+        .filter(report -> report.kind() == Outage.Kind.NO_LEADER && !report.isOngoing())
+        .forEach(versions::add);
+    return reports;
+  }
+
+  private Verdict judge() {
+    List<Outage> reports = read(500);
     if (deed == Deed.HAND_OVER || servedMs == 0) {
       servedMs = struckMs;
     }
@@ -368,20 +418,39 @@ public final class OutageTrial {
       }
       long from = report.fromMs() - NodeClock.WALL_START_MS - struckMs;
       long to = report.toMs() - NodeClock.WALL_START_MS - servedMs;
-      long errorMax =
-          switch (deed) {
-            case STALL_DISK -> STALL_ERROR_MS_MAX;
-            case KILL_ALL -> ALIVE_ERROR_MS_MAX;
-            default -> TIME_ERROR_MS_MAX;
-          };
-      if (Math.abs(from) > errorMax || Math.abs(to) > TIME_ERROR_MS_MAX) {
+      if (Math.abs(from) > startErrorMsMax() || Math.abs(to) > TIME_ERROR_MS_MAX) {
         return verdict(
             Judgement.WRONG,
             format("it begins %d ms and ends %d ms after the truth", from, to),
             reports);
       }
     }
+    return compareVersions(report, reports);
+  }
+
+  /** An early version may know less than the last, but must not say anything else. */
+  private Verdict compareVersions(Outage last, List<Outage> reports) {
+    boolean wasKnown = false;
+    for (Outage version : versions) {
+      // That all nodes were down is known only once each has reported its restart.
+      boolean isPart = deed == Deed.KILL_ALL && version.cause() == OutageCause.ENDED;
+      boolean isKnown = version.cause() != OutageCause.UNKNOWN;
+      long errorMs = Math.abs(version.durationMs(0) - last.durationMs(0));
+      if ((isKnown ? version.cause() != last.cause() && !isPart : wasKnown)
+          || errorMs > startErrorMsMax()) {
+        return verdict(Judgement.WRONG, "an earlier version was: " + version.text(), reports);
+      }
+      wasKnown |= isKnown;
+    }
     return verdict(Judgement.RIGHT, "as it was", reports);
+  }
+
+  private long startErrorMsMax() {
+    return switch (deed) {
+      case STALL_DISK -> STALL_ERROR_MS_MAX;
+      case KILL_ALL -> ALIVE_ERROR_MS_MAX;
+      default -> TIME_ERROR_MS_MAX;
+    };
   }
 
   private static boolean namesVoteOf(SimNode node, Outage report) {
