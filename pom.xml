@@ -1176,7 +1176,7 @@
     <profile>
       <id>browser</id>
       <properties>
-        <tests.excluded/>
+        <tests.excluded>${tests.extendedOnly}</tests.excluded>
         <tests.included>browser</tests.included>
         <tests.compile.phase>test-compile</tests.compile.phase>
         <tests.unit.phase>none</tests.unit.phase>

@@ -348,6 +348,10 @@ paths:
           description: >-
             With respond-async, wait=N, an action that takes over N seconds (10 by default) is answered with 202.
         - {name: dryRun, in: query, schema: {type: boolean}}
+        - name: previewed
+          in: query
+          schema: {type: string}
+          description: The effect.version of a dry run. The action is refused if its effect has another version now.
       requestBody:
         description: The parameters that capabilities lists for the action; at most 16 KiB.
         required: true
@@ -748,6 +752,7 @@ components:
         counted: {type: boolean}
         clockSuspect: {type: boolean}
         recovering: {type: boolean}
+        transferObstacle: {type: string, description: Why the leader would refuse a transfer to it.}
         snapshotIndex: {type: integer, format: int64}
         snapshotBytesDone: {type: integer, format: int64}
         snapshotBytesTotal: {type: integer, format: int64}
@@ -995,9 +1000,13 @@ components:
         who: {type: string}
         dryRun: {type: boolean}
         parameters: {type: object, additionalProperties: true}
-        outcome: {type: string, enum: [DRY_RUN, DONE, RUNNING, REFUSED, FAILED]}
+        outcome:
+          type: string
+          enum: [DRY_RUN, DONE, RUNNING, REFUSED, ABORTED, FAILED]
+          description: An aborted change of members had begun, and was then cancelled or undone.
+        outdated: {type: boolean, description: True if it was refused because its effect is not the previewed one.}
         text: {type: string}
-        error: {type: string, description: With REFUSED and FAILED.}
+        error: {type: string, description: 'With REFUSED, ABORTED and FAILED.'}
         leaderId: {type: string, description: If only the leader can run the action.}
         runId: {type: string, description: Once the action has started.}
         durationMs: {type: integer, format: int64}
@@ -1007,6 +1016,9 @@ components:
           properties:
             text: {type: string}
             refusal: {type: [string, 'null'], description: Why the action would be refused.}
+            version:
+              type: string
+              description: Covers the members, the quorum and, for the toolkit's own actions, the text.
             majorityBefore: {type: integer, format: int64}
             majorityAfter: {type: integer, format: int64}
             membersBefore: {type: integer, format: int64}
@@ -1083,7 +1095,7 @@ components:
               parameters: {type: [object, 'null'], additionalProperties: true}
               effect: {type: [string, 'null']}
               text: {type: [string, 'null']}
-              outcome: {type: string, enum: [DONE, REFUSED, FAILED, DENIED]}
+              outcome: {type: string, enum: [DONE, REFUSED, ABORTED, FAILED, DENIED]}
     History:
       description: A summary of the recorded frames.
       type: object

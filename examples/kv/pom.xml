@@ -129,6 +129,11 @@
           <artifactId>vertx-raft-harness</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>playwright</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -22,6 +22,7 @@ public class FollowerStatus {
   private String incarnation;
   private boolean clockSuspect;
   private boolean recovering;
+  private String transferObstacle;
   private long snapshotIndex;
   private long snapshotBytesDone;
   private long snapshotBytesTotal;
@@ -196,6 +197,17 @@ public class FollowerStatus {
   /** Sets {@link #isRecovering()}. */
   public FollowerStatus setRecovering(boolean recovering) {
     this.recovering = recovering;
+    return this;
+  }
+
+  /** Returns why the leader would refuse to transfer its leadership to the follower, or null. */
+  public String getTransferObstacle() {
+    return transferObstacle;
+  }
+
+  /** Sets {@link #getTransferObstacle()}. */
+  public FollowerStatus setTransferObstacle(String transferObstacle) {
+    this.transferObstacle = transferObstacle;
     return this;
   }
 

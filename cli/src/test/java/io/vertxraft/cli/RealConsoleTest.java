@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
+import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftVerticle;
@@ -39,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -297,6 +299,54 @@ class RealConsoleTest {
     streams.input = "y\n".getBytes(StandardCharsets.UTF_8);
     assertThat(raftctl(leader, "members", "remove", victim)).as("%s", err).isZero();
     assertThat(out.toString()).contains("Removed " + victim + "; it can be shut down.");
+  }
+
+  @Test
+  void a_terminal_asks_again_if_the_members_change_before_the_answer() throws Exception {
+    String leader = leader();
+    List<String> others = IDS.stream().filter(id -> !id.equals(leader)).toList();
+    String victim = others.get(0);
+    awaitOutput("Fault tolerance: 1 -> 0", leader, "members", "remove", victim, "--dry-run");
+    streams.terminal = true;
+    streams.input = "y\n".getBytes(StandardCharsets.UTF_8);
+    streams.beforeInput =
+        () ->
+            nodes
+                .get(leader)
+                .changeMembership(new MembershipChange().remove(others.get(1)))
+                .await();
+
+    assertThat(raftctl(leader, "members", "remove", victim)).as("%s", err).isZero();
+
+    assertThat(out.toString())
+        .containsSubsequence(
+            "Voters: 3 -> 2", "Voters: 2 -> 1", "since the preview", "[y/N]", "Removed");
+  }
+
+  @Test
+  void a_dry_run_gives_the_answer_of_the_action() throws Exception {
+    String leader = leader();
+    String learner = follower();
+    Member seat = new Member(learner, "127.0.0.1", 7_000 + IDS.indexOf(learner));
+    nodes.get(leader).changeMembership(new MembershipChange().addLearner(seat)).await();
+    assertBothRefused(learner + " does not vote", leader, "transfer", "--to", learner);
+    assertBothRefused(learner + " does not vote", leader, "election", learner);
+    assertBothRefused("is the address of n1", leader, "members", "add", "n4=127.0.0.1:7000");
+
+    nodes.get(learner).close().await();
+
+    assertBothRefused(learner, leader, "settings", "set", "snapshots.entries=7777");
+    assertThat(err.toString()).contains("start it, or change the other members");
+    assertThat(nodes.get(leader).options().getSnapshots().getEntries()).isNotEqualTo(7777);
+  }
+
+  private void assertBothRefused(String why, String mount, String... command) {
+    String[] dryRun =
+        Stream.concat(Stream.of(command), Stream.of("--dry-run")).toArray(String[]::new);
+    assertThat(raftctl(mount, dryRun)).as("%s", out).isEqualTo(ExitCodes.REFUSED);
+    assertThat(out.toString()).contains(why);
+    assertThat(raftctl(mount, command)).isEqualTo(ExitCodes.REFUSED);
+    assertThat(err.toString()).contains(why);
   }
 
   @Test

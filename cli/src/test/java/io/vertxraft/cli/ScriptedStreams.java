@@ -12,8 +12,12 @@ final class ScriptedStreams extends StandardStreams {
   byte[] input = {};
   boolean terminal;
 
+  /** Runs while the user reads a question. */
+  Runnable beforeInput = () -> {};
+
   @Override
   public InputStream in() {
+    beforeInput.run();
     return new ByteArrayInputStream(input);
   }
 

@@ -53,6 +53,11 @@ public final class Leadership {
         : state.nodeId() + " does not lead";
   }
 
+  /** Returns why this leader would refuse a transfer to one of its followers, or null. */
+  public String transferObstacle(Progress follower, long now) {
+    return state.role() instanceof Leader leader ? leader.transfer().obstacle(follower, now) : null;
+  }
+
   private void wakeLeader(long now) {
     if (state.isLeader()) {
       state.quiescence().wake(WakeCause.ADMINISTRATION, now);

@@ -53,7 +53,8 @@ final class LeadershipTransfer {
     transfer = new TransferProgress(target.nodeId(), state.log().lastIndex(), deadline);
   }
 
-  private String obstacle(Progress target, long now) {
+  /** Returns why a transfer to this follower would be refused, or null. */
+  String obstacle(Progress target, long now) {
     String id = target.nodeId();
     return state.configuration().voters().contains(id)
         ? obstacleToLeading(id, now)

@@ -75,6 +75,14 @@ final class MembershipPlan {
       return null;
     }
     checkRemoved();
+    for (Member member : next) {
+      if (now.member(member.id()) == null) {
+        // A replacement may take the address of a member that is gone.
+        checkAddressIsFree(
+            member,
+            next.stream().filter(m -> m.wish() != Seat.NONE || view.answers(m.id())).toList());
+      }
+    }
     check(next);
     return now.changing(
         new MembershipEntry.Change(version, request.id(), request.silenceLimitMs()), next);
@@ -110,20 +118,20 @@ final class MembershipPlan {
               leaderId));
     }
     Member moved = member.at(move.host(), move.port());
-    checkAddressIsFree(moved);
+    checkAddressIsFree(moved, now.members());
     checkQuorumWithout(member);
     return now.changing(new MembershipEntry.Change(version, request.id(), 0), now.members())
         .with(moved)
         .ended(MembershipEntry.Outcome.DONE, "");
   }
 
-  private void checkAddressIsFree(Member moved) throws Refused {
-    for (Member other : now.members()) {
-      if (!other.id().equals(moved.id()) && other.address().equalsIgnoreCase(moved.address())) {
+  private static void checkAddressIsFree(Member member, List<Member> members) throws Refused {
+    for (Member other : members) {
+      if (!other.id().equals(member.id()) && other.address().equalsIgnoreCase(member.address())) {
         throw new Refused(
             format(
                 "%s is the address of %s: choose another for %s, or move %s first",
-                moved.address(), other.id(), moved.id(), other.id()));
+                member.address(), other.id(), member.id(), other.id()));
       }
     }
   }

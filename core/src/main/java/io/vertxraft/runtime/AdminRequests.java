@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.MemberAdmin;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
-import io.vertxraft.RaftNode;
+import io.vertxraft.impl.options.SettingsCheck;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
@@ -28,7 +28,7 @@ import java.util.function.Function;
  * <p>A call is a JSON object in a {@link ForwardRequest} of type envelope, whose receiver already
  * drops duplicates. The payload begins with a tag that is no envelope version.
  */
-final class AdminRequests implements MemberAdmin {
+final class AdminRequests implements MemberAdmin, SettingsCheck {
   /** The field that names a request's call. */
   static final String CALL = "call";
 
@@ -37,6 +37,7 @@ final class AdminRequests implements MemberAdmin {
   private static final String TRANSFER = "transfer";
   private static final String ELECTION = "election";
   private static final String RECONFIGURE = "reconfigure";
+  private static final String CHECK_SETTINGS = "checkSettings";
   private static final String SETTINGS = "settings";
   private static final String FINALIZE = "finalizeUpgrade";
   private static final String FORMAT_VERSION = "formatVersion";
@@ -68,6 +69,12 @@ final class AdminRequests implements MemberAdmin {
     return member.apply(JsonObject.of(CALL, RECONFIGURE, "changes", changes.copy())).mapEmpty();
   }
 
+  /** A call of its own, because an earlier release would ignore a flag and apply the changes. */
+  @Override
+  public Future<Void> checkSettings(JsonObject changes) {
+    return member.apply(JsonObject.of(CALL, CHECK_SETTINGS, "changes", changes.copy())).mapEmpty();
+  }
+
   @Override
   public Future<JsonObject> settings() {
     return member.apply(JsonObject.of(CALL, SETTINGS));
@@ -88,8 +95,9 @@ final class AdminRequests implements MemberAdmin {
   static Future<JsonObject> send(
       MemberContext parts, PeerCalls calls, String peer, JsonObject request) {
     // A read is answered at once, so an unreachable member is reported early.
+    String call = request.getString(CALL);
     long timeoutMs =
-        SETTINGS.equals(request.getString(CALL)) || BootstrapCalls.isPoll(request)
+        SETTINGS.equals(call) || CHECK_SETTINGS.equals(call) || BootstrapCalls.isPoll(request)
             ? parts.options().getElectionTimeoutMs()
             : parts.options().getApplyTimeoutMs();
     byte[] payload = Buffer.buffer().appendByte(TAG).appendBuffer(request.toBuffer()).getBytes();
@@ -153,13 +161,14 @@ final class AdminRequests implements MemberAdmin {
   }
 
   /** Executes a request on this member; the result is null for calls that have none. */
-  static Future<JsonObject> execute(RaftNode node, JsonObject request) {
+  static Future<JsonObject> execute(NodeRuntime node, JsonObject request) {
     String target = request.getString("target");
     return switch (String.valueOf(request.getString(CALL))) {
       case TRANSFER ->
           (target == null ? node.transferLeadership() : node.transferLeadership(target)).mapEmpty();
       case ELECTION -> node.triggerElection().mapEmpty();
       case RECONFIGURE -> node.reconfigure(request.getJsonObject("changes")).mapEmpty();
+      case CHECK_SETTINGS -> node.checkSettings(request.getJsonObject("changes")).mapEmpty();
       case SETTINGS -> Future.succeededFuture(RuntimeOptions.of(node.options()));
       case FINALIZE ->
           node.finalizeUpgrade().map(version -> JsonObject.of(FORMAT_VERSION, version));

@@ -484,13 +484,20 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
     return whileRunning(
         Rejected.Reason.SHUTTING_DOWN,
         () -> {
-          if (calls.shared().isHosted()) {
-            RuntimeOptions.requireSameTiming(options(), copy);
-          }
           synchronized (options) {
-            RuntimeOptions.change(options, copy);
+            RuntimeOptions.change(options, copy, calls.shared().isHosted());
           }
           member().optionsChanged();
+          return Future.succeededFuture();
+        });
+  }
+
+  /** Fails as {@link #reconfigure} would, but changes only a copy of the options. */
+  Future<Void> checkSettings(JsonObject changes) {
+    return whileRunning(
+        Rejected.Reason.SHUTTING_DOWN,
+        () -> {
+          RuntimeOptions.change(options(), changes, calls.shared().isHosted());
           return Future.succeededFuture();
         });
   }

@@ -33,11 +33,22 @@ final class RuntimeOptions {
   /**
    * Applies all changes to a member's options, or none.
    *
+   * @param isHosted whether the group shares its election timeout with the pings of a host
    * @throws IllegalArgumentException if an option is unknown, fixed or invalid
    */
-  static void change(RaftOptions options, JsonObject typed) {
+  static void change(RaftOptions options, JsonObject typed, boolean isHosted) {
     JsonObject changes = OptionReader.strict(RaftOptions.class).read(typed);
-    set(new RaftOptions(options), changes).validate();
+    RaftOptions changed = set(new RaftOptions(options), changes);
+    changed.validate();
+    if (isHosted && changed.getElectionTimeoutMs() != options.getElectionTimeoutMs()) {
+      throw new IllegalArgumentException(
+          format(
+              "electionTimeoutMs of the hosted group '%s' cannot change from %d to %d: change the host's"
+                  + " groupDefaults and restart it",
+              options.getGroupId(),
+              options.getElectionTimeoutMs(),
+              changed.getElectionTimeoutMs()));
+    }
     set(options, changes);
   }
 
@@ -71,18 +82,5 @@ final class RuntimeOptions {
             "%s cannot change at runtime: restart the member with the new value; only %s and"
                 + " snapshots.{%s} can",
             name, TIMEOUT, String.join(",", SNAPSHOT_SETTERS.keySet())));
-  }
-
-  /** Refuses a change of the election timeout, which the groups of a host share with its pings. */
-  static void requireSameTiming(RaftOptions copy, JsonObject changes) {
-    long before = copy.getElectionTimeoutMs();
-    change(copy, changes);
-    if (copy.getElectionTimeoutMs() != before) {
-      throw new IllegalArgumentException(
-          format(
-              "electionTimeoutMs of the hosted group '%s' cannot change from %d to %d: change the host's"
-                  + " groupDefaults and restart it",
-              copy.getGroupId(), before, copy.getElectionTimeoutMs()));
-    }
   }
 }

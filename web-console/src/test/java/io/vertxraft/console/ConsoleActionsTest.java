@@ -189,7 +189,9 @@ class ConsoleActionsTest {
     ConsoleServer.Answer answer = act("transfer?dryRun=true", new JsonObject().put("target", "n3"));
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.json().getString("outcome")).isEqualTo("DRY_RUN");
-    assertThat(answer.json().getJsonObject("effect"))
+    JsonObject effect = answer.json().getJsonObject("effect");
+    assertThat(effect.remove("version")).isInstanceOf(String.class);
+    assertThat(effect)
         .isEqualTo(
             new JsonObject()
                 .put(
@@ -205,6 +207,39 @@ class ConsoleActionsTest {
                 .putNull("refusal"));
     assertThat(server.node.transfers).hasValue(0);
     assertThat(audit()).isEmpty();
+  }
+
+  private String previewed(String action, JsonObject parameters) {
+    JsonObject effect = act(action + "?dryRun=true", parameters).json().getJsonObject("effect");
+    return action + "?previewed=" + effect.getString("version");
+  }
+
+  @Test
+  void aConfirmationAppliesOnlyToThePreviewedEffect() {
+    JsonObject toN3 = new JsonObject().put("target", "n3");
+    String fromN2 = previewed("transfer", toN3);
+    n1Leads();
+
+    ConsoleServer.Answer outdated = act(fromN2, toN3);
+
+    assertThat(outdated.status()).isEqualTo(409);
+    assertThat(outdated.json().getBoolean("outdated")).isTrue();
+    assertThat(outdated.json().getJsonObject("effect").getString("text")).contains("from n1");
+    assertThat(server.node.transfers).hasValue(0);
+    assertThat(act(previewed("transfer", toN3), toN3).status()).isEqualTo(200);
+  }
+
+  @Test
+  void theConfirmationOfAnApplicationsActionCoversTheQuorumButNotItsText() {
+    n1Leads();
+    JsonObject n2 = new JsonObject().put("member", "n2");
+    String confirmed = previewed("unplug", n2);
+    unplug.costs = "17 requests are cut off";
+    assertThat(act(confirmed, n2).status()).isEqualTo(200);
+
+    server.node.says(leaderHearingNot("n2"));
+
+    Await.until(() -> act(confirmed, n2).json().containsKey("outdated"));
   }
 
   @Test
@@ -244,7 +279,7 @@ class ConsoleActionsTest {
   void aMemberThatIsNotInSyncDoesNotTakeOver() {
     n1Leads();
     RaftStatus leader = leaderHearingNot("n3");
-    leader.getFollowers().get(0).setDamaged(true);
+    leader.getFollowers().get(0).setDamaged(true).setTransferObstacle("n2 has a corrupt log");
     server.node.says(leader);
     Await.until(
         () -> "NO_LEADER".equals(server.get("/raft/api/v1/state").json().getString("health")));
@@ -254,10 +289,10 @@ class ConsoleActionsTest {
         .isEqualTo("n3 is not in sync (stalled), so it could not take over in time");
     ConsoleServer.Answer stepDown = act("step-down", new JsonObject());
     assertThat(stepDown.json().getString("error"))
-        .isEqualTo("no other member is in sync, so none could take over");
+        .contains("n2 has a corrupt log", "; n3 is not in sync");
     ConsoleServer.Answer damaged = act("transfer", new JsonObject().put("target", "n2"));
     assertThat(damaged.json().getString("error"))
-        .isEqualTo("n2 has lost entries and cannot lead until they are restored");
+        .isEqualTo("n2 has a corrupt log, so it cannot take over");
     ConsoleServer.Answer self = act("transfer", new JsonObject().put("target", "n1"));
     assertThat(self.json().getString("error")).isEqualTo("n1 is already the leader");
     assertThat(server.node.transfers).hasValue(0);
@@ -573,6 +608,7 @@ class ConsoleActionsTest {
   private static final class Unplug implements ConsoleAction {
     private String name = "unplug";
     private volatile RuntimeException trouble;
+    private volatile String costs;
 
     @Override
     public String name() {
@@ -605,7 +641,7 @@ class ConsoleActionsTest {
     public Future<ActionEffect> effect(ActionCall call) {
       String member = call.text("member");
       return Future.succeededFuture(
-          ActionEffect.of(call.view(), member + " is unplugged", Set.of(member), null)
+          ActionEffect.of(call.view(), member + " is unplugged", Set.of(member), costs)
               .refusedWithoutMajority());
     }
 

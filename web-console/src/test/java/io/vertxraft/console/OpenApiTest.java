@@ -66,6 +66,8 @@ class OpenApiTest {
           "Error.role",
           "Error.requiredRole",
           "ActionResult.leaderId",
+          "ActionResult.outdated",
+          "Follower.transferObstacle",
           "ReplicaCheck.replicas[].detail",
           "ReplicaCheck.replicas[].checksum.state",
           "History.spans[].outageId",

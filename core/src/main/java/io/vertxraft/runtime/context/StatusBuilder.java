@@ -74,7 +74,12 @@ public final class StatusBuilder {
         .setOldestWriteAgeMs(millis(core.eligibility().oldestWriteAge(now)));
     for (Progress progress : core.followers()) {
       boolean votes = core.configuration().isVoter(progress.nodeId());
-      status.getFollowers().add(follower(progress, now).setCounted(votes && !progress.isDamaged()));
+      status
+          .getFollowers()
+          .add(
+              follower(progress, now)
+                  .setCounted(votes && !progress.isDamaged())
+                  .setTransferObstacle(core.leadership().transferObstacle(progress, now)));
     }
   }
 

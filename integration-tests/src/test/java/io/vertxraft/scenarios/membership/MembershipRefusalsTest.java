@@ -118,6 +118,24 @@ class MembershipRefusalsTest {
   }
 
   @Test
+  void aNewMemberMayTakeOnlyTheAddressOfOneThatItReplacesAndThatIsGone() {
+    SimNode old = follower();
+    Member heir = new Member("n4", "sim", Integer.parseInt(old.nodeId().substring(1)));
+    MembershipChange add = new MembershipChange().add(heir).setDryRun(true);
+    MembershipChange replace =
+        new MembershipChange().add(heir).remove(old.nodeId()).setDryRun(true);
+    String taken = "is the address of " + old.nodeId() + ": choose another for n4";
+    refused(ask(add), Reason.MEMBERSHIP_REFUSED, taken);
+    refused(ask(replace), Reason.MEMBERSHIP_REFUSED, taken);
+
+    old.machine().crash();
+    cluster.run(2 * T);
+
+    refused(ask(add), Reason.MEMBERSHIP_REFUSED, taken);
+    done(ask(replace));
+  }
+
+  @Test
   void anAddressIsChangedOnlyByAMove() {
     refused(
         ask(new MembershipChange().add(new Member("n2", "elsewhere", 7100))),

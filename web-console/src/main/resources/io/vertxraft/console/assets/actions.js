@@ -1,10 +1,11 @@
 // The dialog that previews and confirms an action. The server's dry run decides whether it can be confirmed.
 
-import { act } from './api.js';
+import { act, dryRun } from './api.js';
 import { byId, h, table } from './dom.js';
 import { count } from './format.js';
 import { FORMS } from './forms.js';
-import { done, Outcome } from './outcome.js';
+import { done, onConfirm, Outcome } from './outcome.js';
+import { Polled } from './polled.js';
 
 /** The pause after typing before the next dry run. */
 const TYPING_MS = 350;
@@ -59,6 +60,12 @@ function stepTable({ steps = [] }) {
     ({ key: i, cells: [step.groupId, step.from ?? 'new replica', [step.to, step.problem].filter(Boolean).join(': ') || 'none'] })), 'compact');
 }
 
+/** A failed action may have taken effect in part. */
+function resultOf({ outcome, text }) {
+  const [kind, label] = { REFUSED: ['critical', 'Refused'], ABORTED: ['warning', 'Aborted'] }[outcome] ?? ['critical', 'Failed'];
+  return outcome === 'DONE' ? done(text) : { kind, label, text };
+}
+
 export class ActionDialog {
   constructor(page) {
     this.page = page;
@@ -69,12 +76,15 @@ export class ActionDialog {
     this.outcome = new Outcome(byId('action-outcome'));
     this.form = null;
     this.fixed = {};
-    /** Counts edits, so that the answer to an outdated request is ignored. */
-    this.version = 0;
+    this.preview = new Polled(() => this.drawPreview(), dryRun);
+    /** The version of the effect that is shown, which the action carries. */
+    this.previewed = null;
+    /** Whether the preview replaces one that was confirmed too late. */
+    this.isOutdated = false;
     this.timer = 0;
     this.fields.addEventListener('input', () => this.edited(TYPING_MS));
     this.accept.addEventListener('change', () => { this.confirm.disabled = !this.accept.checked; });
-    this.confirm.addEventListener('click', () => this.run());
+    onConfirm(this.confirm, () => this.run());
   }
 
   /** Returns a form or an action by name, or undefined if the user cannot run it. */
@@ -130,39 +140,48 @@ export class ActionDialog {
     return this.form.request?.(values) ?? values;
   }
 
-  /** Withdraws the last preview, and returns the new version. */
+  /** Withdraws the preview. */
   reset() {
     clearTimeout(this.timer);
+    this.previewed = null;
+    this.preview.clear();
     this.confirm.disabled = true;
     this.accept.checked = false;
     byId('action-risk').hidden = true;
-    this.version += 1;
-    return this.version;
   }
 
   edited(delayMs) {
-    const version = this.reset();
+    this.reset();
+    this.isOutdated = false;
     const invalid = this.fields.querySelector(':invalid');
     if (invalid) {
       const name = invalid.labels[0].textContent;
       this.outcome.say({ kind: 'muted', text: invalid.value === '' ? `Fill in “${name}” to preview the effect.` : `“${name}” has the wrong format.` });
     } else {
       this.outcome.say({ kind: 'muted', text: 'Checking the effect' });
-      this.timer = setTimeout(() => this.preview(version), delayMs);
+      this.timer = setTimeout(() => this.drawPreview(), delayMs);
     }
   }
 
-  async preview(version) {
-    const answer = await act(this.form.action, this.request(), true).catch((problem) => ({ error: problem.message }));
-    if (version !== this.version) {
+  /** An effect stays as it is once it is shown, because the user confirms what they have read. */
+  drawPreview() {
+    if (!this.dialog.open) {
       return;
     }
-    const { effect } = answer;
-    if (answer.outcome !== 'DRY_RUN' || effect.refusal) {
-      this.outcome.say({ kind: 'critical', label: 'Not possible', text: effect?.refusal ?? answer.error ?? answer.text });
-      return;
+    const { answer, problem } = this.preview.poll(this.form.action, this.request(), Infinity);
+    if (answer === null) {
+      this.outcome.say({ kind: 'muted', text: problem ? `Still checking the effect: ${problem}.` : 'Checking the effect' });
+    } else if (answer.outcome !== 'DRY_RUN' || answer.effect.refusal) {
+      this.outcome.say({ kind: 'critical', label: 'Not possible', text: answer.effect?.refusal ?? answer.error });
+    } else {
+      this.offer(answer.effect);
     }
-    this.outcome.say({ kind: '', label: 'Effect', text: effect.text, more: [effectTable(effect), stepTable(effect)] });
+  }
+
+  offer(effect) {
+    const [kind, label] = this.isOutdated ? ['warning', 'Not run, because the state has changed. The effect now'] : ['', 'Effect'];
+    this.outcome.say({ kind, label, text: effect.text, more: [effectTable(effect), stepTable(effect)] });
+    this.previewed = effect.version;
     const isRisky = effect.toleratesAfter < effect.toleratesBefore;
     byId('action-risk').hidden = !isRisky;
     byId('action-risk').lastElementChild.textContent
@@ -171,18 +190,20 @@ export class ActionDialog {
   }
 
   async run() {
-    const { title, action } = this.form;
+    const { form: { title, action }, previewed } = this;
     const request = this.request();
     const controls = [...this.fields.querySelectorAll('select, input')];
     this.reset();
     byId('action-close').focus();
     let answer = null;
     const isShown = await this.outcome.send(title, async () => {
-      answer = await act(action, request, false);
-      const label = { REFUSED: 'Refused', UNKNOWN: 'Outcome unknown' }[answer.outcome] ?? 'Failed';
-      return answer.outcome === 'DONE' ? done(answer.text) : { kind: 'critical', label, text: answer.error ?? answer.text };
+      answer = await act(action, request, previewed);
+      return resultOf(answer);
     }, controls);
-    if (isShown && answer?.outcome === 'DONE') {
+    if (isShown && answer?.outdated) {
+      this.isOutdated = true;
+      this.drawPreview();
+    } else if (isShown && answer?.outcome === 'DONE') {
       this.confirm.hidden = true;
       controls.forEach((one) => { one.disabled = true; });
     }

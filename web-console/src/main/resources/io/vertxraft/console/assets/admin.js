@@ -121,7 +121,7 @@ function auditRow(entry) {
       when(entry.timeMs),
       entry.who ?? 'unknown',
       h('span', {}, h('b', {}, entry.action), ' ', h('code', {}, parameters)),
-      h('span', { class: `tag ${entry.outcome === 'DONE' ? 'ok' : 'bad'}` }, String(entry.outcome).toLowerCase()),
+      h('span', { class: `tag ${{ DONE: 'ok', ABORTED: '' }[entry.outcome] ?? 'bad'}` }, String(entry.outcome).toLowerCase()),
       entry.text ?? '', duration(entry.durationMs),
     ],
   };

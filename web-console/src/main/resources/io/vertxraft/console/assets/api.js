@@ -70,20 +70,39 @@ function pause(ms) {
   });
 }
 
-/** Runs an action or its dry run. Refused and failed outcomes are returned, not thrown. */
-export async function act(name, parameters, isDryRun) {
-  try {
-    let answer = await post(
-      `actions/${encodeURIComponent(name)}${isDryRun ? '?dryRun=true' : ''}`, parameters, { headers: { Prefer: 'respond-async, wait=1' } });
-    while (answer.outcome === 'RUNNING') {
-      await pause(POLL_MS);
-      answer = await get(`runs/${answer.runId}`);
+/** Returns the response of an action's route. Refused and failed outcomes are returned, not thrown. */
+function withOutcome(response) {
+  return response.catch((problem) => (problem.body.outcome ? problem.body : Promise.reject(problem)));
+}
+
+const actionPath = (name, query) => `actions/${encodeURIComponent(name)}?${new URLSearchParams(query)}`;
+
+/** Runs the dry run of an action. It fails only if a repetition may help, and otherwise returns the `error`. */
+export function dryRun(name, parameters, options) {
+  return withOutcome(post(actionPath(name, { dryRun: true }), parameters, options))
+    .catch((problem) => (problem.isUnknown ? Promise.reject(problem) : { error: problem.message }));
+}
+
+/**
+ * Runs an action, and waits for its end. A member that is briefly unreachable is asked again.
+ *
+ * @param previewed the version of the confirmed effect, if any
+ */
+export async function act(name, parameters, previewed) {
+  let answer = await withOutcome(
+    post(actionPath(name, previewed ? { previewed } : {}), parameters, { headers: { Prefer: 'respond-async, wait=1' } }));
+  let heardAt = performance.now();
+  while (answer.outcome === 'RUNNING') {
+    await pause(POLL_MS);
+    try {
+      answer = await withOutcome(get(`runs/${answer.runId}`));
+      heardAt = performance.now();
+    } catch (problem) {
+      if (!problem.isUnknown || performance.now() - heardAt > SILENT_MS) {
+        // The action has started, whatever has become of this request.
+        throw Object.assign(problem, { isUnknown: true });
+      }
     }
-    return answer;
-  } catch (problem) {
-    if (problem instanceof Refused && problem.body.outcome) {
-      return problem.body;
-    }
-    throw problem;
   }
+  return answer;
 }

@@ -8,7 +8,7 @@ const RUNNING = 'It continues if you leave this view.';
 
 /**
  * @typedef {object} Result
- * @property {'ok' | 'warning' | 'critical' | 'muted' | ''} kind
+ * @property {string} kind ok, warning, critical, muted or the empty string
  * @property {string} [label] such as "Done"
  * @property {string} text
  * @property {any} [more] elements below the text, which a notice leaves out
@@ -25,6 +25,11 @@ export function done(text, more = null) {
  */
 export function failure(problem) {
   return { kind: 'critical', label: problem.isUnknown ? 'Outcome unknown' : 'Refused', text: problem.message };
+}
+
+/** Calls back when a button is pressed, but not for the second click of a double click that has revealed the button. */
+export function onConfirm(button, confirmed) {
+  button.addEventListener('click', (event) => event.detail > 1 || confirmed());
 }
 
 export class Outcome {

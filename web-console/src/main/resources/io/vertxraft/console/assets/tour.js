@@ -227,7 +227,7 @@ export class Tour {
   }
 
   async do(action, parameters) {
-    const answer = await act(action.name, parameters, false);
+    const answer = await act(action.name, parameters);
     if (answer.outcome !== 'DONE') {
       throw new NotDone(answer.error ?? answer.text);
     }

@@ -96,7 +96,8 @@ class ActionsTest {
       visitor.at("#change button").click();
       confirm(visitor);
       assertThat(visitor.at("#change")).isHidden();
-      assertThat(visitor.at("#notice")).containsText("Add member.");
+      assertThat(visitor.at("#notice")).containsText("Add member. Aborted: cancelled on request");
+      assertThat(visitor.at("#audit")).containsText("abortedcancelled on request");
 
       visitor.choosesFromMenu("#membership [data-key=" + other + "]", "Replace…");
       visitor.at("#parameter-id").fill("n5");

@@ -66,6 +66,11 @@ final class Visitor {
     tolerated.add("the server responded with a status of " + status);
   }
 
+  /** A request that the test aborts is part of the story. */
+  void expectsLostConnection() {
+    tolerated.add("net::ERR_FAILED");
+  }
+
   /** Opens a page and waits for its first picture. */
   Visitor opens(String path) {
     page.navigate(address + path);

@@ -10,11 +10,13 @@ import io.vertxraft.cli.impl.output.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** Base class of the commands that run a console action. */
 abstract class ActionCommand extends ConsoleCommand {
   static final int ACTION_SECONDS = 120;
+  static final Map<String, String> DRY_RUN = Map.of("dryRun", "true");
 
   @Option(
       names = "--dry-run",
@@ -36,9 +38,19 @@ abstract class ActionCommand extends ConsoleCommand {
     return null;
   }
 
-  /** Returns whether the action should run; may ask the user. */
-  boolean isConfirmed(ConsoleClient console, PrintWriter out) throws IOException {
+  /** Returns whether the action should run; may ask the user of a terminal. */
+  boolean isConfirmed(PrintWriter out) throws IOException {
     return true;
+  }
+
+  /** Returns whether a dry run precedes the action on a terminal. */
+  boolean isPreviewed() {
+    return false;
+  }
+
+  /** Returns why the user must confirm the effect of that dry run, or null if they need not. */
+  String concern(JsonObject effect) {
+    return null;
   }
 
   /** Returns what the running action is waiting for, or null if that is unknown. */
@@ -81,12 +93,15 @@ abstract class ActionCommand extends ConsoleCommand {
   @Override
   final int execute(ConsoleClient console, PrintWriter out) throws IOException {
     console.reselect(preferredMember());
-    if (!dryRun && !yes && !isConfirmed(console, out)) {
+    Progress progress = new Progress(err());
+    JsonObject answer =
+        dryRun || yes || !streams().isInteractive()
+            ? run(console, dryRun ? DRY_RUN : Map.of(), progress)
+            : runConfirmed(console, progress, out);
+    if (answer == null) {
       err().println("raftctl: cancelled; nothing was changed");
       return ExitCodes.REFUSED;
     }
-    Progress progress = new Progress(err());
-    JsonObject answer = run(console, progress);
     if ("DONE".equals(answer.getString("outcome"))) {
       answer = follow(console, answer, progress);
     }
@@ -98,12 +113,39 @@ abstract class ActionCommand extends ConsoleCommand {
     return exitCode(answer);
   }
 
-  private JsonObject run(ConsoleClient console, Progress progress) {
+  /** Runs what the user has confirmed, and asks again if that changes. Null means declined. */
+  private JsonObject runConfirmed(ConsoleClient console, Progress progress, PrintWriter out)
+      throws IOException {
+    if (!isConfirmed(out)) {
+      return null;
+    }
+    JsonObject answer = run(console, isPreviewed() ? DRY_RUN : Map.of(), progress);
+    while ("DRY_RUN".equals(answer.getString("outcome")) || answer.getBoolean("outdated", false)) {
+      JsonObject effect = answer.getJsonObject("effect");
+      String concern =
+          answer.getBoolean("outdated", false)
+              ? "Nothing has run yet: the state has changed since the preview, and this is the effect now."
+              : concern(effect);
+      if (refusal(answer) == null && concern != null) {
+        out.println(PlainText.text(effect.getString("text")));
+        out.print(concern + " Continue? [y/N] ");
+        out.flush();
+        if (!streams().readYes()) {
+          return null;
+        }
+      }
+      String version = effect.getString("version");
+      answer = run(console, version == null ? Map.of() : Map.of("previewed", version), progress);
+    }
+    return answer;
+  }
+
+  private JsonObject run(ConsoleClient console, Map<String, String> query, Progress progress) {
     try {
       return console.act(
           action(),
           parameters(),
-          dryRun,
+          query,
           running -> {
             progress.begin(running.getString("text"));
             progress.update(() -> progress(console));
@@ -120,7 +162,7 @@ abstract class ActionCommand extends ConsoleCommand {
     return switch (answer.getString("outcome")) {
       case "DONE" -> exitCodeDone(answer);
       case "DRY_RUN" -> refusal(answer) == null ? ExitCodes.OK : ExitCodes.REFUSED;
-      case "REFUSED" -> ExitCodes.REFUSED;
+      case "REFUSED", "ABORTED" -> ExitCodes.REFUSED;
       default -> ExitCodes.USAGE;
     };
   }

@@ -233,7 +233,7 @@ public final class CoordinationCommand implements Runnable {
           console.act(
               "entry",
               JsonObject.of("name", map, "key", key, "cluster", cluster),
-              true,
+              ActionCommand.DRY_RUN,
               running -> {});
       String text =
           answer.getString("error") == null ? answer.getString("text") : answer.getString("error");

@@ -3,7 +3,6 @@ package io.vertxraft.cli.impl.cluster;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.output.PlainText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -219,8 +218,8 @@ final class GroupChanges {
     }
 
     @Override
-    boolean isConfirmed(ConsoleClient console, PrintWriter out) throws IOException {
-      if (confirm == null && streams().isInteractive()) {
+    boolean isConfirmed(PrintWriter out) throws IOException {
+      if (confirm == null) {
         out.print(
             format(
                 "This deletes all data of group %s. Type its id to continue: ",

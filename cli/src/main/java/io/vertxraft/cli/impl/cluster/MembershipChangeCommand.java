@@ -11,8 +11,6 @@ import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -58,20 +56,15 @@ abstract class MembershipChangeCommand extends ActionCommand {
   }
 
   @Override
-  final boolean isConfirmed(ConsoleClient console, PrintWriter out) throws IOException {
-    if (!streams().isInteractive()) {
-      return true;
-    }
-    JsonObject preview = console.act(action(), parameters(), true, running -> {});
-    JsonObject effect = preview.getJsonObject("effect", new JsonObject());
-    if (refusal(preview) != null
-        || effect.getInteger("toleratesAfter", 0) >= effect.getInteger("toleratesBefore", 0)) {
-      return true;
-    }
-    out.println(PlainText.text(effect.getString("text")));
-    out.print("This lowers the fault tolerance. Continue? [y/N] ");
-    out.flush();
-    return streams().readYes();
+  final boolean isPreviewed() {
+    return true;
+  }
+
+  @Override
+  final String concern(JsonObject effect) {
+    return effect.getInteger("toleratesAfter", 0) < effect.getInteger("toleratesBefore", 0)
+        ? "This lowers the fault tolerance."
+        : null;
   }
 
   @Override

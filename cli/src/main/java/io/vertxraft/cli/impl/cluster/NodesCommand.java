@@ -3,8 +3,6 @@ package io.vertxraft.cli.impl.cluster;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
-import io.vertxraft.cli.impl.output.PlainText;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,17 +109,13 @@ public final class NodesCommand extends ConsoleCommand {
     }
 
     @Override
-    boolean isConfirmed(ConsoleClient console, PrintWriter out) throws IOException {
-      if (!streams().isInteractive()) {
-        return true;
-      }
-      JsonObject preview = console.act(action(), parameters(), true, running -> {});
-      if (refusal(preview) != null) {
-        return true;
-      }
-      out.print(PlainText.text(preview.getString("text")) + ". Continue? [y/N] ");
-      out.flush();
-      return streams().readYes();
+    boolean isPreviewed() {
+      return true;
+    }
+
+    @Override
+    String concern(JsonObject effect) {
+      return "This empties the node.";
     }
   }
 

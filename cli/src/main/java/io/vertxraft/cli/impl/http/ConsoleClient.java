@@ -168,19 +168,23 @@ public final class ConsoleClient {
   /**
    * Runs an action. A long one is polled, because servers and proxies close idle connections.
    *
+   * @param query {@code dryRun}, or the version that was {@code previewed}, or nothing
    * @param running receives the console's response repeatedly while the action runs
    * @return the console's response with its {@code outcome}, even if the action was refused or
    *     failed
    */
   public JsonObject act(
-      String action, JsonObject parameters, boolean dryRun, Consumer<JsonObject> running) {
+      String action,
+      JsonObject parameters,
+      Map<String, String> query,
+      Consumer<JsonObject> running) {
     Request start =
         new Request(
             "actions/" + action,
-            dryRun ? Map.of("dryRun", "true") : Map.of(),
+            query,
             Map.of("Prefer", "respond-async, wait=" + ACTION_WAIT_SECONDS),
             RequestBody.of(parameters),
-            dryRun ? null : action);
+            query.containsKey("dryRun") ? null : action);
     JsonObject answer = withFailover(endpoint -> outcome(endpoint, start, timeoutSeconds));
     Endpoint runner = endpoints.get(current);
     while ("RUNNING".equals(answer.getString("outcome"))) {

@@ -7,6 +7,7 @@ import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
+import io.vertxraft.console.impl.actions.ToolkitAction;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Limits;
@@ -26,7 +27,12 @@ final class StateActions {
       List<ActionParameter> parameters,
       Function<ActionCall, Future<ActionEffect>> preview,
       Function<ActionCall, Future<String>> body)
-      implements ConsoleAction {
+      implements ToolkitAction {
+    @Override
+    public String kind() {
+      return "app";
+    }
+
     @Override
     public Future<ActionEffect> effect(ActionCall call) {
       return preview.apply(call);

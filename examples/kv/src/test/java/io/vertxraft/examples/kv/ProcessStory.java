@@ -14,7 +14,6 @@ import io.vertxraft.tools.harness.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +78,14 @@ abstract class ProcessStory {
 
   /** Gives every member that is described further arguments. */
   final void addArguments(String... more) {
-    arguments.replaceAll(
-        (id, all) -> Stream.concat(Arrays.stream(all), Arrays.stream(more)).toArray(String[]::new));
+    addArguments(List.copyOf(arguments.keySet()), more);
+  }
+
+  final void addArguments(List<String> ids, String... more) {
+    for (String id : ids) {
+      arguments.put(
+          id, Stream.concat(Stream.of(arguments.get(id)), Stream.of(more)).toArray(String[]::new));
+    }
   }
 
   /** What a command has printed, and how it ended. */

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ActionEffect;
+import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
@@ -25,19 +26,6 @@ public final class ActionExecutor {
   private final Map<String, ConsoleAction> actions = new LinkedHashMap<>();
 
   private final ActionRuns runs;
-
-  /**
-   * An authorized request.
-   *
-   * @param waitMs after this time the reply is 202 while the action continues; 0 waits for its end
-   */
-  public record Request(
-      ConsoleAction action,
-      JsonObject parameters,
-      String who,
-      boolean dryRun,
-      long waitMs,
-      ClusterFrame frame) {}
 
   public ActionExecutor(
       Context context, RaftNode node, List<ConsoleAction> actions, AuditLog audit) {
@@ -84,18 +72,32 @@ public final class ActionExecutor {
   }
 
   /** Runs the action, or its dry run. The future never fails. */
-  public Future<ActionRuns.Reply> perform(Request asked) {
-    List<String> members =
-        asked.frame().view().members().stream().map(MemberReport::nodeId).toList();
+  public Future<ActionRuns.Reply> perform(
+      ConsoleAction action, ActionRuns.Call asked, ClusterFrame frame) {
     JsonObject parameters;
     try {
       parameters =
           ActionRuns.checked(
-              asked.action().name(), asked.action().parameters(), asked.parameters(), members);
+              action.name(), action.parameters(), asked.parameters(), members(frame.view()));
     } catch (WrongParameter wrong) {
       return Future.succeededFuture(ActionRuns.Reply.of(wrong));
     }
-    return leaderId(asked.frame()).compose(leaderId -> perform(asked, parameters, leaderId));
+    return leaderId(frame)
+        .map(leaderId -> new ActionCall(node, frame.view(), leaderId, parameters, asked.who()))
+        .compose(
+            call ->
+                runs.perform(
+                    new ActionRuns.Job(
+                        action.name(),
+                        action.kind(),
+                        action.name(),
+                        frame.groupId(),
+                        asked.with(parameters),
+                        () -> plan(action, call, asked.dryRun()).map(plan -> bind(action, plan)))));
+  }
+
+  private static List<String> members(ClusterView view) {
+    return view.members().stream().map(MemberReport::nodeId).toList();
   }
 
   /** Prefers the node's current leader to that of the frame, which may have waited for a peer. */
@@ -108,25 +110,25 @@ public final class ActionExecutor {
             });
   }
 
-  private Future<ActionRuns.Reply> perform(Request asked, JsonObject parameters, String leaderId) {
-    ConsoleAction action = asked.action();
-    ActionCall call = new ActionCall(node, asked.frame().view(), leaderId, parameters, asked.who());
-    return runs.perform(
-        new ActionRuns.Job(
-            action.name(),
-            action.kind(),
-            action.name(),
-            asked.frame().groupId(),
-            new ActionRuns.Call(parameters, asked.who(), asked.dryRun(), asked.waitMs()),
-            () ->
-                (asked.dryRun() ? action.dryRun(call) : action.effect(call))
-                    .map(ActionExecutor::preview),
-            () -> ReportingAction.run(action, call)));
+  private static Future<ToolkitAction.Plan> plan(
+      ConsoleAction action, ActionCall call, boolean dryRun) {
+    return action instanceof ToolkitAction own
+        ? own.plan(call)
+        : (dryRun ? action.dryRun(call) : action.effect(call))
+            .map(effect -> new ToolkitAction.Plan(effect, "", call));
   }
 
-  private static ActionRuns.Preview preview(ActionEffect effect) {
-    return new ActionRuns.Preview(
-        effect.text(), effect.refusal(), effect.leaderId(), effect.toJson());
+  private static ActionRuns.Plan bind(ConsoleAction action, ToolkitAction.Plan plan) {
+    ActionEffect effect = plan.effect();
+    return new ActionRuns.Plan(
+        new ActionRuns.Preview(effect.text(), effect.refusal(), effect.leaderId(), effect.toJson()),
+        List.of(
+            plan.basis(),
+            members(plan.call().view()).stream().sorted().toList(),
+            effect.majorityAfter(),
+            effect.toleratesBefore(),
+            effect.toleratesAfter()),
+        () -> ReportingAction.run(action, plan.call()));
   }
 
   /** Returns the current reply of a run. Only the latest run of each action is kept. */

@@ -5,8 +5,9 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.RaftException;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.text.Words;
@@ -46,9 +47,15 @@ public final class ActionRuns {
   /**
    * An authorized request.
    *
+   * @param previewed the version of the effect that the caller has confirmed, or null for any
    * @param waitMs after this time the reply is 202 while the action continues; 0 waits for its end
    */
-  public record Call(JsonObject parameters, String who, boolean dryRun, long waitMs) {}
+  public record Call(
+      JsonObject parameters, String who, boolean dryRun, String previewed, long waitMs) {
+    Call with(JsonObject checked) {
+      return new Call(checked, who, dryRun, previewed, waitMs);
+    }
+  }
 
   /**
    * The predicted effect of an action.
@@ -58,6 +65,18 @@ public final class ActionRuns {
    * @param json the reply's field {@code effect}
    */
   record Preview(String text, String refusal, String leaderId, JsonObject json) {}
+
+  /**
+   * A preview, and the run that has this effect.
+   *
+   * @param basis the facts that a confirmation covers
+   */
+  record Plan(Preview preview, List<?> basis, Supplier<Future<ReportingAction.Report>> run) {
+    /** Returns the version of the effect, which is the same on every member's console. */
+    String version() {
+      return UUID.nameUUIDFromBytes(new JsonArray(basis).toBuffer().getBytes()).toString();
+    }
+  }
 
   /**
    * An action with valid parameters.
@@ -71,8 +90,7 @@ public final class ActionRuns {
       String key,
       String groupId,
       Call call,
-      Supplier<Future<Preview>> preview,
-      Supplier<Future<ReportingAction.Report>> run) {}
+      Supplier<Future<Plan>> plan) {}
 
   /**
    * An action that was started.
@@ -131,13 +149,14 @@ public final class ActionRuns {
             .put("parameters", job.call().parameters())
             .put("seenFrom", nodeId)
             .put("who", job.call().who());
-    return here(job.preview())
-        .compose(effect -> decide(job, effect, body))
+    return here(job.plan())
+        .compose(plan -> decide(job, plan, body))
         .otherwise(cause -> failed(job, "", body, cause, System.nanoTime()));
   }
 
-  private Future<Reply> decide(Job job, Preview effect, JsonObject body) {
-    body.put("effect", effect.json());
+  private Future<Reply> decide(Job job, Plan plan, JsonObject body) {
+    Preview effect = plan.preview();
+    body.put("effect", effect.json().put("version", plan.version()));
     if (effect.leaderId() != null) {
       body.put("leaderId", effect.leaderId());
     }
@@ -152,11 +171,16 @@ public final class ActionRuns {
       return Future.succeededFuture(
           ended(job, effect.text(), body, "REFUSED", effect.refusal(), 0));
     }
+    if (job.call().previewed() != null && !job.call().previewed().equals(plan.version())) {
+      String why = "the state has changed since the preview: confirm the current effect";
+      return Future.succeededFuture(
+          ended(job, effect.text(), body.put("outdated", true), "REFUSED", why, 0));
+    }
     String busy = makeRoom(job.key());
     if (busy != null) {
       return Future.succeededFuture(Reply.error(429, busy));
     }
-    Run run = start(job, effect, body);
+    Run run = start(job, plan, body);
     runs.put(job.key(), run);
     if (job.call().waitMs() == 0) {
       return run.ended();
@@ -190,14 +214,15 @@ public final class ActionRuns {
         : format("%d actions are running; wait until one has finished", RUNS_MAX);
   }
 
-  private Run start(Job job, Preview effect, JsonObject body) {
+  private Run start(Job job, Plan plan, JsonObject body) {
+    Preview effect = plan.preview();
     String id = UUID.randomUUID().toString();
     body.put("runId", id);
     Reply running =
         new Reply(202, body.copy().put("outcome", "RUNNING").put("text", effect.text()));
     long began = System.nanoTime();
     Future<Reply> ended =
-        here(job.run())
+        here(plan.run())
             .map(
                 report -> {
                   if (report.result() != null) {
@@ -224,8 +249,15 @@ public final class ActionRuns {
   }
 
   private Reply failed(Job job, String effect, JsonObject body, Throwable cause, long began) {
-    String outcome = cause instanceof RaftException.Rejected ? "REFUSED" : "FAILED";
-    return ended(job, effect, body, outcome, message(cause), msSince(began));
+    return ended(job, effect, body, outcomeOf(cause), message(cause), msSince(began));
+  }
+
+  /** An aborted action was accepted, and then cancelled or undone. */
+  private static String outcomeOf(Throwable cause) {
+    if (cause instanceof Rejected rejected) {
+      return rejected.reason() == Rejected.Reason.MEMBERSHIP_ENDED ? "ABORTED" : "REFUSED";
+    }
+    return "FAILED";
   }
 
   private Reply ended(
@@ -244,7 +276,7 @@ public final class ActionRuns {
         .put("auditSequence", sequence);
     return switch (outcome) {
       case "DONE" -> new Reply(200, body);
-      case "REFUSED" -> new Reply(409, body.put("error", told));
+      case "REFUSED", "ABORTED" -> new Reply(409, body.put("error", told));
       default -> new Reply(500, body.put("error", told));
     };
   }

@@ -170,7 +170,7 @@ public final class AuditLog {
    * @param action the action's name
    * @param parameters its parameters
    * @param effect its predicted effect
-   * @param outcome DONE, REFUSED, FAILED or DENIED
+   * @param outcome DONE, REFUSED, ABORTED, FAILED or DENIED
    * @param text its result or error
    * @param durationMs its duration
    */

@@ -90,9 +90,18 @@ public final class HostActions {
             "host",
             target == null ? action.name() : action.name() + " of " + target,
             groupId,
-            new ActionRuns.Call(parameters, call.who(), call.dryRun(), call.waitMs()),
-            () -> preview(action, parameters),
-            () -> action.run().apply(parameters).andThen(done -> changed.run())));
+            call.with(parameters),
+            () -> plan(action, parameters)));
+  }
+
+  private Future<ActionRuns.Plan> plan(HostAction action, JsonObject parameters) {
+    return preview(action, parameters)
+        .map(
+            preview ->
+                new ActionRuns.Plan(
+                    preview,
+                    List.of(preview.text()),
+                    () -> action.run().apply(parameters).andThen(done -> changed.run())));
   }
 
   private static Future<ActionRuns.Preview> preview(HostAction action, JsonObject parameters) {

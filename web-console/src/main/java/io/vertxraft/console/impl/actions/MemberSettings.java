@@ -6,20 +6,19 @@ import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.MemberAdmin;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.options.OptionReader;
+import io.vertxraft.impl.options.SettingsCheck;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** Reads and changes the runtime settings of a group's members, through one of them. */
 public final class MemberSettings {
-  private static final String SNAPSHOTS = "snapshots";
-
   private MemberSettings() {}
 
   /** Returns each member's settings, or the {@code error} that kept it from reporting them. */
@@ -68,34 +67,28 @@ public final class MemberSettings {
     return OptionReader.strict(RaftOptions.class).read(changes);
   }
 
-  /** Fails if this member would refuse the changes. Each member checks them again. */
-  static Future<Void> check(RaftNode node, JsonObject changes) {
-    return node.admin(node.nodeId())
-        .settings()
-        .map(
-            current -> {
-              SortedSet<String> fixed = names(changes);
-              fixed.removeAll(names(current));
-              if (!fixed.isEmpty()) {
-                throw new IllegalArgumentException(
-                    format(
-                        "%s cannot change at runtime: restart the members with the new value; only %s can",
-                        fixed.first(), Words.list(List.copyOf(names(current)))));
-              }
-              new RaftOptions(node.options().toJson().mergeIn(changes, true)).validate();
-              return null;
-            });
+  /** Fails if one of the members would refuse the changes, or does not answer. */
+  static Future<Void> check(RaftNode node, List<String> ids, JsonObject changes) {
+    return Future.all(ids.stream().map(id -> check(node.admin(id), changes)).toList()).mapEmpty();
   }
 
-  private static SortedSet<String> names(JsonObject settings) {
-    SortedSet<String> names = new TreeSet<>(settings.fieldNames());
-    if (names.remove(SNAPSHOTS)) {
-      settings
-          .getJsonObject(SNAPSHOTS)
-          .fieldNames()
-          .forEach(name -> names.add(SNAPSHOTS + '.' + name));
+  private static Future<Void> check(MemberAdmin member, JsonObject changes) {
+    if (!(member instanceof SettingsCheck own)) {
+      return Future.succeededFuture();
     }
-    return names;
+    return own.checkSettings(changes)
+        .recover(
+            cause -> {
+              if (cause instanceof Unknown) {
+                return Future.failedFuture(
+                    cause.getMessage() + ": start it, or change the other members one at a time");
+              }
+              // A member of an earlier release has answered, but can only check a real change.
+              return cause instanceof Rejected rejected
+                      && rejected.reason() == Rejected.Reason.VERSION_UNSUPPORTED
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(cause);
+            });
   }
 
   /** Changes the members' settings. Fails, naming the members, unless all of them have changed. */

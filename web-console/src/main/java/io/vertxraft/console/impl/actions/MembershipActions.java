@@ -3,6 +3,7 @@ package io.vertxraft.console.impl.actions;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.Membership;
 import io.vertxraft.MembershipChange;
@@ -30,15 +31,10 @@ final class MembershipActions {
   }
 
   /** Adds, removes, replaces and moves members. */
-  private static final class Change implements ConsoleAction {
+  private static final class Change implements ToolkitAction {
     @Override
     public String name() {
       return "members";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override
@@ -114,11 +110,25 @@ final class MembershipActions {
 
     @Override
     public Future<ActionEffect> effect(ActionCall call) {
+      return plan(call).map(Plan::effect);
+    }
+
+    /** The leader refuses the planned call unless the membership still has the planned version. */
+    @Override
+    public Future<Plan> plan(ActionCall call) {
       ActionEffect nothing = ActionEffect.of(call.view(), "nothing changes", Set.of(), null);
       return Future.succeededFuture()
           .compose(v -> call.node().changeMembership(change(call).setDryRun(true)))
-          .map(report -> effect(nothing, change(call), report))
-          .otherwise(cause -> nothing.refused(cause.getMessage()));
+          .map(
+              report -> {
+                JsonObject planned =
+                    call.parameters().copy().put("expectedVersion", report.getVersion());
+                return new Plan(
+                    effect(nothing, change(call), report),
+                    String.valueOf(report.getVersion()),
+                    new ActionCall(call.node(), call.view(), call.leaderId(), planned, call.who()));
+              })
+          .otherwise(cause -> new Plan(nothing.refused(cause.getMessage()), "", call));
     }
 
     private static ActionEffect effect(
@@ -225,15 +235,10 @@ final class MembershipActions {
   }
 
   /** Cancels a pending change. */
-  private static final class Cancel implements ConsoleAction {
+  private static final class Cancel implements ToolkitAction {
     @Override
     public String name() {
       return "cancel-members";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override

@@ -19,12 +19,11 @@ import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 
 /** The built-in actions. */
 public final class RaftActions {
-  static final String KIND = "raft";
   private static final String PAUSE = "about one election timeout without writes";
 
   private RaftActions() {}
@@ -53,6 +52,51 @@ public final class RaftActions {
         : effect;
   }
 
+  /**
+   * Refuses an action that transfers the leadership, if that transfer would fail.
+   *
+   * @param target the new leader, or null for the best candidate
+   */
+  static ActionEffect ofTransfer(ActionCall call, String target, ActionEffect effect) {
+    if (call.leaderId() == null) {
+      return needsLeader(call, effect);
+    }
+    if (call.view().claimant().filter(m -> m.nodeId().equals(call.leaderId())).isEmpty()) {
+      return effect.refused(
+          format(
+              "the leader %s has not reported whether %s is in sync; try again",
+              call.leaderId(), target == null ? "another member" : target));
+    }
+    List<String> obstacles =
+        call.view().followers().stream()
+            .filter(follower -> target == null || follower.nodeId().equals(target))
+            .map(follower -> obstacle(call, follower))
+            .toList();
+    if (obstacles.stream().anyMatch(Objects::isNull)) {
+      return effect;
+    }
+    return effect.refused(
+        obstacles.isEmpty()
+            ? format("%s has no follower%s", call.leaderId(), target == null ? "" : " " + target)
+            : String.join("; ", obstacles));
+  }
+
+  /** Besides the leader's own objection, a follower that lags would make the transfer time out. */
+  private static String obstacle(ActionCall call, FollowerReport follower) {
+    String id = follower.nodeId();
+    if (call.view().isolated().contains(id)) {
+      return id + " is isolated and cannot lead: repair it first";
+    }
+    if (follower.status().getTransferObstacle() != null) {
+      return follower.status().getTransferObstacle() + ", so it cannot take over";
+    }
+    return follower.isInStep()
+        ? null
+        : format(
+            "%s is not in sync (%s), so it could not take over in time",
+            id, follower.state().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+  }
+
   private static boolean leads(ActionCall call) {
     return call.node().nodeId().equals(call.leaderId());
   }
@@ -64,15 +108,10 @@ public final class RaftActions {
   }
 
   /** Transfers leadership to a named member. */
-  private static final class TransferTo implements ConsoleAction {
+  private static final class TransferTo implements ToolkitAction {
     @Override
     public String name() {
       return "transfer";
-    }
-
-    @Override
-    public String kind() {
-      return KIND;
     }
 
     @Override
@@ -107,33 +146,7 @@ public final class RaftActions {
       if (target.equals(call.leaderId())) {
         return Future.succeededFuture(effect.refused(target + " is already the leader"));
       }
-      ActionEffect here = needsLeader(call, effect);
-      String unfit = here.refusal() == null ? whyUnfit(call, target) : null;
-      return Future.succeededFuture(unfit == null ? here : here.refused(unfit));
-    }
-
-    private static String whyUnfit(ActionCall call, String target) {
-      if (call.view().claimant().filter(m -> m.nodeId().equals(call.leaderId())).isEmpty()) {
-        return format(
-            "the leader %s has not reported whether %s is in sync; try again",
-            call.leaderId(), target);
-      }
-      Optional<FollowerReport> follower =
-          call.view().followers().stream().filter(f -> f.nodeId().equals(target)).findFirst();
-      if (follower.isEmpty()) {
-        return format("%s is not a follower of %s", target, call.leaderId());
-      }
-      if (call.view().isolated().contains(target)) {
-        return target + " is isolated and cannot lead: repair it first";
-      }
-      if (follower.get().status().isDamaged()) {
-        return target + " has lost entries and cannot lead until they are restored";
-      }
-      return follower.get().isInStep()
-          ? null
-          : format(
-              "%s is not in sync (%s), so it could not take over in time",
-              target, follower.get().state().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+      return Future.succeededFuture(ofTransfer(call, target, effect));
     }
 
     @Override
@@ -148,15 +161,10 @@ public final class RaftActions {
   }
 
   /** Transfers leadership to the best candidate. */
-  private static final class StepDown implements ConsoleAction {
+  private static final class StepDown implements ToolkitAction {
     @Override
     public String name() {
       return "step-down";
-    }
-
-    @Override
-    public String kind() {
-      return KIND;
     }
 
     @Override
@@ -179,21 +187,9 @@ public final class RaftActions {
     public Future<ActionEffect> effect(ActionCall call) {
       String from = call.leaderId() == null ? "nobody" : call.leaderId();
       ActionEffect effect =
-          needsLeader(
-              call,
-              ActionEffect.of(
-                  call.view(), "the best candidate takes over from " + from, Set.of(), PAUSE));
-      List<String> isolated = call.view().isolated();
-      boolean somebody =
-          call.view().followers().stream()
-              .anyMatch(f -> f.isInStep() && !isolated.contains(f.nodeId()));
-      return Future.succeededFuture(
-          effect.refusal() == null && !somebody
-              ? effect.refused(
-                  format(
-                      "no other member is in sync%s, so none could take over",
-                      isolated.isEmpty() ? "" : " and not isolated"))
-              : effect);
+          ActionEffect.of(
+              call.view(), "the best candidate takes over from " + from, Set.of(), PAUSE);
+      return Future.succeededFuture(ofTransfer(call, null, effect));
     }
 
     @Override
@@ -207,15 +203,10 @@ public final class RaftActions {
   }
 
   /** Skips an entry that the state machines cannot apply. */
-  private static final class SkipEntry implements ConsoleAction {
+  private static final class SkipEntry implements ToolkitAction {
     @Override
     public String name() {
       return "skip-entry";
-    }
-
-    @Override
-    public String kind() {
-      return KIND;
     }
 
     @Override
@@ -307,15 +298,10 @@ public final class RaftActions {
   }
 
   /** Takes a snapshot of the serving member. */
-  private static final class SnapshotNow implements ConsoleAction {
+  private static final class SnapshotNow implements ToolkitAction {
     @Override
     public String name() {
       return "snapshot";
-    }
-
-    @Override
-    public String kind() {
-      return KIND;
     }
 
     @Override

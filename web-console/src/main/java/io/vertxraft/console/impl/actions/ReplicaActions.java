@@ -34,11 +34,6 @@ final class ReplicaActions {
     }
 
     @Override
-    public String kind() {
-      return RaftActions.KIND;
-    }
-
-    @Override
     public String title() {
       return "Check replicas";
     }
@@ -50,12 +45,13 @@ final class ReplicaActions {
 
     @Override
     public Future<ActionEffect> effect(ActionCall call) {
-      return Future.succeededFuture(
+      ActionEffect effect =
           ActionEffect.of(
               call.view(),
               "the members compare their checksums",
               Set.of(),
-              "a member that differs raises an alarm and may isolate itself"));
+              "a member that differs raises an alarm and may isolate itself");
+      return Future.succeededFuture(RaftActions.needsLeader(call, effect));
     }
 
     @Override
@@ -91,15 +87,10 @@ final class ReplicaActions {
   }
 
   /** Replaces the state of the serving member. */
-  private static final class Repair implements ConsoleAction {
+  private static final class Repair implements ToolkitAction {
     @Override
     public String name() {
       return "repair-replica";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override

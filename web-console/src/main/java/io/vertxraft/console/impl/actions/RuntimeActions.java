@@ -4,10 +4,12 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
+import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.impl.text.Words;
@@ -45,15 +47,10 @@ final class RuntimeActions {
   }
 
   /** Switches read-only mode. */
-  private static final class ReadOnly implements ConsoleAction {
+  private static final class ReadOnly implements ToolkitAction {
     @Override
     public String name() {
       return "read-only";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override
@@ -97,15 +94,10 @@ final class RuntimeActions {
   }
 
   /** Finalizes an upgrade. */
-  private static final class FinalizeUpgrade implements ConsoleAction {
+  private static final class FinalizeUpgrade implements ToolkitAction {
     @Override
     public String name() {
       return "finalize-upgrade";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override
@@ -135,13 +127,28 @@ final class RuntimeActions {
               .filter(member -> member.status().getFormatVersion() < newest)
               .map(MemberReport::nodeId)
               .toList();
+      List<String> silent = silentDataMembers(call.view());
+      if (newest <= effective || (older.isEmpty() && silent.isEmpty())) {
+        return Future.succeededFuture(RaftActions.needsLeader(call, effect));
+      }
       return Future.succeededFuture(
-          newest > effective && !older.isEmpty()
-              ? effect.refused(
-                  format(
+          effect.refused(
+              older.isEmpty()
+                  ? format("no answer from %s: start all members first", Words.list(silent))
+                  : format(
                       "an earlier release runs on %s: upgrade all members first",
-                      Words.list(older)))
-              : RaftActions.needsLeader(call, effect));
+                      Words.list(older))));
+    }
+
+    /** An initial member that has never reported does not hold the group back. */
+    private static List<String> silentDataMembers(ClusterView view) {
+      return view.claimant().stream()
+          .flatMap(leader -> leader.status().getMembers().stream())
+          .filter(member -> !member.isWitness())
+          .map(Member::getNodeId)
+          .filter(
+              id -> view.member(id).filter(m -> m.status() != null && !view.isFresh(m)).isPresent())
+          .toList();
     }
 
     private static int highest(ActionCall call, ToIntFunction<RaftStatus> version) {
@@ -161,15 +168,10 @@ final class RuntimeActions {
   }
 
   /** Bootstraps the group. */
-  private static final class CreateGroup implements ConsoleAction {
+  private static final class CreateGroup implements ToolkitAction {
     @Override
     public String name() {
       return "bootstrap";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override
@@ -205,15 +207,10 @@ final class RuntimeActions {
   }
 
   /** Triggers an election. */
-  private static final class Election implements ConsoleAction {
+  private static final class Election implements ToolkitAction {
     @Override
     public String name() {
       return "election";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override
@@ -251,8 +248,21 @@ final class RuntimeActions {
           candidate.equals(call.leaderId())
               ? "the best candidate takes over from " + candidate
               : candidate + " starts an election";
+      ActionEffect effect =
+          ActionEffect.of(call.view(), does, Set.of(), "writes wait until a leader is elected");
+      // A working leader yields by a transfer.
+      if (call.leaderId() != null && call.view().claimant().isPresent()) {
+        return Future.succeededFuture(
+            RaftActions.ofTransfer(
+                call, candidate.equals(call.leaderId()) ? null : candidate, effect));
+      }
+      boolean canCampaign =
+          call.view().voters().contains(candidate)
+              && call.view().member(candidate).filter(call.view()::isFresh).isPresent();
       return Future.succeededFuture(
-          ActionEffect.of(call.view(), does, Set.of(), "writes wait until a leader is elected"));
+          canCampaign
+              ? effect
+              : effect.refused(candidate + " is not a voter that answers: choose another member"));
     }
 
     @Override
@@ -281,11 +291,6 @@ final class RuntimeActions {
     @Override
     public String name() {
       return "settings";
-    }
-
-    @Override
-    public String kind() {
-      return RaftActions.KIND;
     }
 
     @Override
@@ -329,7 +334,10 @@ final class RuntimeActions {
               Set.of(),
               null);
       return Future.succeededFuture()
-          .compose(v -> MemberSettings.check(call.node(), MemberSettings.parse(call.text("set"))))
+          .compose(
+              v ->
+                  MemberSettings.check(
+                      call.node(), members(call), MemberSettings.parse(call.text("set"))))
           .map(effect)
           .otherwise(cause -> effect.refused(cause.getMessage()));
     }

@@ -149,6 +149,7 @@ final class ActionRequests {
                                 parameters,
                                 who == null || who.isBlank() ? "unknown" : who,
                                 "true".equals(dryRun),
+                                request.request().getParam("previewed"),
                                 waitMs(request.request())));
                       } else {
                         deny(request, action, done.cause());

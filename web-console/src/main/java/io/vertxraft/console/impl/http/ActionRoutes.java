@@ -67,11 +67,8 @@ final class ActionRoutes {
     console.onNewFrame(
         request,
         frame -> {
-          ActionExecutor.Request asked =
-              new ActionExecutor.Request(
-                  action, call.parameters(), call.who(), call.dryRun(), call.waitMs(), frame);
           Future.succeededFuture()
-              .compose(v -> executor.perform(asked))
+              .compose(v -> executor.perform(action, call, frame))
               .otherwise(cause -> ActionRuns.Reply.error(500, String.valueOf(cause.getMessage())))
               .onSuccess(
                   reply ->
