@@ -528,6 +528,7 @@ class HostConsoleTest {
     String cases =
         """
         destroy-group | {'group':'g00001'} | confirm is missing
+        set-replica-count | {'group':'g00001','replicaCount':12} | expected 1 to 9
         destroy-group | {'group':'g00001','confirm':'g00002'} | type g00001
         destroy-group | {'group':'x','confirm':'x'} | no node that answers has group 'x'
         destroy-group | {'group':'x','confirm':'y','force':true} | type x

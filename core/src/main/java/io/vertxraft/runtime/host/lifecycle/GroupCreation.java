@@ -8,6 +8,7 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.backup.ChunkReader;
+import io.vertxraft.impl.host.ReplicaCounts;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.liveness.PeerHost;
@@ -73,9 +74,6 @@ public final class GroupCreation {
   private static final int WAITING_MAX = 100_000;
   private static final int REPLICAS_BY_DEFAULT = 3;
 
-  /** The limit of a group's configuration. */
-  static final int VOTERS_MAX = 9;
-
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final Inventory inventory;
@@ -126,9 +124,11 @@ public final class GroupCreation {
             ? given
             : new GroupOptions(new JsonObject(given.toJson().encode()));
     int count = Math.max(options.getReplicaCount(), options.getReplicas().size());
-    if (count > VOTERS_MAX) {
+    if (count > ReplicaCounts.MAX) {
       throw new IllegalArgumentException(
-          format("%d replicas exceed the maximum of %d voters: choose fewer", count, VOTERS_MAX));
+          format(
+              "%d replicas exceed the maximum of %d voters: choose fewer",
+              count, ReplicaCounts.MAX));
     }
     // The founders are checked once they are chosen.
     parts

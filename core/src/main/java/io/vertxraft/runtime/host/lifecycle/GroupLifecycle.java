@@ -1,11 +1,10 @@
 package io.vertxraft.runtime.host.lifecycle;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.Future;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeState;
 import io.vertxraft.impl.backup.ChunkReader;
+import io.vertxraft.impl.host.ReplicaCounts;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
@@ -188,11 +187,7 @@ public final class GroupLifecycle {
   }
 
   public Future<Void> setReplicaCount(String groupId, int count) {
-    if (count < 1 || count > GroupCreation.VOTERS_MAX) {
-      throw new IllegalArgumentException(
-          format(
-              "the number of replicas is %d; expected 1 to %d", count, GroupCreation.VOTERS_MAX));
-    }
+    ReplicaCounts.require(count);
     return registry.client().want(HostAccess.requireGroupId(groupId), count);
   }
 

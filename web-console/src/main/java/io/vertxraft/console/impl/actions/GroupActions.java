@@ -23,6 +23,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
+import io.vertxraft.impl.host.ReplicaCounts;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
@@ -372,17 +373,19 @@ final class GroupActions {
                 List.of(),
                 null,
                 "1 to 9; a lower number removes no replica")),
-        p ->
-            existing(id(p))
-                .map(
-                    group ->
-                        allow(
-                            format(
-                                "group %s, which has %d voters, is expected to have %d",
-                                id(p), group.voters().size(), p.getLong(count)))),
+        p -> {
+          int wanted = ReplicaCounts.require(p.getLong(count));
+          return existing(id(p))
+              .map(
+                  group ->
+                      allow(
+                          format(
+                              "group %s, which has %d voters, is expected to have %d",
+                              id(p), group.voters().size(), wanted)));
+        },
         p ->
             done(
-                host.setReplicaCount(id(p), (int) Math.min(p.getLong(count), Integer.MAX_VALUE)),
+                host.setReplicaCount(id(p), ReplicaCounts.require(p.getLong(count))),
                 format("group %s is expected to have %d voters", id(p), p.getLong(count))));
   }
 
