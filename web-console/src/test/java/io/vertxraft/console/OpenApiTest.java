@@ -175,7 +175,8 @@ class OpenApiTest {
       return result(
           200,
           "{'revision': 1, 'containers': [{}], 'calls': [{}], 'transactional': true,"
-              + " 'writable': true, 'container': 'users', 'total': 2, 'rows': [{}], 'next': '00'}");
+              + " 'writable': true, 'container': 'users', 'total': 2, 'rows': [{}], 'next': '00',"
+              + " 'offset': 0}");
     }
 
     @Override
