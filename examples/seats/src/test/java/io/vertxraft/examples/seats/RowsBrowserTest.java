@@ -418,6 +418,19 @@ class RowsBrowserTest {
 
   @Test
   @Tag("extended")
+  void aDeniedReadIsNotRepeatedBecauseEachIsAudited() {
+    page.clock().install();
+    page.route("**/rows/read", route -> route.fulfill(new Route.FulfillOptions().setStatus(403)));
+    open();
+    assertThat(page.locator("#rows-problem")).containsText("403");
+
+    page.clock().runFor(10_000);
+    page.evaluate("fetch('api/v1/health').then(() => null)");
+    assertThat(urls).filteredOn(url -> url.endsWith("rows/read")).hasSize(1);
+  }
+
+  @Test
+  @Tag("extended")
   void theUrlKeepsTheContainerAndTheSearch() {
     open();
     choose("notes");
