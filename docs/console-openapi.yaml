@@ -893,6 +893,9 @@ components:
         newLeaderId: {type: [string, 'null']}
         term: {type: integer, format: int64}
         commands:
+          description: >-
+            The direct calls on members that knew no leader. Clients retry, so their calls appear only in the text, as a
+            lower bound.
           type: object
           properties:
             waited: {type: integer, format: int64}
@@ -930,8 +933,8 @@ components:
         replicas: {type: integer, format: int64}
         leaders: {type: integer, format: int64}
         leaderlessMax: {type: integer, format: int64}
-        unavailableMax: {type: integer, format: int64, description: The most groups that were unavailable at a time.}
-        unavailableMs: {type: integer, format: int64, description: How long any group was unavailable.}
+        unavailableMax: {type: integer, format: int64, description: The most groups that were unavailable at a time because of the node.}
+        unavailableMs: {type: integer, format: int64, description: How long any of them was unavailable.}
         groups: {type: integer, format: int64, description: All groups of the cluster.}
     Capabilities:
       description: Omits what the caller's role may not use.

@@ -124,6 +124,7 @@ final class DemoMember {
       return Future.failedFuture(
           String.format(Locale.ROOT, "%s is %s and cannot be killed", id(), state));
     }
+    storage.kill();
     transport.cut();
     return close(transport.close());
   }

@@ -4,10 +4,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.spi.DelegatingGroupStorage;
+import io.vertxraft.spi.EventStore;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.StorageWrite;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
@@ -18,6 +20,7 @@ final class SlowDisk implements RaftStorage {
   private final Vertx vertx;
   private final RaftStorage delegate;
   private volatile long delayMs;
+  private volatile boolean isKilled;
 
   SlowDisk(Vertx vertx, RaftStorage delegate) {
     this.vertx = vertx;
@@ -27,6 +30,11 @@ final class SlowDisk implements RaftStorage {
   /** Delays each write from now on; 0 delays none. */
   void delay(long newDelayMs) {
     delayMs = newDelayMs;
+  }
+
+  /** Discards all further events: a killed process does not record that it was closed. */
+  void kill() {
+    isKilled = true;
   }
 
   boolean isSlow() {
@@ -53,6 +61,27 @@ final class SlowDisk implements RaftStorage {
     SlowGroup(GroupStorage group, Executor context) {
       super(group);
       this.context = context;
+    }
+
+    @Override
+    public EventStore events() {
+      EventStore stored = super.events();
+      return new EventStore() {
+        @Override
+        public void append(byte[] event) {
+          (isKilled ? NONE : stored).append(event);
+        }
+
+        @Override
+        public void mark(byte[] record) {
+          (isKilled ? NONE : stored).mark(record);
+        }
+
+        @Override
+        public Future<List<byte[]>> read() {
+          return stored.read();
+        }
+      };
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.grpc.GrpcTransport;
@@ -97,6 +98,9 @@ class DemoClusterTest {
     LossCheck.Report afterRestart = await(check::run);
     assertThat(afterRestart.isGood()).as(afterRestart.toString()).isTrue();
     assertThat(afterRestart.checkedOn()).hasSize(3);
+    assertThat(await(() -> killed.node().history()))
+        .as("an outage report would say that the member was closed")
+        .noneMatch(event -> event.getType() == RaftEventType.STOPPED);
   }
 
   @Test
