@@ -1109,6 +1109,7 @@ components:
         bytes: {type: integer, format: int64}
         bytesMax: {type: integer, format: int64}
         historyMs: {type: integer, format: int64}
+        eventsMax: {type: integer, format: int64, description: 'How many events the member keeps, also from before the first frame.'}
         recording: {type: boolean}
         recordAlways: {type: boolean}
         firstMs: {type: [integer, 'null'], format: int64}
@@ -1509,6 +1510,12 @@ components:
         nodeId: {type: string, description: An asterisk for the repair that adds missing replicas.}
         runsOn: {type: string}
         pauseReason: {type: [string, 'null'], description: Set while it is unfinished and every listed step has a problem.}
+        shortfall:
+          type: [string, 'null']
+          description: The leaderships that a drain cannot transfer. A finished drain with a shortfall is incomplete.
+        stopWarning:
+          type: [string, 'null']
+          description: In the result of a drain, why it is not safe to stop the node.
         dryRun: {type: boolean}
         finished: {type: boolean}
         done: {type: integer, format: int64}

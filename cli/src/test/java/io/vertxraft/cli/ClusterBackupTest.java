@@ -213,10 +213,13 @@ class ClusterBackupTest {
           assertThat(raftctl("status --url " + root + "/n1/")).as("%s", output).isEqualTo(3);
           assertThat(output)
               .contains(
-                  "1 group has no replica on a node that answers",
+                  "1 group has no replica on a node that answers (lonely)",
                   "1 of 3 groups cannot be read or written",
                   "Start n3")
+              .containsPattern("lonely +no-leader .*no answer from n3")
               .doesNotContain("destroy");
+          assertThat(raftctl("groups --search onel --url " + root + "/n1/")).isEqualTo(3);
+          assertThat(output).containsPattern("HEADLINE\\Rlonely +no-leader");
         });
   }
 

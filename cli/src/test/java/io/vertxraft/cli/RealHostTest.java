@@ -221,6 +221,28 @@ class RealHostTest {
   }
 
   @Test
+  void a_drain_is_incomplete_while_the_node_leads_a_group() {
+    succeeds("n1", "groups create solo --replicas n2", "was created");
+    succeeds("n1", "nodes drain n2 --dry-run", "n2 still leads 1 group .*\\(solo\\). Not safe");
+
+    eventually("n1", "nodes drain n2", ExitCodes.UNHEALTHY, "(?s)n2 is incomplete.*Not safe.*solo");
+    succeeds("n1", "status", "(?s)n2 is draining, and still leads 1 group.*n2: incomplete");
+    assertThat(out.toString()).doesNotContain("drained");
+
+    succeeds("n1", "groups destroy solo --confirm solo", "was destroyed");
+    succeeds("n1", "nodes drain n2", "^the drain of n2 has finished\\R$");
+    succeeds("n1", "status", "n2 is drained");
+  }
+
+  @Test
+  void a_drain_warns_if_stopping_the_node_would_cost_a_quorum() {
+    succeeds("n1", "groups create a --replicas n1,n2,n3", "was created");
+    hosts.get("n3").close().await();
+
+    succeeds("n1", "nodes drain n2", "has finished. Not safe: .* Group a: n3 is down");
+  }
+
+  @Test
   void a_node_is_moved_once_it_is_down() {
     succeeds("n1", "groups create a --replicas n1,n2,n3", "was created");
     String move = "nodes move n2 127.0.0.1:7";

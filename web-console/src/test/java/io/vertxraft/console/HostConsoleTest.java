@@ -205,7 +205,7 @@ class HostConsoleTest {
     host.operations =
         List.of(new DrainReport(DrainReport.Kind.DRAIN, "n1", false, true, 0, 0, List.of()));
     assertThat(banner().encode())
-        .contains("HEALTHY", "n1 is drained", "10 groups depend on one zone");
+        .contains("HEALTHY", "n1 is draining, and still leads ", "10 groups depend on one zone");
 
     host.gaps = List.of(new Gap(Kind.ONE_ZONE, 5, List.of("g00000")));
     assertThat(banner().encode())
@@ -453,7 +453,7 @@ class HostConsoleTest {
     assertThat(answer.json().getString("error"))
         .isEqualTo(
             "n1 runs no replica of group g00002: use the console of n3 (http://n3.invalid/raft/) or n4 (http://n4.invalid/raft/) or n5");
-    assertThat(get("groups/g00002/").header("Location")).isEqualTo("../../?search=g00002");
+    assertThat(get("groups/g00002/").header("Location")).isEqualTo("../../#overview?search=g00002");
     assertThat(get("groups/nope/api/v1/state").status()).isEqualTo(404);
     assertThat(get("groups/a%20b/").status()).isEqualTo(404);
     assertThat(get("groups").status()).isEqualTo(404);

@@ -3,12 +3,15 @@ package io.vertxraft.impl.quorum;
 import io.vertx.core.Future;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftHost;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -36,11 +39,33 @@ public record GroupOverview(List<Cohort> cohorts, List<GroupInfo> busy, List<Str
   /**
    * The registered groups of which no node that answers holds a replica.
    *
-   * @param first the first few ids
+   * @param first the first ids; a host of an earlier release names only five
    * @param silent the other nodes, which may hold them
    */
   public record Lost(List<String> first, int count, Set<String> silent) {
     public static final Lost NONE = new Lost(List.of(), 0, Set.of());
+
+    /** Returns the named groups as rows of a listing, by id. */
+    public NavigableMap<String, GroupInfo> rows() {
+      String detail =
+          silent.isEmpty()
+              ? "no node holds a replica"
+              : "no replica on a node that answers; no answer from "
+                  + String.join(", ", new TreeSet<>(silent));
+      NavigableMap<String, GroupInfo> rows = new TreeMap<>();
+      for (String id : first) {
+        rows.put(
+            id, new GroupInfo(id, GroupState.NO_LEADER, null, 0, List.of(), List.of(), 0, detail));
+      }
+      return rows;
+    }
+
+    /**
+     * Returns these groups, or none if the registry's leader reaches other nodes than a listing.
+     */
+    public Lost in(List<String> unreachable) {
+      return silent.equals(Set.copyOf(unreachable)) ? this : NONE;
+    }
   }
 
   /** A host that keeps a {@link GroupIndex}. */
@@ -50,15 +75,20 @@ public record GroupOverview(List<Cohort> cohorts, List<GroupInfo> busy, List<Str
 
     /** Finds the lost groups; none while the registry has no leader. */
     Future<Lost> lostGroups();
+
+    /** Lists a page as {@link RaftHost#listGroups} does, but including the lost groups. */
+    Future<GroupPage> listWithLost(GroupFilter filter);
+  }
+
+  /** Lists a page of a host's cluster that includes the lost groups. */
+  public static Future<GroupPage> listWithLost(RaftHost host, GroupFilter filter) {
+    return host instanceof Source source ? source.listWithLost(filter) : host.listGroups(filter);
   }
 
   /** Finds the groups that this summary of a host's cluster lacks. */
   public Future<Lost> lost(RaftHost host) {
-    // A registry's leader that reaches other nodes speaks of a different listing.
     return host instanceof Source source
-        ? source
-            .lostGroups()
-            .map(lost -> lost.silent().equals(Set.copyOf(unreachable)) ? lost : Lost.NONE)
+        ? source.lostGroups().map(lost -> lost.in(unreachable))
         : Future.succeededFuture(Lost.NONE);
   }
 

@@ -572,6 +572,12 @@ public final class HostRuntime
   }
 
   @Override
+  public Future<GroupPage> listWithLost(GroupFilter filter) {
+    GroupFilter copy = new GroupFilter(filter);
+    return whileRunning(host -> host.operations().listWithLost(copy));
+  }
+
+  @Override
   public Future<HostStatus> nodeStatus(String nodeId) {
     return whileRunning(host -> host.operations().nodeStatus(nodeId));
   }

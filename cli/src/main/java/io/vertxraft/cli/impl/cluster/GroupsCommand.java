@@ -133,7 +133,7 @@ public final class GroupsCommand extends ConsoleCommand {
       err()
           .println(
               format(
-                  "raftctl: warning: no answer from %s; groups without a replica elsewhere are missing",
+                  "raftctl: warning: no answer from %s; groups without a replica elsewhere may be missing",
                   PlainText.text(unreachable)));
     }
     JsonObject counts = list.getJsonObject("counts", new JsonObject());

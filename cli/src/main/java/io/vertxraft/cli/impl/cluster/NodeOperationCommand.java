@@ -35,10 +35,13 @@ abstract class NodeOperationCommand extends HostActionCommand {
   @Override
   final JsonObject follow(ConsoleClient console, JsonObject answer, Progress progress) {
     JsonObject report = answer.getJsonObject("result");
-    if (noWait || report.getBoolean("finished")) {
+    if (noWait) {
       return answer;
     }
-    progress.begin(answer.getString("text"));
+    String stopWarning = report.getString("stopWarning");
+    if (!report.getBoolean("finished")) {
+      progress.begin(answer.getString("text"));
+    }
     long seenNanos = System.nanoTime();
     while (!report.getBoolean("finished")) {
       if (console.isOutOfTime()) {
@@ -62,9 +65,15 @@ abstract class NodeOperationCommand extends HostActionCommand {
                 PlainText.text(OperationText.subject(report)), GRACE_SECONDS));
       }
     }
+    String end =
+        isIncomplete(report)
+            ? format(" is incomplete: %s still leads the groups below", report.getString("nodeId"))
+            : " has finished";
     return answer
-        .put("result", report)
-        .put("text", OperationText.subject(report) + " has finished");
+        .put("result", report.put("stopWarning", stopWarning))
+        .put(
+            "text",
+            OperationText.subject(report) + end + (stopWarning == null ? "" : ". " + stopWarning));
   }
 
   /** Returns the operation's current report, or null. An unfinished one takes precedence. */
@@ -95,18 +104,17 @@ abstract class NodeOperationCommand extends HostActionCommand {
   @Override
   final void printDone(JsonObject answer, PrintWriter out) {
     super.printDone(answer, out);
-    if (isIncomplete(answer)) {
+    if (isIncomplete(answer.getJsonObject("result"))) {
       printSteps(answer.getJsonObject("result"), out);
     }
   }
 
   @Override
   final int exitCodeDone(JsonObject answer) {
-    return isIncomplete(answer) ? ExitCodes.UNHEALTHY : ExitCodes.OK;
+    return isIncomplete(answer.getJsonObject("result")) ? ExitCodes.UNHEALTHY : ExitCodes.OK;
   }
 
-  private static boolean isIncomplete(JsonObject answer) {
-    JsonObject report = answer.getJsonObject("result");
+  private static boolean isIncomplete(JsonObject report) {
     return report.getBoolean("finished") && !report.getJsonArray("steps").isEmpty();
   }
 

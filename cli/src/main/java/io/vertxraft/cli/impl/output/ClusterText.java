@@ -141,7 +141,7 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
 
   private List<String> operations() {
     return objects(json.getJsonArray("operations")).stream()
-        .filter(report -> !report.getBoolean("finished"))
+        .filter(report -> !report.getBoolean("finished") || report.getString("shortfall") != null)
         .map(report -> OperationText.subject(report) + ": " + OperationText.state(report))
         .map(PlainText::text)
         .toList();

@@ -31,6 +31,9 @@ public final class OperationText {
     if (report.getString("pauseReason") != null) {
       return format("paused with %s: %s", figures, report.getString("pauseReason"));
     }
+    if (report.getBoolean("finished") && report.getString("shortfall") != null) {
+      return "incomplete; " + report.getString("shortfall");
+    }
     return StatusText.objects(report.getJsonArray("steps")).stream()
         .filter(step -> step.getString("problem") != null)
         .findFirst()

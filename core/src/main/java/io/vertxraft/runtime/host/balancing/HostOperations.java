@@ -152,7 +152,11 @@ public final class HostOperations {
   }
 
   public Future<GroupPage> listGroups(GroupFilter filter) {
-    return census.list(filter);
+    return census.list(filter, GroupOverview.Lost.NONE);
+  }
+
+  public Future<GroupPage> listWithLost(GroupFilter filter) {
+    return lost.find().compose(found -> census.list(filter, found));
   }
 
   public Future<HostStatus> nodeStatus(String nodeId) {

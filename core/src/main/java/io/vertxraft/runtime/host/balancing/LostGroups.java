@@ -16,7 +16,8 @@ import java.util.TreeSet;
  * therefore shows. It wakes no group. Confined to the host's context.
  */
 public final class LostGroups {
-  private static final int NAMED_MAX = 5;
+  /** The ids in a reply must fit the smallest {@code messageBytesMax}. */
+  private static final int NAMED_BYTES_MAX = 56 * 1024;
 
   private final HostParts parts;
   private final GroupCensus census;
@@ -65,9 +66,12 @@ public final class LostGroups {
                     : ids.stream()
                         .filter(Set.copyOf(RegisteredGroups.ofLeader(parts))::contains)
                         .toList())
-        .map(
-            ids ->
-                new GroupOverview.Lost(ids.stream().limit(NAMED_MAX).toList(), ids.size(), silent));
+        .map(ids -> new GroupOverview.Lost(named(ids), ids.size(), silent));
+  }
+
+  private static List<String> named(List<String> ids) {
+    int bytesEach = ids.stream().mapToInt(String::length).max().orElse(0) + "\"\",".length();
+    return ids.stream().limit(NAMED_BYTES_MAX / bytesEach).toList();
   }
 
   /**

@@ -14,10 +14,12 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Collects the groups of all nodes. It keeps the result while it is polled, and then fetches and
@@ -64,13 +66,21 @@ public final class GroupCensus {
     this.agedAt = parts.scheduler().nanoTime();
   }
 
-  /** Lists a page; see {@link RaftHost#listGroups}. */
-  public Future<GroupPage> list(GroupFilter filter) {
+  /** Lists a page, to which it adds the lost groups; see {@link RaftHost#listGroups}. */
+  public Future<GroupPage> list(GroupFilter filter, GroupOverview.Lost lost) {
     GroupPager pager = new GroupPager(filter.validate(), parts.conditions().placement());
     if (!filter.isLocal()) {
-      return take().map(result -> pager.page(merged, result.unreachable()));
+      return take().map(result -> pager.page(cohortsWith(lost, result), result.unreachable()));
     }
-    return feed.groups().map(local -> pager.page(local, List.of()));
+    return feed.groups().map(local -> pager.page(local.cohorts(), List.of()));
+  }
+
+  private List<NavigableMap<String, GroupInfo>> cohortsWith(GroupOverview.Lost lost, Result all) {
+    NavigableMap<String, GroupInfo> missing = lost.in(all.unreachable()).rows();
+    missing.keySet().removeIf(groups::containsKey);
+    return Stream.concat(merged.cohorts().stream(), Stream.of(missing))
+        .filter(cohort -> !cohort.isEmpty())
+        .toList();
   }
 
   /** Summarizes the local replicas, or the groups of all nodes. */

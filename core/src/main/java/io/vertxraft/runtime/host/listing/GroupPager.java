@@ -8,8 +8,8 @@ import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.impl.host.Fragility;
 import io.vertxraft.impl.host.Placement;
-import io.vertxraft.impl.quorum.GroupIndex;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -43,11 +43,11 @@ final class GroupPager {
   }
 
   /** Returns the page. Only a search for a part of the id visits every group. */
-  GroupPage page(GroupIndex groups, List<String> unreachable) {
+  GroupPage page(Collection<NavigableMap<String, GroupInfo>> cohorts, List<String> unreachable) {
     Map<GroupState, Integer> counts = new EnumMap<>(GroupState.class);
     List<GroupInfo> rest = new ArrayList<>();
     int total = 0;
-    for (NavigableMap<String, GroupInfo> cohort : groups.cohorts()) {
+    for (NavigableMap<String, GroupInfo> cohort : cohorts) {
       GroupInfo sample = cohort.firstEntry().getValue();
       if (!matches(sample)) {
         continue;

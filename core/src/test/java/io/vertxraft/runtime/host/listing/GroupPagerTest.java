@@ -59,7 +59,7 @@ class GroupPagerTest {
     List<GroupInfo> all = new ArrayList<>();
     GroupPage page;
     do {
-      page = new GroupPager(filter, new Placement(Map.of())).page(index, List.of());
+      page = new GroupPager(filter, new Placement(Map.of())).page(index.cohorts(), List.of());
       all.addAll(page.groups());
       filter.setAfter(page.next());
     } while (page.next() != null);

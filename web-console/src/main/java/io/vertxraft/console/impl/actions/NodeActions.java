@@ -12,6 +12,8 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
 import io.vertxraft.console.impl.actions.ReportingAction.Report;
+import io.vertxraft.console.impl.host.Operations;
+import io.vertxraft.console.impl.host.StopCheck;
 import io.vertxraft.impl.quorum.NodeMoveCheck;
 import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.impl.text.Words;
@@ -25,6 +27,9 @@ import java.util.function.Function;
  * nodes} endpoint reports its progress.
  */
 final class NodeActions {
+  private static final Function<JsonObject, Future<String>> NO_WARNING =
+      parameters -> Future.succeededFuture();
+
   private final RaftHost host;
 
   NodeActions(RaftHost host) {
@@ -42,7 +47,8 @@ final class NodeActions {
             "Drain node",
             "Transfers a node's leaderships, for maintenance. It keeps its replicas and its votes.",
             node("the node to drain"),
-            host::drain),
+            host::drain,
+            this::stopWarning),
         new HostAction(
             "undrain",
             "Undrain node",
@@ -62,7 +68,8 @@ final class NodeActions {
             "Decommission node",
             "Moves all replicas off a node, so that it can be shut down permanently.",
             node("the node to empty"),
-            host::decommission),
+            host::decommission,
+            NO_WARNING),
         moveNode(),
         operation(
             "rebalance",
@@ -74,7 +81,8 @@ final class NodeActions {
                     "Number of replicas",
                     ActionParameter.Type.NUMBER,
                     "raises every group to at least this number of voters, 1 to 9")),
-            host::rebalance),
+            host::rebalance,
+            NO_WARNING),
         new HostAction(
             "cancel-rebalance",
             "Cancel rebalance",
@@ -205,20 +213,37 @@ final class NodeActions {
         .toList();
   }
 
+  /** Returns why the node must not be stopped after its drain, or null. */
+  private Future<String> stopWarning(JsonObject parameters) {
+    return StopCheck.of(host, List.of(parameters.getString("node")))
+        .map(check -> check.getBoolean("safe") ? null : check.getString("text"));
+  }
+
+  /**
+   * Returns the action that starts an operation.
+   *
+   * @param warning called first, because groups whose leadership is moving cannot be judged
+   */
   private static HostAction operation(
       String name,
       String title,
       String description,
       List<ActionParameter> parameters,
-      Function<DrainOptions, Future<DrainReport>> call) {
+      Function<DrainOptions, Future<DrainReport>> call,
+      Function<JsonObject, Future<String>> warning) {
     return new HostAction(
         name,
         title,
         description,
         "node",
         parameters,
-        p -> call.apply(options(p).setDryRun(true)).map(NodeActions::preview),
-        p -> call.apply(options(p)).map(report -> new Report(started(report), report.toJson())));
+        p ->
+            call.apply(options(p).setDryRun(true))
+                .compose(plan -> warning.apply(p).map(text -> preview(plan, text))),
+        p ->
+            warning
+                .apply(p)
+                .compose(text -> call.apply(options(p)).map(report -> started(report, text))));
   }
 
   private static DrainOptions options(JsonObject parameters) {
@@ -229,16 +254,29 @@ final class NodeActions {
         .setWaitMs(0);
   }
 
-  private static Preview preview(DrainReport plan) {
-    Preview preview = allow(format("%s needs %s", subject(plan), steps(plan)));
+  private static Preview preview(DrainReport plan, String warning) {
+    Preview preview = allow(describe(plan, "needs " + steps(plan), warning));
     preview.json().put("remaining", plan.remaining()).put("steps", plan.toJson().getValue("steps"));
     return preview;
   }
 
-  private static String started(DrainReport report) {
-    return report.finished()
-        ? subject(report) + " has finished"
-        : format("%s has started and needs %s", subject(report), steps(report));
+  private static Report started(DrainReport report, String warning) {
+    String shortfall = Operations.shortfall(report);
+    String end = shortfall == null ? "has finished" : "is incomplete";
+    return new Report(
+        describe(
+            report, report.finished() ? end : "has started and needs " + steps(report), warning),
+        report.toJson().put("shortfall", shortfall).put("stopWarning", warning));
+  }
+
+  private static String describe(DrainReport report, String state, String warning) {
+    String shortfall = Operations.shortfall(report);
+    return format(
+        "%s %s%s%s",
+        subject(report),
+        state,
+        shortfall == null ? "" : "; " + shortfall,
+        warning == null ? "" : ". " + warning);
   }
 
   private static String subject(DrainReport report) {

@@ -126,7 +126,10 @@ final class ClusterBanner {
           Words.count(totals.lost().count(), "group has", "groups have")
               + (totals.lost().silent().isEmpty()
                   ? " no replica left"
-                  : " no replica on a node that answers"));
+                  : " no replica on a node that answers")
+              + " ("
+              + lostGroups()
+              + ")");
     }
     count(problems, GroupState.FAILED, "has a failed replica", "have a failed replica");
     count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
@@ -151,6 +154,10 @@ final class ClusterBanner {
       problems.add(format("group %s is not in sync yet", totals.worstId()));
     }
     return problems;
+  }
+
+  private String lostGroups() {
+    return Operations.someOf(totals.lost().first(), totals.lost().count());
   }
 
   private boolean namesMissingShards() {
@@ -236,11 +243,14 @@ final class ClusterBanner {
   /** Returns the conditions that are no faults. */
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
-    name(
-        notes,
-        ids(node -> node.draining() && !node.decommissioning()),
-        " is drained",
-        " are drained");
+    Predicate<NodeInfo> drains = node -> node.draining() && !node.decommissioning();
+    name(notes, ids(drains.and(node -> picture.leaders(node) == 0)), " is drained", " are drained");
+    for (NodeInfo node : nodes(drains.and(node -> picture.leaders(node) > 0))) {
+      notes.add(
+          format(
+              "%s is draining, and still leads %s",
+              node.nodeId(), Words.count(picture.leaders(node), "group", "groups")));
+    }
     for (Gap gap : picture.registry().gaps()) {
       if (GapText.isNote(gap)) {
         String opening =
@@ -287,7 +297,7 @@ final class ClusterBanner {
     } else if (totals.lost().count() > 0) {
       return format(
           "No node holds %s. Bring back a directory that does, or restore a backup. To discard a group, run 'raftctl groups destroy %s --confirm %2$s --force'.",
-          Words.list(totals.lost().first()), totals.worstId());
+          lostGroups(), totals.worstId());
     } else if (!gaps.isEmpty() && culprit == null) {
       String remedy = GapText.remedy(gaps.get(0));
       return namesMissingShards() ? remedy : unlessStarted(remedy);

@@ -142,10 +142,14 @@ public final class ClusterEvents {
         new Fact(
             pause != null ? null : new Notice("OPERATION_STARTED", id, name + " started"),
             operation.finished() ? null : new Notice("OPERATION_ENDED", id, name + " ended")));
+    String shortfall = Operations.shortfall(operation);
     String paused = name + " is paused";
     if (pause != null) {
       String text = paused + ": " + Words.plain(pause);
       facts.put(paused, new Fact(new Notice("OPERATION_PAUSED", id, text), null));
+    } else if (operation.finished() && shortfall != null) {
+      String text = name + " is incomplete: " + shortfall;
+      facts.put(name + " is incomplete", new Fact(new Notice("OPERATION_PAUSED", id, text), null));
     } else if (operation.finished()) {
       String text = name + " finished";
       facts.put(text, new Fact(new Notice("OPERATION_ENDED", id, text), null));

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.GroupPage;
+import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.ProcessStatus;
@@ -14,6 +15,7 @@ import io.vertxraft.RegistryStatus;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.impl.text.AdvertisedWarnings;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +118,14 @@ public record HostPicture(
         .put("registry", registry().toJson())
         .put("clusterId", clusterId)
         .put("seenFrom", own().nodeId())
-        .mergeIn(GroupRows.counts(groups));
+        .mergeIn(GroupRows.counts(withLost()));
+  }
+
+  /** Returns the counts as the group list has them, where a lost group has no leader. */
+  private GroupPage withLost() {
+    Map<GroupState, Integer> counts = new EnumMap<>(groups.counts());
+    counts.merge(GroupState.NO_LEADER, totals.lost().count(), Integer::sum);
+    return new GroupPage(List.of(), null, 0, counts, groups.unreachable());
   }
 
   /** Returns the body of the {@code nodes} endpoint. */
@@ -186,18 +195,25 @@ public record HostPicture(
     return isComplete ? listed : Math.max(listed, node.replicas());
   }
 
-  /** Prefers a node's own figures to those that its last ping carried. */
+  /** Returns a node's own figures, or else those that its last ping carried. */
+  private NodeInfo ownView(NodeInfo node) {
+    return statusOf(node.nodeId()).stream()
+        .flatMap(reported -> reported.nodes().stream())
+        .filter(listed -> listed.nodeId().equals(node.nodeId()))
+        .findFirst()
+        .orElse(node);
+  }
+
+  int leaders(NodeInfo node) {
+    return node.up() ? ownView(node).leaders() : 0;
+  }
+
   private JsonObject row(NodeInfo node) {
     Optional<HostStatus> status = statusOf(node.nodeId());
-    NodeInfo self =
-        status.stream()
-            .flatMap(reported -> reported.nodes().stream())
-            .filter(listed -> listed.nodeId().equals(node.nodeId()))
-            .findFirst()
-            .orElse(node);
+    NodeInfo self = ownView(node);
     return node.toJson()
         .put("replicas", node.up() ? self.replicas() : replicasOnDown(node))
-        .put("leaders", node.up() ? self.leaders() : 0)
+        .put("leaders", leaders(node))
         .put("draining", node.draining() || self.draining())
         .put("decommissioning", node.decommissioning() || self.decommissioning())
         .put("consoleUrl", consoleOf(node.nodeId()))
@@ -213,6 +229,7 @@ public record HostPicture(
     return report
         .toJson()
         .put("steps", new JsonArray(steps))
-        .put("pauseReason", Operations.pauseReason(report));
+        .put("pauseReason", Operations.pauseReason(report))
+        .put("shortfall", Operations.shortfall(report));
   }
 }

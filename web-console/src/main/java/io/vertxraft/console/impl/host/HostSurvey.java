@@ -100,7 +100,7 @@ public final class HostSurvey {
             .map(own -> new NodeLayout(List.of(own), List.of()))
             .compose(
                 layout ->
-                    host.listGroups(filter)
+                    GroupOverview.listWithLost(host, filter)
                         .map(page -> Timed.now(new Listing(page, layout), freshMs(page))));
     listings.put(key, listing);
     return listing;
@@ -138,11 +138,12 @@ public final class HostSurvey {
   /** Returns a recent picture of all nodes. */
   public Future<Timed<HostPicture>> picture() {
     if (!isUsable(picture)) {
-      Future<Timed<GroupOverview>> listed =
-          GroupOverview.of(host, false).map(groups -> Timed.now(groups, 0));
+      // The statuses come second, so they show a node as down that has died during the listing.
       picture =
-          readStatuses()
-              .compose(statuses -> listed.compose(groups -> pictureOf(statuses.value(), groups)))
+          GroupOverview.of(host, false)
+              .map(groups -> Timed.now(groups, 0))
+              .compose(
+                  groups -> readStatuses().compose(statuses -> pictureOf(statuses.value(), groups)))
               .map(
                   taken ->
                       Timed.now(

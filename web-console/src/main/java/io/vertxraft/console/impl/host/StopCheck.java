@@ -147,7 +147,7 @@ public final class StopCheck {
   private String text() {
     if (atRisk > 0) {
       return format(
-          "Not safe: stopping %s endangers %d of %s. Group %s: %s.",
+          "Not safe: stopping %s endangers %,d of %s. Group %s: %s.",
           Words.list(stopped),
           atRisk,
           Words.count(affected, "group", "groups"),

@@ -58,7 +58,6 @@ final class HistoryRoutes {
     List<Moment> moments = history.between(fromMs, toMs);
     JsonArray times = new JsonArray();
     moments.forEach(moment -> times.add(moment.timeMs()));
-    long firstMs = history.firstMs() == null ? 0 : history.firstMs();
     long nowMs = System.currentTimeMillis();
     List<Outage> outages = console.outages().reports();
     JsonArray spans =
@@ -86,7 +85,8 @@ final class HistoryRoutes {
         .put("moments", times)
         .put("spans", spans)
         .put("outages", summaries)
-        .put("events", console.events().between(Math.max(fromMs, firstMs), toMs));
+        .put("eventsMax", options.getEventsMax())
+        .put("events", console.events().between(fromMs, toMs));
   }
 
   private long gapMs() {

@@ -19,6 +19,7 @@ import io.vertxraft.console.impl.host.HostPicture;
 import io.vertxraft.console.impl.host.HostSurvey;
 import io.vertxraft.console.impl.host.NodeOutages;
 import io.vertxraft.console.impl.host.StopCheck;
+import io.vertxraft.impl.quorum.GroupOverview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -138,7 +139,7 @@ final class HostGroups implements GroupSource {
   public Future<ClusterBundle> bundle(String reason) {
     GroupFilter worst = new GroupFilter().setWorstFirst(true).setLimit(BUNDLE_GROUPS_MAX);
     return sample()
-        .compose(seen -> host.listGroups(worst))
+        .compose(seen -> GroupOverview.listWithLost(host, worst))
         .compose(
             groups ->
                 survey
@@ -274,7 +275,11 @@ final class HostGroups implements GroupSource {
   @Override
   public void absent(RoutingContext request, String groupId) {
     if (request.normalizedPath().endsWith(GroupsRoutes.GROUPS + groupId + "/")) {
-      request.response().setStatusCode(303).putHeader("Location", "../../?search=" + groupId).end();
+      request
+          .response()
+          .setStatusCode(303)
+          .putHeader("Location", "../../#overview?search=" + groupId)
+          .end();
       return;
     }
     console.reply(
@@ -322,7 +327,9 @@ final class HostGroups implements GroupSource {
             MISDIRECTED,
             format(
                 "%s runs no replica of group %s: %s",
-                self, group.groupId(), String.join(", or ", remedies)));
+                self,
+                group.groupId(),
+                remedies.isEmpty() ? group.detail() : String.join(", or ", remedies)));
     reply.body().put("consoles", consoles);
     return reply;
   }
