@@ -1,9 +1,10 @@
 // The tabs that an application adds with RaftConsoleBuilder.table.
 
 import { byId, h, show, table } from './dom.js';
-import { bytes, count, duration } from './format.js';
+import { bytes, duration, pagePlace } from './format.js';
 import { menuButton } from './menu.js';
 import { Polled } from './polled.js';
+import { replaceRoute, route } from './route.js';
 import { when } from './time.js';
 
 const PAGE = 50;
@@ -36,6 +37,8 @@ class AppTable {
     this.page = page;
     this.name = name;
     this.polled = new Polled(() => page.schedule());
+    /** The id of the search field, and its name in the URL. */
+    this.id = `filter-${name}`;
     this.filter = '';
     /** The offsets of the pages before this one, and of this one. */
     this.offsets = [0];
@@ -45,11 +48,29 @@ class AppTable {
   }
 
   typed(text) {
+    replaceRoute({ filters: { [this.id]: text } });
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
-      Object.assign(this, { filter: text.trim(), offsets: [0] });
+      this.timer = 0;
       this.page.schedule();
     }, TYPING_MS);
+  }
+
+  get text() {
+    return route().filters[this.id] ?? '';
+  }
+
+  /** Fetches the page, or an earlier one if the table has shrunk. */
+  poll() {
+    if (this.timer === 0 && this.text.trim() !== this.filter) {
+      Object.assign(this, { filter: this.text.trim(), offsets: [0] });
+    }
+    const { answer } = this.polled.poll(`tables/${this.name}`, { filter: this.filter, offset: this.offsets.at(-1), limit: PAGE }, REFRESH_MS);
+    if (answer?.rows.length === 0 && this.offsets.length > 1) {
+      this.offsets.pop();
+      return this.poll();
+    }
+    return this.polled;
   }
 
   turn(isForward) {
@@ -85,22 +106,21 @@ class AppTable {
       class: 'button', type: 'button', 'data-act': 'table-turn', 'data-table': this.name, 'data-to': label, disabled: isOff }, label);
     const isPaged = offset > 0 || Boolean(next);
     return (isPaged || total > 0) && h('p', { class: 'pager' },
-      h('span', {}, rows.length > 0 ? `${count(offset + 1)} to ${count(offset + rows.length)} of ${count(total)}` : ''),
+      h('span', {}, pagePlace(offset, rows.length, total)),
       isPaged && [button('Previous', offset === 0), button('Next', !next)]);
   }
 
   card(about) {
-    const { answer, problem } = this.polled.poll(`tables/${this.name}`,
-      { filter: this.filter, offset: this.offsets.at(-1), limit: PAGE }, REFRESH_MS);
+    const { answer, problem } = this.poll();
     // Rows that could not be refreshed must not look current.
     this.shown = problem ? null : answer ?? this.shown;
-    const id = `filter-${this.name}`;
+    const { id } = this;
     return h('section', { class: 'card', 'data-key': this.name, 'aria-label': about.title },
       h('div', { class: 'card-head' },
         h('h2', {}, about.title, ' ', h('small', { class: 'muted' }, about.description)),
         h('div', { class: 'toolbar' },
           h('p', { class: 'field' }, h('label', { for: id }, 'Filter'), h('input', {
-            id, type: 'search', 'data-table': this.name, value: this.filter, maxlength: FILTER_CHARS_MAX, autocomplete: 'off', spellcheck: 'false' })),
+            id, type: 'search', 'data-table': this.name, maxlength: FILTER_CHARS_MAX, autocomplete: 'off', spellcheck: 'false' })),
           about.tableActions.map((name) => this.page.actions.button(name)))),
       problem ? h('p', { class: 'problem' }, problem)
         : this.shown ? [this.rows(about), this.pager()] : h('p', { class: 'empty muted' }, 'Loading'));
@@ -129,5 +149,10 @@ export class AppTables {
     show(byId('view-tables'),
       !this.page.travel.isLive && h('p', { class: 'strip', 'data-key': 'the past' }, 'These tables have no history: they show the present.'),
       tab.tables.map((about) => this.named(about.name).card(about)));
+    for (const { id, text } of tab.tables.map((about) => this.named(about.name))) {
+      if (byId(id).value !== text) {
+        byId(id).value = text;
+      }
+    }
   }
 }

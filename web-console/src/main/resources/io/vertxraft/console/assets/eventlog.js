@@ -1,8 +1,9 @@
 // The event list, newest first, with a filter and search.
 
 import { byId, h, show } from './dom.js';
-import { count, duration } from './format.js';
+import { count, duration, plural } from './format.js';
 import { rove } from './rove.js';
+import { bindFilters } from './route.js';
 import { clock, zone } from './time.js';
 
 const SHOWN_MAX = 200;
@@ -147,36 +148,54 @@ export function isOfKind(event, kind) {
   return kind === 'all' || (kind === 'main' ? own !== 'data' : own === kind);
 }
 
+/**
+ * The newest of the events that match a filter, or why there are none.
+ *
+ * @param matching newest first
+ * @param total the number of events that were searched
+ * @param source ends the line below the list, such as "of n1"
+ */
+export function eventList(matching, total, row, source) {
+  const cut = matching.length > SHOWN_MAX ? ` The newest ${SHOWN_MAX} are shown.` : '';
+  return [
+    matching.length === 0
+      ? h('p', { class: 'empty muted' }, total === 0 ? 'No events since the console started.' : 'No event matches the filter.')
+      : h('ol', { class: 'events', 'aria-label': 'Events, newest first' }, matching.slice(0, SHOWN_MAX).map(row)),
+    h('p', { class: 'source muted' }, `${count(matching.length)} of ${plural(total, 'event', 'events')} ${source}.${cut}`),
+  ];
+}
+
 export class EventLog {
   constructor(page) {
     this.page = page;
     this.drawn = null;
     this.mark = rove(byId('events-body'), 'button.when');
-    byId('events').addEventListener('input', () => page.schedule());
+    this.filters = bindFilters({ kind: byId('events-kind'), search: byId('events-search') }, () => page.schedule());
   }
 
   draw(frame) {
-    const { timeline, travel } = this.page;
-    const kind = byId('events-kind').value;
-    const search = byId('events-search').value.trim().toLowerCase();
+    const { recording, timeline, travel } = this.page;
+    const { kind = 'main', search: typed = '' } = this.filters();
+    const search = typed.trim().toLowerCase();
+    const gap = recording.gap();
     const events = timeline.eventsUntil(travel.isLive ? Infinity : frame.timeMs);
     const isLinked = (event) => this.page.isRecorded(event.timeMs);
     // The list is long and rarely changes.
-    const key = [frame.seenFrom, events.length, events[0]?.sequence, events.filter(isLinked).length, kind, zone(), search].join(' ');
+    const key = [frame.seenFrom, events.length, events[0]?.sequence, events.filter(isLinked).length, kind, zone(), search, gap].join(' ');
     if (key === this.drawn) {
       return;
     }
     this.drawn = key;
     // Sort by time, because peers' events arrive later than local ones.
-    const chosen = events.filter((event) => isOfKind(event, kind) && `${words(event)} ${event.cause ?? ''}`.toLowerCase().includes(search))
-      .sort((a, b) => b.timeMs - a.timeMs).slice(0, SHOWN_MAX);
+    const found = events.filter((event) => `${words(event)} ${detail(event) ?? ''} ${event.cause ?? ''}`.toLowerCase().includes(search))
+      .sort((a, b) => b.timeMs - a.timeMs);
+    const chosen = found.filter((event) => isOfKind(event, kind));
+    const others = search === '' ? 0 : found.length - chosen.length;
     const whose = new Set(events.map((event) => event.nodeId)).size > 1 ? 'all members' : frame.seenFrom;
     show(byId('events-body'),
-      chosen.length === 0
-        ? h('p', { class: 'empty muted' }, events.length === 0
-          ? `No events on ${frame.seenFrom} since the console started.` : 'No event matches the filter.')
-        : h('ol', { class: 'events', 'aria-label': 'Events, newest first' }, chosen.map((event) => eventRow(event, isLinked(event)))),
-      h('p', { class: 'source muted' }, `${count(chosen.length)} of ${count(events.length)} events of ${whose}.`));
+      gap && h('p', { class: 'problem', 'data-key': 'gap' }, `Older events are not loaded yet: ${gap}.`),
+      others > 0 && h('p', { class: 'strip', 'data-key': 'others' }, `Select “All” to see ${plural(others, 'match', 'matches')} of other kinds.`),
+      eventList(chosen, events.length, (event) => eventRow(event, isLinked(event)), `of ${whose}`));
     this.mark();
   }
 }

@@ -83,6 +83,11 @@ export function plural(value, one, many) {
   return `${count(value)} ${value === 1 ? one : many}`;
 }
 
+/** The position of a page in a list: "51 to 65 of 65". */
+export function pagePlace(offset, size, total) {
+  return size === 0 ? 'None' : `${count(offset + 1)} to ${count(offset + size)} of ${count(total)}`;
+}
+
 const ROLES = {
   LEADER: { kind: 'leader', letter: 'L', word: 'leader' },
   FOLLOWER: { kind: 'follower', letter: 'F', word: 'follower' },

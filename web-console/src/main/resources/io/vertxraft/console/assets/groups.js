@@ -1,9 +1,10 @@
 // The list of a process's groups, unhealthy ones first. It is fetched one page at a time.
 
-import { get, watched } from './api.js';
 import { sign } from './banner.js';
 import { h, show, table } from './dom.js';
-import { ago, count, plural } from './format.js';
+import { ago, count, pagePlace, plural } from './format.js';
+import { Polled } from './polled.js';
+import { bindFilters } from './route.js';
 
 const PAGE = 50;
 const REFRESH_MS = 2000;
@@ -41,15 +42,14 @@ export class Groups {
     this.elements = elements;
     this.link = link;
     this.offset = 0;
+    /** Stays visible while the next page loads. */
     this.answer = null;
-    this.requests = 0;
+    this.polled = new Polled(() => requestAnimationFrame(() => this.read()));
     const { search, sort, previous, next } = elements;
-    search.addEventListener('input', () => this.turn(0));
-    sort.addEventListener('change', () => this.turn(0));
+    this.filters = bindFilters({ search, sort }, () => this.turn(0));
     previous.addEventListener('click', () => this.turn(Math.max(0, this.offset - PAGE)));
     next.addEventListener('click', () => this.turn(this.offset + PAGE));
-    document.addEventListener('visibilitychange', () => this.read());
-    setInterval(() => this.read(), REFRESH_MS);
+    addEventListener('hashchange', () => this.turn(0));
   }
 
   turn(offset) {
@@ -57,31 +57,19 @@ export class Groups {
     this.read();
   }
 
-  async read() {
-    if (document.hidden) {
-      return;
-    }
+  /** Draws the list, and fetches it if that is due. */
+  read() {
     const { search, sort } = this.elements;
-    const number = this.requests += 1;
-    try {
-      const answer = await watched(
-        get('groups', { search: search.value.trim(), sort: sort.value, offset: this.offset, limit: PAGE }),
-        (problem) => this.disconnect(problem));
-      if (number === this.requests) {
-        this.answer = answer;
-        this.link('live');
-        this.draw(null);
-      }
-    } catch (problem) {
-      if (number === this.requests) {
-        this.disconnect(problem.message);
-      }
+    this.filters();
+    const { answer, problem } = this.polled.poll('groups', { search: search.value.trim(), sort: sort.value, offset: this.offset, limit: PAGE }, REFRESH_MS);
+    if (answer?.groups.length === 0 && this.offset > 0) {
+      // The list has shrunk.
+      this.turn(Math.max(0, Math.ceil(Math.min(answer.matching, this.offset) / PAGE) - 1) * PAGE);
+    } else if (answer || problem) {
+      this.answer = answer ?? this.answer;
+      this.link(problem ? 'lost' : 'live');
+      this.draw(problem);
     }
-  }
-
-  disconnect(problem) {
-    this.link('lost');
-    this.draw(problem);
   }
 
   draw(problem) {
@@ -89,14 +77,12 @@ export class Groups {
     section.classList.toggle('cut', problem !== null);
     const { answer } = this;
     if (!answer) {
-      show(body, problem && h('p', { class: 'problem' }, problem));
+      show(body, h('p', { class: 'problem' }, problem));
       return;
     }
-    const last = Math.min(answer.offset + answer.groups.length, answer.matching);
-    place.textContent = answer.matching === 0 ? 'None'
-      : `${count(answer.offset + 1)} to ${count(last)} of ${count(answer.matching)}`;
+    place.textContent = pagePlace(answer.offset, answer.groups.length, answer.matching);
     previous.disabled = answer.offset === 0;
-    next.disabled = last >= answer.matching;
+    next.disabled = answer.offset + answer.groups.length >= answer.matching;
     show(counts, Object.entries(HEALTH).map(([health, [word, kind]]) =>
       h('li', { class: `status ${kind}`, 'data-key': health }, sign(kind, 14), `${count(answer.counts[health] ?? 0)} ${word.toLowerCase()}`)));
     show(body,

@@ -1,6 +1,5 @@
 // The page of a host: the cluster's health above all tabs, and its nodes and groups on the first.
 
-import { get, watched } from './api.js';
 import { bannerOf, kindOf, verdictOf, warningStrips } from './banner.js';
 import { byId, h, show, webAddress } from './dom.js';
 import { count } from './format.js';
@@ -12,11 +11,13 @@ import { HostGroups } from './hostgroups.js';
 import { mapCard } from './hostmap.js';
 import { HostMetrics } from './hostmetrics.js';
 import { nodeItems, nodesCard } from './hostnodes.js';
-import { operationsCard, operationStrips } from './hostoperations.js';
+import { isOpen, operationsCard, operationStrips } from './hostoperations.js';
 import { hostRunbook } from './hostrunbook.js';
+import { Polled } from './polled.js';
 import { route } from './route.js';
 import { roveRows } from './rove.js';
 import { delegate } from './shell.js';
+import { StopCheck } from './whatif.js';
 
 const REFRESH_MS = 2000;
 const OUTAGES_MAX = 50;
@@ -33,13 +34,11 @@ export class HostPage {
     this.capabilities = capabilities;
     this.actions = shell.actions;
     this.actions.page = this;
-    /** The latest response of `nodes`, or null. */
-    this.newest = null;
-    this.problem = null;
-    this.outages = [];
+    this.nodes = new Polled(() => this.schedule());
+    this.outages = new Polled(() => this.schedule());
+    this.stopCheck = new StopCheck(this);
     this.tabId = null;
     this.isScheduled = false;
-    this.isReading = false;
     this.groups = new HostGroups(this);
     this.figures = new HostFigures(this);
     this.views = {
@@ -64,11 +63,18 @@ export class HostPage {
     drawUser(capabilities.access);
     byId('host').hidden = false;
     byId('host-banner').hidden = false;
-    document.addEventListener('visibilitychange', () => this.read());
     addEventListener('hashchange', () => this.schedule());
     addEventListener('resize', () => this.schedule());
     byId('zone').addEventListener('change', () => this.schedule());
-    setInterval(() => this.read(), REFRESH_MS);
+  }
+
+  /** The latest response of `nodes`, or null. */
+  get newest() {
+    return this.nodes.answer;
+  }
+
+  get problem() {
+    return this.nodes.problem;
   }
 
   /** Whether the page shows the present, so that the user can act on it. */
@@ -88,23 +94,9 @@ export class HostPage {
     return url && (url.endsWith('/') ? url : `${url}/`);
   }
 
-  async read() {
-    if (document.hidden || this.isReading) {
-      return;
-    }
-    this.isReading = true;
-    try {
-      const responses = Promise.all([
-        get('nodes'), get('outages', { limit: OUTAGES_MAX }), this.tab.id === 'overview' && this.groups.read()]);
-      const [nodes, { outages }] = await watched(responses, (problem) => {
-        this.problem = problem;
-        this.draw();
-      });
-      Object.assign(this, { newest: nodes, outages, problem: null });
-    } catch (problem) {
-      this.problem = problem.message;
-    }
-    this.isReading = false;
+  /** Fetches the state of the cluster now. */
+  read() {
+    [this.nodes, this.outages, this.groups.polled].forEach((polled) => polled.expire());
     this.draw();
   }
 
@@ -113,7 +105,7 @@ export class HostPage {
   }
 
   schedule() {
-    if (!this.isScheduled && (this.newest ?? this.problem) !== null) {
+    if (!this.isScheduled) {
       this.isScheduled = true;
       requestAnimationFrame(() => {
         this.isScheduled = false;
@@ -123,16 +115,19 @@ export class HostPage {
   }
 
   draw() {
+    this.nodes.poll('nodes', {}, REFRESH_MS);
+    this.outages.poll('outages', { limit: OUTAGES_MAX }, REFRESH_MS);
+    if ((this.newest ?? this.problem) === null) {
+      return;
+    }
     this.drawBanner();
+    this.stopCheck.draw();
     const { newest, tab } = this;
-    drawTabs(TABS, tab.id, { incidents: this.outages.length, operations: newest?.operations.filter((one) => !one.finished).length }, null);
+    drawTabs(TABS, tab.id, { incidents: this.outages.answer?.outages.length, operations: newest?.operations.filter(isOpen).length }, null);
     TABS.forEach(({ id }) => { byId(`host-view-${id}`).hidden = id !== tab.id || newest === null; });
     if (tab.id !== this.tabId) {
       this.shell.menu.close();
       revealTab();
-      if (tab.id === 'overview' && this.tabId !== null) {
-        this.groups.turn(this.groups.cursors);
-      }
       this.tabId = tab.id;
     }
     if (newest !== null) {

@@ -1,13 +1,13 @@
 // The Incidents and Events tabs of a host's page.
 
 import { byId, h, show, table } from './dom.js';
-import { timestamp } from './eventlog.js';
-import { count, duration } from './format.js';
+import { eventList, timestamp } from './eventlog.js';
+import { duration } from './format.js';
 import { Polled } from './polled.js';
+import { bindFilters } from './route.js';
 import { when } from './time.js';
 
 const REFRESH_MS = 2000;
-const SHOWN_MAX = 200;
 
 /** Each type's label and colour. */
 const TYPES = {
@@ -17,11 +17,14 @@ const TYPES = {
   OPERATION_PAUSED: ['Paused', 'bad'],
 };
 
-export function incidentsCard(outages) {
+export function incidentsCard({ answer, problem }) {
+  const outages = answer?.outages;
   return [
     h('h2', {}, 'Node outages'),
-    outages.length === 0 ? h('p', { class: 'empty muted' }, 'No incidents. A report appears here when a node with replicas is down.')
-      : table('Outages, ongoing ones first', [['Start'], ['Duration', 'number'], ['Summary', 'wrap']],
+    problem && h('p', { class: 'problem' }, problem),
+    outages?.length === 0 && h('p', { class: 'empty muted' }, 'No incidents. A report appears here when a node with replicas is down.'),
+    outages?.length > 0
+      && table('Outages, ongoing ones first', [['Start'], ['Duration', 'number'], ['Summary', 'wrap']],
         outages.map((outage) => ({ key: outage.id, cells: [when(outage.fromMs), duration(outage.durationMs), outage.headline] }))),
   ];
 }
@@ -34,20 +37,16 @@ function row({ sequence, timeMs, type, text }) {
 export class HostEvents {
   constructor(page) {
     this.events = new Polled(() => page.schedule());
-    byId('host-events-search').addEventListener('input', () => page.schedule());
+    this.filters = bindFilters({ search: byId('host-events-search') }, () => page.schedule());
   }
 
   draw() {
     const { answer, problem } = this.events.poll('events', {}, REFRESH_MS);
-    const search = byId('host-events-search').value.trim().toLowerCase();
-    const all = answer?.events ?? [];
-    const chosen = all.filter(({ text }) => text.toLowerCase().includes(search)).toReversed().slice(0, SHOWN_MAX);
+    const search = (this.filters().search ?? '').trim().toLowerCase();
     show(byId('host-events'),
       problem && h('p', { class: 'problem' }, problem),
-      chosen.length > 0 && h('ol', { class: 'events', 'aria-label': 'Events, newest first' }, chosen.map(row)),
-      answer && chosen.length === 0
-        && h('p', { class: 'empty muted' }, all.length === 0 ? 'No events since the console started.' : 'No event matches the filter.'),
-      answer && h('p', { class: 'source muted' },
-        `${count(chosen.length)} of ${count(all.length)} events, as seen from ${answer.source}. The events of a group are on its page.`));
+      answer && eventList(answer.events.filter(({ text }) => text.toLowerCase().includes(search)).reverse(), answer.events.length, row,
+        `of the cluster, as seen from ${answer.source}`),
+      answer && h('p', { class: 'source muted' }, 'The events of a group are on its page.'));
   }
 }

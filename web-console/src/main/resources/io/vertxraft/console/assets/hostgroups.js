@@ -1,13 +1,15 @@
 // The groups of a host's cluster, worst first. The server filters them, and only one page is fetched and drawn.
 
-import { get } from './api.js';
 import { sign } from './banner.js';
 import { byId, h, show, table } from './dom.js';
-import { count } from './format.js';
+import { count, pagePlace } from './format.js';
 import { menuButton } from './menu.js';
+import { Polled } from './polled.js';
+import { bindFilters, replaceRoute, route } from './route.js';
 import { roveRows } from './rove.js';
 
 const PAGE = 50;
+const REFRESH_MS = 2000;
 const TYPING_MS = 250;
 const COLUMNS = [['Group'], ['State'], ['Leader'], ['Replicas', 'wrap'], ['Term', 'number'], ['Commit', 'number'], ['Summary', 'wrap']];
 
@@ -29,58 +31,70 @@ const membersOf = (group) => [...group.voters, ...group.learners];
 export class HostGroups {
   constructor(page) {
     this.page = page;
-    this.state = '';
+    this.polled = new Polled(() => page.schedule());
+    /** The filters for which the cursors are valid, as JSON. */
+    this.query = null;
     /** The cursors of the pages before and including the shown one. */
     this.cursors = [null];
+    /** Stays visible while the next page loads. */
     this.answer = null;
-    this.problem = null;
-    this.requests = 0;
-    this.isTurning = false;
     this.timer = 0;
     this.mark = roveRows(byId('host-body'));
-    byId('host-search').value = new URLSearchParams(location.search).get('search') ?? '';
-    byId('host-search').addEventListener('input', () => {
+    this.filters = bindFilters({ search: byId('host-search'), node: byId('host-node'), sort: byId('host-sort') }, () => {
       clearTimeout(this.timer);
-      this.timer = setTimeout(() => this.turn([null]), TYPING_MS);
+      this.timer = setTimeout(() => page.schedule(), TYPING_MS);
     });
-    byId('host-node').addEventListener('change', () => this.turn([null]));
-    byId('host-sort').addEventListener('change', () => this.turn([null]));
-    byId('host-previous').addEventListener('click', () => this.isTurning || this.turn(this.cursors.slice(0, -1)));
-    byId('host-next').addEventListener('click', () => this.isTurning || this.turn([...this.cursors, this.answer.next]));
+    byId('host-previous').addEventListener('click', () => this.turn(this.cursors.slice(0, -1)));
+    byId('host-next').addEventListener('click', () => this.turn([...this.cursors, this.answer.next]));
+  }
+
+  get state() {
+    const { state } = route().filters;
+    return Object.hasOwn({ ...STATES, ...TRAITS }, state) ? state : '';
   }
 
   showState(state) {
-    this.state = state === this.state ? '' : state;
-    this.turn([null]);
-  }
-
-  /** Lists the groups of a node that are in a state. */
-  showShare(nodeId, state) {
-    byId('host-search').value = '';
-    byId('host-node').value = nodeId;
-    this.state = state;
-    this.turn([null]);
-    byId('host-groups').scrollIntoView();
-  }
-
-  async turn(cursors) {
-    this.cursors = cursors;
-    this.isTurning = true;
-    await this.read();
+    replaceRoute({ filters: { state: state !== this.state && state } });
     this.draw();
   }
 
-  /** Fetches the page. A failure is kept for drawing, and the answer to an outdated request is ignored. */
-  async read() {
-    const number = this.requests += 1;
-    const first = (this.cursors.length - 1) * PAGE;
-    const result = await get('groups', {
-      search: byId('host-search').value.trim(), node: byId('host-node').value, sort: byId('host-sort').value,
-      ...TRAITS[this.state] ?? { state: this.state }, after: this.cursors.at(-1), limit: PAGE,
-    }).then((answer) => ({ answer: { ...answer, first }, problem: null }), (problem) => ({ problem: problem.message }));
-    if (number === this.requests) {
-      Object.assign(this, result, { isTurning: false });
+  /** Lists the groups of a node that are in a state. */
+  showShare(node, state) {
+    replaceRoute({ filters: { search: null, node, state } });
+    this.draw();
+    byId('host-groups').scrollIntoView();
+  }
+
+  /** Turns the page, unless the shown one is about to be replaced. */
+  turn(cursors) {
+    if (this.polled.answer) {
+      this.cursors = cursors;
+      this.draw();
     }
+  }
+
+  /** Fetches the page, or an earlier one if the list has shrunk. */
+  poll() {
+    this.filters();
+    const query = {
+      search: byId('host-search').value.trim(), node: byId('host-node').value, sort: byId('host-sort').value,
+      ...TRAITS[this.state] ?? { state: this.state },
+    };
+    if (JSON.stringify(query) !== this.query) {
+      Object.assign(this, { query: JSON.stringify(query), cursors: [null] });
+    }
+    const { answer } = this.polled.poll('groups', { ...query, after: this.cursors.at(-1), limit: PAGE }, REFRESH_MS);
+    if (answer) {
+      // A cursor has no position. The groups before it may have gone, so count from the end if that is known.
+      const before = answer.matching - answer.groups.length;
+      const first = answer.next === null ? before : Math.min((this.cursors.length - 1) * PAGE, before - 1);
+      if (this.cursors.length > 1 && (answer.groups.length === 0 || first === 0)) {
+        this.cursors.pop();
+        return this.poll();
+      }
+      this.answer = { ...answer, first };
+    }
+    return this.polled;
   }
 
   /** The group's page on a node that has a replica, preferably the leader. */
@@ -95,7 +109,7 @@ export class HostGroups {
     }
     const remote = this.remoteLink(group);
     return remote ? h('a', { href: remote.url }, group.groupId, h('small', { class: 'muted' }, ` on ${remote.nodeId}`))
-      : h('span', { title: `Its page is on the consoles of ${membersOf(group).join(', ')}.` }, group.groupId);
+      : h('span', { title: membersOf(group).length > 0 && `Its page is on the consoles of ${membersOf(group).join(', ')}.` }, group.groupId);
   }
 
   row(group, canAct) {
@@ -106,7 +120,8 @@ export class HostGroups {
       key: groupId,
       cells: [
         this.name(group), h('span', { class: `status ${kind}` }, sign(kind, 14), word), group.leaderId ?? 'none',
-        [...group.voters, ...group.learners.map((id) => `${id} (learner)`)].join(', '), count(group.term), count(group.commitIndex),
+        [...group.voters, ...group.learners.map((id) => `${id} (learner)`)].join(', ') || 'unknown',
+        ...[group.term, group.commitIndex].map((number) => count(group.term > 0 ? number : null)),
         group.headline,
         ...canAct ? [menuButton(`Actions for group ${groupId}`, { 'data-act': 'host-group-menu', 'data-group': groupId })] : [],
       ],
@@ -138,14 +153,12 @@ export class HostGroups {
     show(byId('host-states'), button('', `All ${count(total)}`), Object.entries(STATES).map(([state, [word, kind]]) =>
       button(state, states[state] > 0 && sign(kind, 14), `${word} ${count(states[state])}`)),
     trait('FRAGILE', 'Fragile', newest?.fragile ?? 0, sign('warning', 14)), trait('READ_ONLY', 'Read-only', newest?.availability.readOnly ?? 0));
-    show(byId('host-node'), h('option', { value: '' }, 'Any'),
-      (newest?.nodes ?? []).map(({ nodeId }) => h('option', { value: nodeId, 'data-key': nodeId }, nodeId)));
   }
 
   drawPager({ first, groups, matching, next }) {
     const [back, on] = [byId('host-previous'), byId('host-next')];
     const focused = document.activeElement;
-    const place = groups.length === 0 ? 'None' : `${count(first + 1)} to ${count(first + groups.length)} of ${count(matching)}`;
+    const place = pagePlace(first, groups.length, matching);
     if (byId('host-place').textContent !== place) {
       byId('host-place').textContent = place;
     }
@@ -158,13 +171,17 @@ export class HostGroups {
   }
 
   draw() {
-    const { answer, problem, page } = this;
+    const { page } = this;
+    show(byId('host-node'), h('option', { value: '' }, 'Any'),
+      page.newest.nodes.map(({ nodeId }) => h('option', { value: nodeId, 'data-key': nodeId }, nodeId)));
+    const { problem } = this.poll();
+    const { answer } = this;
     const canAct = page.capabilities.actions.length > 0;
     show(byId('host-create'), page.actions.button('create-group'));
     show(byId('host-body'),
       problem && h('p', { class: 'problem' }, problem),
       answer?.unreachable.length > 0
-        && h('p', { class: 'source muted', 'data-key': 'unreachable' }, `No answer from ${answer.unreachable.join(', ')}: groups without a replica elsewhere are missing.`),
+        && h('p', { class: 'source muted', 'data-key': 'unreachable' }, `No answer from ${answer.unreachable.join(', ')}: groups without a replica elsewhere may be missing.`),
       answer?.groups.length === 0 && h('p', { class: 'empty muted' }, 'No groups to show.'),
       answer?.groups.length > 0 && table('Group list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS,
         answer.groups.map((group) => this.row(group, canAct))));

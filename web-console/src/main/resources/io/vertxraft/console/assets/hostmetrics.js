@@ -32,6 +32,6 @@ export class HostMetrics {
   }
 
   draw() {
-    this.panel.draw({ marks: this.page.outages.map((outage) => outage.fromMs), meaning: 'node failures' });
+    this.panel.draw({ marks: (this.page.outages.answer?.outages ?? []).map((outage) => outage.fromMs), meaning: 'node failures' });
   }
 }

@@ -6,8 +6,8 @@ import { ago, bytes, count } from './format.js';
 import { menuButton } from './menu.js';
 
 const COLUMNS = [
-  ['Node'], ['Status'], ['Address'], ['Zone'], ['Version'], ['Replicas', 'number'], ['Leaders', 'number'],
-  ['CPU', 'number'], ['Heap', 'number'], ['Disk free', 'number'], ['Memory budget', 'number'], ['Last contact', 'number'],
+  ['Node'], ['Status'], ['Address', 'wrap'], ['Zone'], ['Version'], ['Replicas', 'number'], ['Leaders', 'number'],
+  ['CPU', 'number'], ['Heap', 'number'], ['Disk free', 'number'], ['Memory budget', 'number'], ['Last contact', 'number'], ['Actions', 'row-menu'],
 ];
 
 /** What an operator has ordered for a node, or false. */
@@ -28,7 +28,7 @@ function status(node) {
   return h('span', { class: `status ${kind}` }, sign(kind, 14), `${node.up ? 'Up' : 'Down'}${duty ? `, ${duty}` : ''}`);
 }
 
-function row(page, node, canAct) {
+function row(page, node) {
   const { nodeId, budget, process } = node;
   const url = page.consoleOf(nodeId);
   const contact = node.contactAgeMs < 0 ? 'never' : ago(node.contactAgeMs);
@@ -42,7 +42,7 @@ function row(page, node, canAct) {
       process?.diskFreeBytes >= 0 ? bytes(process.diskFreeBytes) : '–',
       budget ? `${bytes(budget.proposalBytes + budget.cacheBytes)} of ${bytes(budget.memoryBytesMax)}` : '–',
       nodeId === page.capabilities.nodeId ? 'this node' : contact,
-      ...canAct ? [menuButton(`Actions for node ${nodeId}`, { 'data-act': 'host-node-menu', 'data-node': nodeId })] : [],
+      menuButton(`Actions for node ${nodeId}`, { 'data-act': 'host-node-menu', 'data-node': nodeId }),
     ],
   };
 }
@@ -54,13 +54,12 @@ function registryText({ nodes, registry: { voters, leaderId } }) {
 }
 
 export function nodesCard(page) {
-  const canAct = page.capabilities.actions.length > 0;
   const { nodes } = page.newest;
   const rows = byZone(nodes).flatMap(([, ofZone], z) => ofZone.map((node, i) =>
-    ({ ...row(page, node, canAct), attributes: { class: z > 0 && i === 0 ? 'zone-start' : null } })));
+    ({ ...row(page, node), attributes: { class: z > 0 && i === 0 ? 'zone-start' : null } })));
   return [
     h('h2', {}, 'Nodes'),
-    table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, rows),
+    table('Node list', COLUMNS, rows),
     h('p', { class: 'node-note muted', id: 'host-registry' }, registryText(page.newest)),
     nodes.filter((node) => node.trouble).map(({ nodeId, trouble }) => h('p', { class: 'node-note muted', 'data-key': nodeId }, `${nodeId}: ${trouble}`)),
   ];
@@ -69,5 +68,8 @@ export function nodesCard(page) {
 export function nodeItems(page, nodeId) {
   const node = page.newest.nodes.find((known) => known.nodeId === nodeId);
   const item = (name) => page.actions.item(name, { node: nodeId });
-  return [item(node.draining || node.decommissioning ? 'undrain' : 'drain'), item('decommission'), !node.up && item('move-node')];
+  return [
+    { label: 'Safe to stop?', run: page.isCurrent ? () => page.stopCheck.open(nodeId) : null },
+    item(node.draining || node.decommissioning ? 'undrain' : 'drain'), item('decommission'), !node.up && item('move-node'),
+  ];
 }

@@ -2,7 +2,7 @@
 
 import { sign } from './banner.js';
 import { h, table } from './dom.js';
-import { count } from './format.js';
+import { count, plural } from './format.js';
 
 const TITLES = {
   DRAIN: ['Draining', 'Drained'], DECOMMISSION: ['Decommissioning', 'Decommissioned'], REBALANCE: ['Rebalancing', 'Rebalanced'],
@@ -12,19 +12,26 @@ const TITLES = {
 /** The repair that concerns no node. */
 const ADDITION = ['Adding missing replicas', 'Added missing replicas'];
 
+/** Whether work remains, even if no step can do it. */
+export const isOpen = ({ finished, shortfall }) => !finished || Boolean(shortfall);
+
 const keyOf = ({ kind, nodeId, runsOn }) => `${kind} ${nodeId} ${runsOn}`;
 
-function titleOf({ kind, nodeId, finished }) {
-  return nodeId === '*' ? ADDITION[Number(finished)] : TITLES[kind][Number(finished)] + (kind === 'REBALANCE' ? '' : ` ${nodeId}`);
+function titleOf(operation) {
+  const { kind, nodeId } = operation;
+  const tense = Number(!isOpen(operation));
+  return nodeId === '*' ? ADDITION[tense] : TITLES[kind][tense] + (kind === 'REBALANCE' ? '' : ` ${nodeId}`);
 }
 
 function strip(page, operation) {
-  const { kind, nodeId, done, remaining, steps, finished, pauseReason } = operation;
+  const { kind, nodeId, done, remaining, steps, finished, pauseReason, shortfall } = operation;
   const title = titleOf(operation);
-  const progress = `${count(done)} of ${count(done + remaining)} ${kind === 'DRAIN' ? 'transfers' : 'moves'} done`;
-  const stuck = steps.find((step) => step.problem);
-  return h('div', { class: pauseReason ? 'change warning' : 'change', 'data-key': keyOf(operation) },
-    pauseReason ? [sign('warning', 18), h('p', { class: 'change-text' }, `${title} is paused: ${pauseReason}`, h('small', {}, progress))] : [
+  const step = kind === 'DRAIN' ? 'transfer' : 'move';
+  const progress = `${count(done)} of ${plural(done + remaining, step, `${step}s`)} done`;
+  const obstacle = pauseReason ? `is paused: ${pauseReason}` : finished && shortfall && `is incomplete: ${shortfall}`;
+  const stuck = steps.find(({ problem }) => problem);
+  return h('div', { class: obstacle ? 'change warning' : 'change', 'data-key': keyOf(operation) },
+    obstacle ? [sign('warning', 18), h('p', { class: 'change-text' }, `${title} ${obstacle}`, h('small', {}, progress))] : [
       h('p', { class: 'change-text' }, `${title}: ${progress}`, stuck && h('small', {}, `${stuck.groupId}: ${stuck.problem}`)),
       h('progress', { class: 'bar', max: Math.max(1, done + remaining), value: finished ? Math.max(1, done + remaining) : done, 'aria-label': title }),
     ],
@@ -33,7 +40,7 @@ function strip(page, operation) {
 }
 
 export function operationStrips(page) {
-  return page.newest.operations.filter((operation) => !operation.finished).map((operation) => strip(page, operation));
+  return page.newest.operations.filter(isOpen).map((operation) => strip(page, operation));
 }
 
 function stepTable(operation) {
@@ -43,7 +50,7 @@ function stepTable(operation) {
 }
 
 export function operationsCard(page) {
-  const operations = page.newest.operations.toSorted((a, b) => Number(a.finished) - Number(b.finished));
+  const operations = page.newest.operations.toSorted((a, b) => Number(isOpen(b)) - Number(isOpen(a)));
   return [
     h('div', { class: 'card-head' }, h('h2', {}, 'Operations'),
       h('div', { class: 'toolbar' }, ['drain', 'decommission', 'rebalance'].map((name) => page.actions.button(name)))),

@@ -3,7 +3,9 @@
 
 import { get } from './api.js';
 import { byId, h, show, table } from './dom.js';
-import { bytes, count } from './format.js';
+import { bytes, count, plural } from './format.js';
+import { Polled } from './polled.js';
+import { bindFilters, replaceRoute } from './route.js';
 import { when } from './time.js';
 
 const PAGE = 25;
@@ -32,8 +34,7 @@ function commands(entry, isShown) {
     return '–';
   }
   if (!isShown) {
-    return `${all.length === 1 ? '1 command' : `${count(all.length)} commands`}, ${
-      bytes(all.reduce((sum, command) => sum + command.bytes, 0))}`;
+    return `${plural(all.length, 'command', 'commands')}, ${bytes(all.reduce((sum, command) => sum + command.bytes, 0))}`;
   }
   return h('ul', { class: 'payloads' }, all.map((command) => h('li', {}, payload(command))));
 }
@@ -47,20 +48,35 @@ function row(entry, isShown) {
   return { key: String(entry.index), cells: [count(entry.index), ...cells] };
 }
 
+/** Fetches the page that begins at an index, or the nearest page if the log does not have that index. */
+async function nearestPage(path, { from }, options) {
+  const read = (index) => get(path, { from: index, limit: PAGE }, options);
+  const page = await read(from === null ? null : Math.min(Math.max(1, from), Number.MAX_SAFE_INTEGER))
+    .catch((problem) => (problem.body.firstIndex ? read(problem.body.firstIndex) : Promise.reject(problem)));
+  return page.entries.length === 0 && from !== null ? read(null) : page;
+}
+
+function range({ firstIndex, lastIndex }) {
+  if (firstIndex > lastIndex) {
+    return lastIndex > 0 ? `no entries, because it is compacted up to ${count(lastIndex)}` : 'no entries';
+  }
+  return firstIndex === lastIndex ? `entry ${count(firstIndex)}` : `entries ${count(firstIndex)} to ${count(lastIndex)}`;
+}
+
 export class LogView {
   constructor(page) {
     const elements = Object.fromEntries(['body', 'from', 'older', 'newer', 'newest', 'payloads', 'state']
       .map((name) => [name, byId(`log-${name}`)]));
     this.page = page;
     this.elements = elements;
+    this.polled = new Polled(() => page.schedule(), nearestPage);
+    /** Stays visible while the next page loads. */
     this.answer = null;
-    this.problem = null;
     this.isShown = false;
-    this.requests = 0;
-    elements.older.addEventListener('click', () => this.read(Math.max(this.answer.firstIndex, this.answer.from - PAGE)));
-    elements.newer.addEventListener('click', () => this.read(this.answer.next));
-    elements.newest.addEventListener('click', () => this.read(null));
-    elements.from.addEventListener('change', () => this.read(Number(elements.from.value) || null));
+    this.filters = bindFilters({ from: elements.from }, () => page.schedule());
+    elements.older.addEventListener('click', () => this.turn(Math.max(this.answer.firstIndex, this.answer.from - PAGE)));
+    elements.newer.addEventListener('click', () => this.turn(this.answer.next));
+    elements.newest.addEventListener('click', () => this.turn(null));
     elements.payloads.addEventListener('click', () => {
       this.isShown = !this.isShown;
       this.draw();
@@ -68,29 +84,22 @@ export class LogView {
   }
 
   enter() {
-    this.read(null);
+    this.polled.clear();
   }
 
-  async read(from) {
-    const number = this.requests += 1;
-    try {
-      const answer = await get('log', { from, limit: PAGE });
-      if (number === this.requests) {
-        this.answer = answer;
-        this.problem = null;
-      }
-    } catch (problem) {
-      if (number === this.requests) {
-        const { firstIndex } = problem.body ?? {};
-        this.problem = firstIndex ? `${problem.message} (the log begins at ${count(firstIndex)})` : problem.message;
-      }
-    }
-    this.draw();
+  turn(from) {
+    replaceRoute({ filters: { from } });
+    this.polled.clear();
+    this.page.schedule();
   }
 
   draw() {
     const { body, from, older, newer, payloads, state } = this.elements;
-    const { answer } = this;
+    this.filters();
+    const index = from.value === '' ? null : Math.trunc(from.valueAsNumber);
+    const { answer: fresh, problem } = this.polled.poll('log', { from: index }, Infinity);
+    const answer = this.answer = problem ? null : fresh ?? this.answer;
+    const isOutside = fresh && index !== null && (index < fresh.firstIndex || index > fresh.lastIndex);
     older.disabled = !answer || answer.from <= answer.firstIndex;
     newer.disabled = !answer || answer.next === null || answer.next === undefined;
     const canShow = answer?.payloads === 'shown';
@@ -102,9 +111,10 @@ export class LogView {
       from.placeholder = String(answer.from);
     }
     show(body,
-      this.problem && h('p', { class: 'problem' }, this.problem),
-      !answer && !this.problem && h('p', { class: 'empty muted' }, 'Loading'),
-      answer && answer.entries.length === 0 && h('p', { class: 'empty muted' }, 'The log holds no entries.'),
+      problem && h('p', { class: 'problem' }, problem),
+      !answer && !problem && h('p', { class: 'empty muted' }, 'Loading'),
+      isOutside ? h('p', { class: 'strip', role: 'status' }, `There is no entry ${count(index)}. The log holds ${range(fresh)}.`)
+        : answer?.entries.length === 0 && h('p', { class: 'empty muted' }, `The log holds ${range(answer)}.`),
       answer && answer.entries.length > 0 && table('Log entries, newest first', COLUMNS,
         answer.entries.toReversed().map((entry) => row(entry, canShow && this.isShown)), 'compact entries'));
   }
@@ -113,8 +123,8 @@ export class LogView {
     if (!this.answer) {
       return '';
     }
-    const { source, timeMs, firstIndex, lastIndex } = this.answer;
+    const { source, timeMs } = this.answer;
     const hidden = canShow ? '' : ' · payloads are hidden: they need a decoder and, with access control, the role admin';
-    return `Log of ${source} as of ${when(timeMs)}, entries ${count(firstIndex)} to ${count(lastIndex)}${hidden}`;
+    return `Log of ${source} as of ${when(timeMs)}, ${range(this.answer)}${hidden}`;
   }
 }

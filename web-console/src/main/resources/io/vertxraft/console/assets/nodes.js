@@ -7,7 +7,7 @@ import { menuButton } from './menu.js';
 
 const COLUMNS = [
   ['Node', 'node-name'], ['Status', 'node-status'], ['Role', 'node-role'], ['Address', 'node-address'], ['Lag', 'number'],
-  ['RTT', 'number'], ['Sync p99', 'number'], ['CPU', 'number'], ['Heap', 'number'], ['Disk free', 'number wide'],
+  ['RTT', 'number'], ['Sync p99', 'number wide'], ['CPU', 'number'], ['Heap', 'number'], ['Disk free', 'number wide'],
   ['Open files', 'number wide'], ['Uptime', 'number'], ['Version', 'node-version'], ['Actions', 'row-menu'],
 ];
 
@@ -26,8 +26,8 @@ export function statusOf(node) {
 }
 
 /** A node's name, which opens its report. */
-export function nodeLink(nodeId) {
-  return h('button', { class: 'link', type: 'button', 'data-act': 'member', 'data-member': nodeId, 'aria-haspopup': 'dialog' }, nodeId);
+export function nodeLink(nodeId, label = nodeId) {
+  return h('button', { class: 'link', type: 'button', 'data-act': 'member', 'data-member': nodeId, 'aria-haspopup': 'dialog' }, label);
 }
 
 /** A resource, marked in amber or red at the server's thresholds. */
@@ -54,7 +54,8 @@ function row(frame, node) {
     key: node.nodeId,
     attributes: { class: isDown(node) && !node.role ? 'critical down' : nodeKind(node), 'data-act': 'member', 'data-member': node.nodeId },
     cells: [
-      nodeLink(node.nodeId),
+      // A text node, so that the id is not shortened.
+      nodeLink(node.nodeId, document.createTextNode(node.nodeId)),
       statusOf(node),
       roleOf(node),
       h('code', { title: node.address }, node.address ?? '–'),

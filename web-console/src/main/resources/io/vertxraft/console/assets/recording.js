@@ -2,13 +2,19 @@
 
 import { get } from './api.js';
 import { upgraded } from './legacy.js';
+import { Polled } from './polled.js';
 
 /** Frames are kept in the page, so that the history remains available if the member goes down. */
 const FRAMES_MAX = 600;
 
 export class Recording {
-  constructor(timeline) {
+  /** @param changed called when the member's history has arrived, or has failed to */
+  constructor(timeline, changed = () => {}) {
     this.timeline = timeline;
+    this.history = new Polled(() => {
+      this.merge();
+      changed();
+    });
     this.frames = new Map();
     /** Whether the member records frames too. */
     this.hasServer = false;
@@ -25,21 +31,33 @@ export class Recording {
   /** Loads the history that the member recorded before the page was opened, or while it was hidden. */
   async load(keepMs) {
     this.timeline.keepMs = keepMs;
-    const overview = await get('history');
-    // Meanwhile a bundle may have been opened.
-    if (this.hasServer) {
-      this.timeline.load(overview);
+    this.history.clear();
+    this.merge();
+  }
+
+  merge() {
+    const { answer } = this.history.poll('history', {}, Infinity);
+    if (answer) {
+      this.timeline.load(answer);
     }
   }
 
-  /** The frame of a time, which is null if it is no longer recorded, and the id of the outage at that time. */
+  /** Why the timeline lacks some of what the member has recorded, or null. */
+  gap() {
+    return this.hasServer && !this.history.answer ? this.history.problem ?? 'the request is pending' : null;
+  }
+
+  /**
+   * The frame of a time, which is null if it is no longer recorded. The member adds the id of the outage at that time,
+   * and the times of the neighbouring frames.
+   */
   async frameAt(timeMs) {
     if (this.frames.has(timeMs) || !this.hasServer) {
-      return { frame: this.frames.get(timeMs) ?? null, outageId: null };
+      return { frame: this.frames.get(timeMs) ?? null };
     }
     try {
-      const { frame, recorded, outageId } = await get('history', { at: timeMs });
-      return { frame: recorded === false ? null : upgraded(frame), outageId };
+      const answer = await get('history', { at: timeMs });
+      return { ...answer, frame: answer.recorded === false ? null : upgraded(answer.frame) };
     } catch (problem) {
       if (problem.status === 404) {
         return { frame: null, outageId: problem.body.outageId };
@@ -51,6 +69,7 @@ export class Recording {
   /** Replaces everything by a bundle. */
   open(bundle) {
     this.hasServer = false;
+    this.history.clear();
     this.timeline.replace(bundle.frames, bundle.events);
     this.frames = new Map(bundle.frames.map((frame) => [frame.timeMs, frame]));
   }

@@ -2,7 +2,10 @@
 
 /** Frames of one health, leader and term further apart than this do not join. */
 const GAP_MS = 10000;
-const EVENTS_MAX = 1000;
+/** The page keeps this many events, or as many as the member if that is more. */
+const EVENTS_KEPT = 1000;
+/** By this time into an outage the members have noticed it, and its frames are still among those kept for longer. */
+const NOTICED_MS = 5000;
 
 /** Index of the last element that is not above the value, -1 if all are. */
 export function floorIndex(sorted, value) {
@@ -53,6 +56,7 @@ export class Timeline {
     /** Reports of outages: their times are exact, also where no frame was recorded. */
     this.outages = [];
     this.keepMs = 300000;
+    this.eventsMax = EVENTS_KEPT;
   }
 
   get firstMs() {
@@ -84,7 +88,8 @@ export class Timeline {
    * now down.
    */
   load(overview) {
-    const { firstMs, lastMs, moments = [], spans = [], events = [] } = overview;
+    const { firstMs, lastMs, moments = [], spans = [], events = [], eventsMax = 0 } = overview;
+    this.eventsMax = Math.max(EVENTS_KEPT, eventsMax);
     if (Number.isFinite(firstMs) && Number.isFinite(lastMs)) {
       const own = this.spans;
       const known = this.moments;
@@ -103,8 +108,7 @@ export class Timeline {
 
   /** Replaces everything by frames that are all here. */
   replace(frames, events) {
-    Object.assign(this, { moments: [], spans: [], events: [] });
-    this.keepMs = Infinity;
+    Object.assign(this, { moments: [], spans: [], events: [], keepMs: Infinity, eventsMax: Infinity });
     frames.forEach((frame) => {
       this.moments.push(frame.timeMs);
       append(this.spans, spanOf(frame));
@@ -117,7 +121,7 @@ export class Timeline {
     const added = events.filter((event) => !known.has(event.sequence));
     if (added.length > 0) {
       this.events = [...this.events, ...added]
-        .sort((a, b) => a.sequence - b.sequence).slice(-EVENTS_MAX);
+        .sort((a, b) => a.sequence - b.sequence).slice(-this.eventsMax);
     }
   }
 
@@ -140,9 +144,9 @@ export class Timeline {
     return this.moments[floorIndex(this.moments, timeMs)] ?? null;
   }
 
-  /** The moment some steps further, or null beyond the ends. */
+  /** The moment some steps further, or null beyond the ends and from a time before the first. */
   step(timeMs, steps) {
-    return this.moments[floorIndex(this.moments, timeMs) + steps] ?? null;
+    return timeMs < this.firstMs ? null : this.moments[floorIndex(this.moments, timeMs) + steps] ?? null;
   }
 
   /** The nearest time of an event before or after, or null. */
@@ -160,11 +164,17 @@ export class Timeline {
     return this.moments[at] === timeMs ? timeMs : this.moments[at + 1] ?? this.lastMs;
   }
 
-  /** The start of the latest incident before a time, or null. */
+  /**
+   * The latest incident that began before a time, or null: its start, and a time inside it. An incident is an outage, or
+   * another end of good health. The states that follow it until the group is healthy again belong to it.
+   */
   troubleBefore(timeMs) {
-    const starts = [...this.spans.filter((span) => span.health !== 'HEALTHY' && span.fromMs >= this.firstMs), ...this.outages]
-      .map((trouble) => trouble.fromMs).filter((fromMs) => fromMs < timeMs);
-    return starts.length === 0 ? null : Math.max(...starts);
+    const { outages, spans } = this;
+    const isOfOutage = (span) => outages.some(({ fromMs, durationMs }) => span.fromMs >= fromMs && span.fromMs <= fromMs + durationMs + GAP_MS);
+    const lapses = spans.filter((span, i) => span.health !== 'HEALTHY' && span.fromMs >= this.firstMs && !isOfOutage(span)
+      && (i === 0 ? outages.length === 0 : spans[i - 1].health === 'HEALTHY'));
+    const latest = [...lapses, ...outages].filter(({ fromMs }) => fromMs < timeMs).sort((a, b) => a.fromMs - b.fromMs).at(-1);
+    return latest ? { fromMs: latest.fromMs, insideMs: latest.fromMs + Math.min(NOTICED_MS, Math.max(0, (latest.durationMs ?? 0) - 1)) } : null;
   }
 
   spanAt(timeMs) {

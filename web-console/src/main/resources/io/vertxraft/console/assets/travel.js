@@ -1,16 +1,17 @@
 // The selected time. The URL stores it as `at`; without one the page is live.
 
+import { Polled } from './polled.js';
 import { replaceRoute, route } from './route.js';
 
 export class Travel {
   /**
    * @param timeline the available timestamps
-   * @param frameAt returns the frame and the outage id of a timestamp
+   * @param frameAt returns what is recorded about a timestamp
    * @param changed called when the selection changes
    */
   constructor(timeline, frameAt, changed) {
     this.timeline = timeline;
-    this.frameAt = frameAt;
+    this.moment = new Polled(() => this.load(), (path, { at }) => frameAt(at));
     this.changed = changed;
     /** The moment looked at, null for live. */
     this.atMs = null;
@@ -19,8 +20,8 @@ export class Travel {
     /** Whether the selected time is no longer recorded, and the outage at that time. */
     this.isMissing = false;
     this.outageId = null;
-    this.isBusy = false;
-    this.wantedMs = null;
+    /** The time of the event or incident that the selected frame must include, or null. */
+    this.sinceMs = null;
   }
 
   get isLive() {
@@ -52,7 +53,8 @@ export class Travel {
       this.go(this.timeline.lastMs);
     } else if (!this.isLive) {
       this.atMs = null;
-      this.wantedMs = null;
+      this.sinceMs = null;
+      this.moment.clear();
       this.frame = null;
       this.problem = null;
       this.isMissing = false;
@@ -61,50 +63,53 @@ export class Travel {
     }
   }
 
-  /** Shows the newest frame at or before a time. Requests made during a fetch are coalesced into the last one. */
-  async go(timeMs) {
-    const atMs = this.timeline.floor(timeMs) ?? timeMs;
-    this.atMs = atMs;
-    replaceRoute({ atMs });
-    this.wantedMs = atMs;
+  /**
+   * Shows the newest frame at or before a time, or the next one if that frame is older than `sinceMs`. Requests made
+   * during a fetch are coalesced into the last one.
+   */
+  go(timeMs, sinceMs = null) {
+    this.atMs = this.timeline.floor(timeMs) ?? timeMs;
+    this.sinceMs = sinceMs;
+    if (this.atMs < sinceMs) {
+      this.atMs = this.timeline.floorAfter(sinceMs);
+    }
+    replaceRoute({ atMs: this.atMs });
+    const { key, answer, problem } = this.moment;
+    if (key === null || answer || problem) {
+      this.moment.clear();
+      this.load();
+    }
     this.changed();
-    if (this.isBusy) {
-      return;
-    }
-    this.isBusy = true;
-    while (this.wantedMs !== null) {
-      const next = this.wantedMs;
-      this.wantedMs = null;
-      await this.fetch(next);
-    }
-    this.isBusy = false;
   }
 
-  async fetch(timeMs) {
-    try {
-      const { frame, outageId } = await this.frameAt(timeMs);
-      if (!this.isLive && this.wantedMs === null) {
-        Object.assign(this, { frame, outageId, isMissing: frame === null, problem: null });
-        if (frame === null && outageId) {
-          replaceRoute({ tab: 'incidents', item: encodeURIComponent(outageId) });
-        }
+  load() {
+    const { answer, problem } = this.moment.poll('history', { at: this.atMs }, Infinity);
+    this.problem = problem;
+    if (answer?.frame?.timeMs < this.sinceMs && answer.nextMs > this.atMs) {
+      this.go(answer.nextMs, this.sinceMs);
+    } else if (answer) {
+      const { frame, outageId = null } = answer;
+      Object.assign(this, { frame, outageId, isMissing: frame === null });
+      if (frame === null && outageId) {
+        replaceRoute({ tab: 'incidents', item: encodeURIComponent(outageId) });
       }
-    } catch (problem) {
-      this.problem = problem.message;
     }
     this.changed();
   }
 
   /** Shows the first frame that includes something that happened at a time. */
   goAfter(timeMs) {
-    return this.go(timeMs < this.timeline.firstMs ? timeMs : this.timeline.floorAfter(timeMs));
+    this.go(timeMs, timeMs);
   }
 
+  /** Only the member knows the frames that it keeps around older outages. */
   step(steps) {
-    const next = this.timeline.step(this.positionMs, steps);
-    if (next !== null) {
+    const { answer } = this.moment;
+    const isOlder = !this.isLive && this.atMs <= this.timeline.firstMs;
+    const next = this.timeline.step(this.positionMs, steps) ?? (isOlder ? answer?.[steps > 0 ? 'nextMs' : 'previousMs'] : null);
+    if (next) {
       this.go(next);
-    } else if (steps > 0) {
+    } else if (steps > 0 && (answer || !isOlder)) {
       this.live();
     }
   }
@@ -123,10 +128,9 @@ export class Travel {
   }
 
   trouble() {
-    const fromMs = this.timeline.troubleBefore(this.positionMs)
-      ?? this.timeline.troubleBefore(Infinity);
-    if (fromMs !== null) {
-      this.goAfter(fromMs);
+    const incident = this.timeline.troubleBefore(this.sinceMs ?? this.positionMs) ?? this.timeline.troubleBefore(Infinity);
+    if (incident !== null) {
+      this.go(incident.insideMs, incident.fromMs);
     }
   }
 }

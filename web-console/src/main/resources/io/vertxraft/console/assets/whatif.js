@@ -1,10 +1,16 @@
 // Asks the server whether members can be stopped. The answer is refreshed while it is shown.
 
+import { get } from './api.js';
 import { sign } from './banner.js';
 import { byId, h, show } from './dom.js';
 import { Polled } from './polled.js';
 
 const REFRESH_MS = 1000;
+
+/** A host answers "not safe" with an error status. */
+function ask(path, parameters, options) {
+  return get(path, parameters, options).catch((problem) => (problem.body.safe === false ? problem.body : Promise.reject(problem)));
+}
 
 function verdict(page, polled, nodeIds) {
   const box = (kind, text) => h('p', { class: `verdict ${kind}`, role: 'status' }, sign(kind, 18), h('span', {}, text));
@@ -12,7 +18,8 @@ function verdict(page, polled, nodeIds) {
     polled.clear();
     return box('lost', page.isCurrent ? 'Select the members that you want to stop.' : 'This check needs the live state.');
   }
-  const { answer, problem } = polled.poll('what-if', { down: nodeIds.join(',') }, REFRESH_MS);
+  const [path, name] = page.capabilities.host ? ['safe-to-stop', 'nodes'] : ['what-if', 'down'];
+  const { answer, problem } = polled.poll(path, { [name]: nodeIds.join(',') }, REFRESH_MS);
   if (problem || !answer) {
     return box('lost', problem ? `The check failed: ${problem}` : 'Checking');
   }
@@ -56,7 +63,7 @@ export class WhatIf {
 export class StopCheck {
   constructor(page) {
     this.page = page;
-    this.polled = new Polled(() => page.schedule());
+    this.polled = new Polled(() => page.schedule(), ask);
     this.nodeId = null;
   }
 

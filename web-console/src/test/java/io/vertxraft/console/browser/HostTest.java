@@ -166,7 +166,7 @@ class HostTest {
     assertThat(visitor.at("#host-place")).hasText("1 to 50 of 9,999");
 
     visitor.at("#host-nodes [data-node=n2]").focus();
-    List.of("Enter", "Enter").forEach(keys::press);
+    List.of("Enter", "ArrowDown", "Enter").forEach(keys::press);
     assertThat(visitor.at("#action-outcome")).containsText("needs 1,999 leadership transfers");
     Assertions.assertThat(host.changes).containsExactly("destroyGroup[g04001]");
     visitor.photographs("host-drain-plan");
