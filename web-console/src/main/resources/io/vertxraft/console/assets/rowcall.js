@@ -3,8 +3,8 @@
 import { post } from './api.js';
 import { byId, h, show } from './dom.js';
 import { indented } from './jsontree.js';
-import { done, failure, Outcome } from './outcome.js';
-import { fill, onConfirm, onSubmit } from './rowinput.js';
+import { done, failure, onConfirm, Outcome } from './outcome.js';
+import { fill, onSubmit } from './rowinput.js';
 
 const isQuery = (call) => call.kind === 'query';
 

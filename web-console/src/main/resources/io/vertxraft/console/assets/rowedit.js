@@ -2,10 +2,10 @@
 
 import { post } from './api.js';
 import { byId } from './dom.js';
-import { done, Outcome } from './outcome.js';
+import { done, onConfirm, Outcome } from './outcome.js';
 import { scheduledWrite } from './rowcells.js';
 import { showDifference } from './rowdiff.js';
-import { fill, onConfirm } from './rowinput.js';
+import { fill } from './rowinput.js';
 import { merged } from './rowmerge.js';
 
 /** A row's value with every component. */

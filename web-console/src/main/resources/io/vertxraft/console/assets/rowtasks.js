@@ -4,8 +4,7 @@ import { post } from './api.js';
 import { byId, h } from './dom.js';
 import { plural } from './format.js';
 import { indented } from './jsontree.js';
-import { done, failure, Outcome } from './outcome.js';
-import { onConfirm } from './rowinput.js';
+import { done, failure, onConfirm, Outcome } from './outcome.js';
 
 const tasks = (number) => plural(number, 'task', 'tasks');
 const isFailed = (container) => container.name === 'raft.tasks.failed';
