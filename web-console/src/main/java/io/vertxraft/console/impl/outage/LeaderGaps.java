@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +45,9 @@ final class LeaderGaps {
   private final Evidence evidence;
   private final List<Reign> reigns = new ArrayList<>();
 
+  /** Whether the latest winner has replaced a lost leader, but does not serve yet. */
+  private boolean awaitsReadiness;
+
   private LeaderGaps(Evidence evidence) {
     this.evidence = evidence;
   }
@@ -55,7 +59,10 @@ final class LeaderGaps {
     for (int i = 0; i < gaps.reigns.size(); i++) {
       Reign before = gaps.reigns.get(i);
       Reign next = i + 1 < gaps.reigns.size() ? gaps.reigns.get(i + 1) : null;
-      Outage outage = next == null ? gaps.lasting(before, leaderless) : gaps.between(before, next);
+      Outage outage =
+          next == null
+              ? gaps.lasting(before, leaderless || gaps.awaitsReadiness)
+              : gaps.between(before, next);
       if (outage != null) {
         outages.add(outage);
       }
@@ -64,7 +71,7 @@ final class LeaderGaps {
   }
 
   private void findReigns() {
-    Map<Long, RaftEvent> won = new TreeMap<>();
+    NavigableMap<Long, RaftEvent> won = new TreeMap<>();
     Map<Long, Long> ready = new TreeMap<>();
     Map<Long, Boolean> planned = new TreeMap<>();
     for (RaftEvent event : evidence.events()) {
@@ -82,7 +89,11 @@ final class LeaderGaps {
     for (RaftEvent win : won.values()) {
       long term = win.getTerm();
       isPlanned &= planned.getOrDefault(term, false);
-      if (ready.containsKey(term) || !hasEndedUnready(win)) {
+      // The lack of a readiness event counts only where the winner's own events are known.
+      List<RaftEvent> own = ready.containsKey(term) ? List.of() : leaderChangesOfWinner(win);
+      boolean hasEndedUnready = own.size() > 1 && own.get(1).getLeaderId() == null;
+      awaitsReadiness = own.size() == 1 && term == won.lastKey() && !isPlanned;
+      if (!hasEndedUnready && !awaitsReadiness) {
         long readyMs = Math.max(win.getTimeMs(), ready.getOrDefault(term, win.getTimeMs()));
         reigns.add(new Reign(term, win.getLeaderId(), win.getTimeMs(), readyMs, isPlanned));
         isPlanned = true;
@@ -90,15 +101,15 @@ final class LeaderGaps {
     }
   }
 
-  /** Returns whether the winner's own events, which lack its readiness, cover its whole tenure. */
-  private boolean hasEndedUnready(RaftEvent win) {
+  /**
+   * Returns the winner's own event of its win, and its next change of leader, if they are known.
+   */
+  private List<RaftEvent> leaderChangesOfWinner(RaftEvent win) {
     return evidence.by(win.getLeaderId(), win.getTimeMs(), Long.MAX_VALUE).stream()
         .filter(event -> event.getType() == RaftEventType.LEADER_CHANGED)
         .dropWhile(event -> event.getTerm() != win.getTerm() || event.getLeaderId() == null)
-        .skip(1)
-        .findFirst()
-        .filter(loss -> loss.getLeaderId() == null && loss.getPeerId() == null)
-        .isPresent();
+        .limit(2)
+        .toList();
   }
 
   /** Returns each member's last report of losing this leader, up to {@code untilMs}. */

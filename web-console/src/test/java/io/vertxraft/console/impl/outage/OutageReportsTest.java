@@ -176,10 +176,22 @@ class OutageReportsTest {
   }
 
   @Test
+  void oldHeartbeatsThatAPausedFollowerReadsDoNotDateTheLossOfTheLeader() {
+    leads(10_000, "n3", 1, "n1", "n2");
+    loses(101_000, "n1", 1, "n3", 1_000);
+    paused(110_000, "n2", 10_000);
+    loses(110_070, "n2", 1, "n3", 70);
+    leads(110_200, "n1", 2, "n2");
+    assertThat(reports().get(0).durationMs(0)).isEqualTo(10_200);
+    assertThat(reports().get(0).down()).containsExactly("n3", "n2");
+  }
+
+  @Test
   void aLeaderThatNeverServedDoesNotEndTheOutage() {
     fallsSilent();
     leads(101_300, "n2", 2, "n1");
     events.removeIf(event -> event.getType() == RaftEventType.LEADER_READY && event.getTerm() == 2);
+    assertThat(reports()).singleElement().matches(Outage::isOngoing);
     add(102_400, "n2", 2, RaftEventType.LEADER_CHANGED).setDurationMs(1_100);
     assertThat(reports()).singleElement().matches(Outage::isOngoing);
 
