@@ -2,7 +2,7 @@
 // committed, the lower lane what is durable. A slow state machine and a slow disk look different.
 
 import { h, s } from './dom.js';
-import { ago, count, duration, isAnswering, reportedRole } from './format.js';
+import { ago, count, duration, isAnswering, plural, reportedRole } from './format.js';
 import { badge, rowOf } from './graph.js';
 import { nodeLink } from './nodes.js';
 import { formatWords, replicaTrouble, verdictWords, versionWords } from './replicas.js';
@@ -82,7 +82,7 @@ function facts(member) {
     `${reportedRole(member).word} for ${duration(status.roleSinceMs)}${status.roleCause ? ` (${status.roleCause})` : ''}`,
     `term ${status.term}`,
     status.votedFor ? `voted for ${status.votedFor}` : 'has not voted',
-    `${count(status.commandsApplied)} commands applied`,
+    `${plural(status.commandsApplied, 'command', 'commands')} applied`,
     verdictWords(status) && `replica ${verdictWords(status)}`,
     versionWords(status) && `application version ${versionWords(status)}`,
     status.finalizationPending && `format version ${formatWords(status)}`,
