@@ -511,6 +511,15 @@ class HostConsoleTest {
   }
 
   @Test
+  void theDryRunOfASwitchOfAllGroupsNamesTheNodesThatAreDown() {
+    serveWithActions();
+    host.down.add("n5");
+
+    assertThat(send(action("read-only?dryRun=true"), "{'enabled':true}").body())
+        .contains("without an answer from n5, the action may switch only some groups");
+  }
+
+  @Test
   void aRebalanceCanRaiseTheNumberOfReplicas() {
     serveWithActions();
 

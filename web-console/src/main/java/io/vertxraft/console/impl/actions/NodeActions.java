@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
+import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
@@ -20,6 +21,7 @@ import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The actions that drain, decommission, move and rebalance nodes, or switch all groups. Each
@@ -98,13 +100,27 @@ final class NodeActions {
             "node",
             List.of(),
             p ->
-                Future.succeededFuture(
-                    allow(
-                        "all groups switch to the newest format version, which rules out a rollback")),
+                ofAllGroups(
+                    "all groups switch to the newest format version, which rules out a rollback"),
             p -> done(host.finalizeUpgrade(), "the upgrade of all groups is finalized")),
         rebuildRegistry(),
         readOnly(),
         bootstrap());
+  }
+
+  /** Previews a switch of all groups. It still switches those that it can if a node is down. */
+  private Future<Preview> ofAllGroups(String effect) {
+    return host.status()
+        .map(status -> status.nodes().stream().filter(node -> !node.up()).map(NodeInfo::nodeId))
+        .map(Stream::toList)
+        .map(
+            down ->
+                allow(
+                    down.isEmpty()
+                        ? effect
+                        : format(
+                            "%s; but without an answer from %s, the action may switch only some groups and fail",
+                            effect, Words.list(down))));
   }
 
   private HostAction moveNode() {
@@ -175,7 +191,7 @@ final class NodeActions {
         "Makes all groups reject writes, or accept them again. The mode survives restarts.",
         "node",
         List.of(RuntimeActions.READ_ONLY),
-        p -> Future.succeededFuture(allow(effect.apply(p))),
+        p -> ofAllGroups(effect.apply(p)),
         p -> done(host.setReadOnly(p.getBoolean("enabled")), effect.apply(p)));
   }
 
