@@ -61,7 +61,10 @@ function stepTable({ steps = [] }) {
 }
 
 /** A failed action may have taken effect in part. */
-function resultOf({ outcome, text }) {
+function resultOf({ outcome, text, result }) {
+  if (result?.shortfall || result?.stopWarning) {
+    return { kind: 'warning', label: result.shortfall ? 'Incomplete' : 'Warning', text };
+  }
   const [kind, label] = { REFUSED: ['critical', 'Refused'], ABORTED: ['warning', 'Aborted'] }[outcome] ?? ['critical', 'Failed'];
   return outcome === 'DONE' ? done(text) : { kind, label, text };
 }

@@ -63,7 +63,7 @@ export class GroupPage {
     this.isScheduled = false;
     this.isHidden = false;
     this.timeline = new Timeline();
-    this.recording = new Recording(this.timeline);
+    this.recording = new Recording(this.timeline, () => this.schedule());
     this.travel = new Travel(this.timeline, (timeMs) => this.recording.frameAt(timeMs), () => this.schedule());
     this.bar = new TimeBar(this.travel);
     this.tour = new Tour(byId('tour'), this.travel, (section) => this.highlight(section));
@@ -194,8 +194,7 @@ export class GroupPage {
     Object.assign(this, { newest: frame, receivedAt: performance.now(), failure: null });
     this.recording.add(frame);
     if (isSnapshot) {
-      this.recording.load(this.capabilities.history?.ms || this.timeline.keepMs)
-        .then(() => this.schedule(), () => { /* The live frames are still available. */ });
+      this.recording.load(this.capabilities.history?.ms || this.timeline.keepMs);
     }
     this.tour.saw(frame);
     this.outages.follow(frame);

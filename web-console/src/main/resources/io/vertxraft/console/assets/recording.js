@@ -9,7 +9,7 @@ const FRAMES_MAX = 600;
 
 export class Recording {
   /** @param changed called when the member's history has arrived, or has failed to */
-  constructor(timeline, changed = () => {}) {
+  constructor(timeline, changed) {
     this.timeline = timeline;
     this.history = new Polled(() => {
       this.merge();
@@ -29,7 +29,7 @@ export class Recording {
   }
 
   /** Loads the history that the member recorded before the page was opened, or while it was hidden. */
-  async load(keepMs) {
+  load(keepMs) {
     this.timeline.keepMs = keepMs;
     this.history.clear();
     this.merge();
