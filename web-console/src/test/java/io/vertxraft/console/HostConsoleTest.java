@@ -199,6 +199,16 @@ class HostConsoleTest {
   }
 
   @Test
+  void aNodeThatDiedDuringItsDrainIsNotCalledDrained() {
+    serveWithActions();
+    host.down.add("n2");
+    host.operations =
+        List.of(new DrainReport(DrainReport.Kind.DRAIN, "n2", false, false, 0, 1, List.of()));
+
+    assertThat(banner().encode()).contains("n2 is down").doesNotContain("drain");
+  }
+
+  @Test
   void theBannerNamesGapsAndDrainsWithTheirRemedies() {
     serveWithActions();
     host.gaps = List.of(new Gap(Kind.FEW_ZONES, 10, List.of("g00000")));

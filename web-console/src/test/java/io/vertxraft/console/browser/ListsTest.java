@@ -6,6 +6,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftNode;
@@ -71,6 +73,23 @@ class ListsTest {
     assertThat(body).containsText("1 of 1,229 events of n1.");
     visitor.at("#events-search").fill("");
     assertThat(body).containsText("The newest 200 are shown.");
+  }
+
+  @Test
+  void the_oldest_event_of_a_host_is_found(Visitor visitor, PageServer server) {
+    JsonArray events = new JsonArray();
+    for (int i = 1; i <= 300; i++) {
+      events.add(JsonObject.of("sequence", i, "timeMs", i, "text", "batch " + i + "."));
+    }
+    Route.FulfillOptions answer =
+        new Route.FulfillOptions()
+            .setContentType("application/json")
+            .setBody(JsonObject.of("source", "n1", "events", events).encode());
+    visitor.page().route("**/api/v1/events", route -> route.fulfill(answer));
+    visitor.opens(page(server, "host-events", new ScriptedHost(10)) + "#events?search=batch+1.");
+
+    assertThat(visitor.at("#host-events li")).containsText("batch 1.");
+    assertThat(visitor.at("#host-events")).containsText("1 of 300 events");
   }
 
   @Test

@@ -245,7 +245,7 @@ final class ClusterBanner {
     List<String> notes = new ArrayList<>();
     Predicate<NodeInfo> drains = node -> node.draining() && !node.decommissioning();
     name(notes, ids(drains.and(node -> picture.leaders(node) == 0)), " is drained", " are drained");
-    for (NodeInfo node : nodes(drains.and(node -> picture.leaders(node) > 0))) {
+    for (NodeInfo node : nodes(drains.and(node -> node.up() && picture.leaders(node) > 0))) {
       notes.add(
           format(
               "%s is draining, and still leads %s",

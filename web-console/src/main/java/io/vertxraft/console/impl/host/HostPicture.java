@@ -204,8 +204,9 @@ public record HostPicture(
         .orElse(node);
   }
 
+  /** Returns how many groups a node leads, or led when it was last heard. */
   int leaders(NodeInfo node) {
-    return node.up() ? ownView(node).leaders() : 0;
+    return ownView(node).leaders();
   }
 
   private JsonObject row(NodeInfo node) {
@@ -213,7 +214,7 @@ public record HostPicture(
     NodeInfo self = ownView(node);
     return node.toJson()
         .put("replicas", node.up() ? self.replicas() : replicasOnDown(node))
-        .put("leaders", leaders(node))
+        .put("leaders", node.up() ? self.leaders() : 0)
         .put("draining", node.draining() || self.draining())
         .put("decommissioning", node.decommissioning() || self.decommissioning())
         .put("consoleUrl", consoleOf(node.nodeId()))
