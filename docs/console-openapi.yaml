@@ -1450,6 +1450,7 @@ components:
               consoleUrl: {type: [string, 'null']}
               up: {type: boolean}
               draining: {type: boolean}
+              drained: {type: boolean, description: It is draining and led no group when it was last heard.}
               decommissioning: {type: boolean}
               contactAgeMs: {type: integer, format: int64}
               replicas: {type: integer, format: int64, description: 'For a node that is down, the groups that still list it.'}

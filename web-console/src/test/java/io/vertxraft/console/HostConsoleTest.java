@@ -206,6 +206,7 @@ class HostConsoleTest {
         List.of(new DrainReport(DrainReport.Kind.DRAIN, "n2", false, false, 0, 1, List.of()));
 
     assertThat(banner().encode()).contains("n2 is down").doesNotContain("drain");
+    assertThat(column(get("api/v1/nodes").json(), "nodes", "drained")).containsOnly(false);
   }
 
   @Test

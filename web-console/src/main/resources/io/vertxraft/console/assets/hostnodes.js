@@ -13,7 +13,7 @@ const COLUMNS = [
 /** What an operator has ordered for a node, or false. */
 export function dutyOf(node) {
   return node.decommissioning ? (node.replicas === 0 ? 'decommissioned' : 'decommissioning')
-    : node.draining && (node.leaders === 0 ? 'drained' : 'draining');
+    : node.draining && (node.drained ? 'drained' : 'draining');
 }
 
 /** The nodes of each zone, as pairs. Nodes that are down come first, and so do their zones. */

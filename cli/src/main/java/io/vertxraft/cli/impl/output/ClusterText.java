@@ -134,7 +134,7 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
       return node.getInteger("replicas") == 0 ? ",decommissioned" : ",decommissioning";
     }
     if (node.getBoolean("draining")) {
-      return node.getInteger("leaders") == 0 ? ",drained" : ",draining";
+      return node.getBoolean("drained", node.getInteger("leaders") == 0) ? ",drained" : ",draining";
     }
     return "";
   }

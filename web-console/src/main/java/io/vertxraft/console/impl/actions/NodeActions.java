@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  * nodes} endpoint reports its progress.
  */
 final class NodeActions {
-  private static final Function<JsonObject, Future<String>> NO_WARNING =
-      parameters -> Future.succeededFuture();
-
   private final RaftHost host;
 
   NodeActions(RaftHost host) {
@@ -71,7 +68,7 @@ final class NodeActions {
             "Moves all replicas off a node, so that it can be shut down permanently.",
             node("the node to empty"),
             host::decommission,
-            NO_WARNING),
+            p -> Future.succeededFuture()),
         moveNode(),
         operation(
             "rebalance",
@@ -84,7 +81,7 @@ final class NodeActions {
                     ActionParameter.Type.NUMBER,
                     "raises every group to at least this number of voters, 1 to 9")),
             host::rebalance,
-            NO_WARNING),
+            p -> Future.succeededFuture()),
         new HostAction(
             "cancel-rebalance",
             "Cancel rebalance",

@@ -216,6 +216,7 @@ public record HostPicture(
         .put("replicas", node.up() ? self.replicas() : replicasOnDown(node))
         .put("leaders", node.up() ? self.leaders() : 0)
         .put("draining", node.draining() || self.draining())
+        .put("drained", (node.draining() || self.draining()) && self.leaders() == 0)
         .put("decommissioning", node.decommissioning() || self.decommissioning())
         .put("consoleUrl", consoleOf(node.nodeId()))
         .put("zone", status.map(HostStatus::zone).orElse(node.zone()))
