@@ -1003,13 +1003,11 @@ components:
         who: {type: string}
         dryRun: {type: boolean}
         parameters: {type: object, additionalProperties: true}
-        outcome:
-          type: string
-          enum: [DRY_RUN, DONE, RUNNING, REFUSED, ABORTED, FAILED]
-          description: An aborted change of members had begun, and was then cancelled or undone.
+        outcome: {type: string, enum: [DRY_RUN, DONE, RUNNING, REFUSED, FAILED]}
+        aborted: {type: boolean, description: True if a refused change of members had begun and was cancelled or undone.}
         outdated: {type: boolean, description: True if it was refused because its effect is not the previewed one.}
         text: {type: string}
-        error: {type: string, description: 'With REFUSED, ABORTED and FAILED.'}
+        error: {type: string, description: With REFUSED and FAILED.}
         leaderId: {type: string, description: If only the leader can run the action.}
         runId: {type: string, description: Once the action has started.}
         durationMs: {type: integer, format: int64}
@@ -1021,7 +1019,7 @@ components:
             refusal: {type: [string, 'null'], description: Why the action would be refused.}
             version:
               type: string
-              description: Covers the members, the quorum and, for the toolkit's own actions, the text.
+              description: Covers the members, the quorum and, for the toolkit's own actions, what they would do.
             majorityBefore: {type: integer, format: int64}
             majorityAfter: {type: integer, format: int64}
             membersBefore: {type: integer, format: int64}

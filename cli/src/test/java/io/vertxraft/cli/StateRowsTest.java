@@ -190,24 +190,7 @@ class StateRowsTest {
   }
 
   @Test
-  void aQueryWhoseResponseIsLostHasNoUnknownOutcome() {
-    offerCall("query", "find");
-    console.on("api/v1/rows/call", exchange -> exchange.close());
-
-    assertThat(rows("call", "find")).isEqualTo(5);
-
-    assertThat(err.toString()).doesNotContain("unknown");
-  }
-
-  private void offerCall(String kind, String tag) {
-    console.on(
-        "api/v1/rows/read",
-        JsonObject.of("calls", JsonArray.of(JsonObject.of("kind", kind, "tag", tag))));
-  }
-
-  @Test
   void aCallWithAnUnknownOutcomeIsNotRepeated() {
-    offerCall("write", "backfill");
     console.on(
         "api/v1/rows/call",
         500,
@@ -216,7 +199,7 @@ class StateRowsTest {
     assertThat(rows("call", "backfill", "--url", console.url())).isEqualTo(5);
 
     assertThat(err.toString()).contains("is unknown, so it was not repeated");
-    assertThat(console.requests).filteredOn(each -> each.body().contains("backfill")).hasSize(1);
+    assertThat(console.requests).filteredOn(each -> each.method().equals("POST")).hasSize(1);
   }
 
   @Test

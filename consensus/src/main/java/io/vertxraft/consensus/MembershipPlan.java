@@ -75,14 +75,7 @@ final class MembershipPlan {
       return null;
     }
     checkRemoved();
-    for (Member member : next) {
-      if (now.member(member.id()) == null) {
-        // A replacement may take the address of a member that is gone.
-        checkAddressIsFree(
-            member,
-            next.stream().filter(m -> m.wish() != Seat.NONE || view.answers(m.id())).toList());
-      }
-    }
+    checkNewAddresses(next);
     check(next);
     return now.changing(
         new MembershipEntry.Change(version, request.id(), request.silenceLimitMs()), next);
@@ -118,20 +111,36 @@ final class MembershipPlan {
               leaderId));
     }
     Member moved = member.at(move.host(), move.port());
-    checkAddressIsFree(moved, now.members());
+    checkAddressIsFree(moved);
     checkQuorumWithout(member);
     return now.changing(new MembershipEntry.Change(version, request.id(), 0), now.members())
         .with(moved)
         .ended(MembershipEntry.Outcome.DONE, "");
   }
 
-  private static void checkAddressIsFree(Member member, List<Member> members) throws Refused {
-    for (Member other : members) {
-      if (!other.id().equals(member.id()) && other.address().equalsIgnoreCase(member.address())) {
+  private void checkAddressIsFree(Member moved) throws Refused {
+    for (Member other : now.members()) {
+      if (!other.id().equals(moved.id()) && other.address().equalsIgnoreCase(moved.address())) {
         throw new Refused(
             format(
                 "%s is the address of %s: choose another for %s, or move %s first",
-                member.address(), other.id(), member.id(), other.id()));
+                moved.address(), other.id(), moved.id(), other.id()));
+      }
+    }
+  }
+
+  /** A new member may take only the address of a member that is gone. */
+  private void checkNewAddresses(List<Member> next) throws Refused {
+    for (Member added : next.stream().filter(m -> now.member(m.id()) == null).toList()) {
+      for (Member other : next) {
+        if (!other.equals(added)
+            && other.address().equalsIgnoreCase(added.address())
+            && (now.member(other.id()) == null || view.answers(other.id()))) {
+          throw new Refused(
+              format(
+                  "%s is the address of %s: choose another for %s",
+                  added.address(), other.id(), added.id()));
+        }
       }
     }
   }

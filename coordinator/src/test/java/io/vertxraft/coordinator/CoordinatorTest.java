@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Codec;
 import io.vertxraft.Member;
 import io.vertxraft.OverflowPolicy;
@@ -144,6 +145,28 @@ class CoordinatorTest {
     assertThat(second.await().fencingToken()).isGreaterThan(first.fencingToken());
     assertThat(first.isValid()).isFalse();
     eventually(() -> Files.readString(directory.resolve("n1/audit.jsonl")), "release.*invoice-42");
+  }
+
+  @Test
+  void theConfirmationOfAReleaseCoversTheHolderButNotItsWaiters() throws Exception {
+    CoordinationLock first = web.lock("invoice-43", 60_000).await();
+    String release = previewVersion("release", "invoice-43");
+    String bump = previewVersion("bump-revision", "1000");
+
+    Future<CoordinationLock> second = connect("web-3").lock("invoice-43", 120_000);
+    eventually(() -> succeeds("holders", "--filter", "invoice-43"), " +1 +held");
+    assertThat(previewVersion("release", "invoice-43")).isEqualTo(release);
+    assertThat(previewVersion("bump-revision", "1000")).isEqualTo(bump);
+
+    first.release().await();
+    second.await();
+    assertThat(previewVersion("release", "invoice-43")).isNotEqualTo(release);
+  }
+
+  private static String previewVersion(String command, String argument) {
+    return new JsonObject(succeeds(command, argument, "--dry-run", "--json"))
+        .getJsonObject("effect")
+        .getString("version");
   }
 
   @Test

@@ -35,7 +35,8 @@ public interface ConsoleAction {
 
   /**
    * Predicts the effect without changing anything. The action does not run if the effect has a
-   * refusal.
+   * refusal. A confirmation is void once the members or the fault tolerance have changed, but not
+   * if only the text has.
    *
    * @return a future that fails if the effect cannot be determined
    */

@@ -66,6 +66,7 @@ class OpenApiTest {
           "Error.role",
           "Error.requiredRole",
           "ActionResult.leaderId",
+          "ActionResult.aborted",
           "ActionResult.outdated",
           "Follower.transferObstacle",
           "ReplicaCheck.replicas[].detail",

@@ -118,7 +118,7 @@ class MembershipRefusalsTest {
   }
 
   @Test
-  void aNewMemberMayTakeOnlyTheAddressOfOneThatItReplacesAndThatIsGone() {
+  void aNewMemberMayTakeOnlyTheAddressOfOneThatIsGone() {
     SimNode old = follower();
     Member heir = new Member("n4", "sim", Integer.parseInt(old.nodeId().substring(1)));
     MembershipChange add = new MembershipChange().add(heir).setDryRun(true);
@@ -128,10 +128,17 @@ class MembershipRefusalsTest {
     refused(ask(add), Reason.MEMBERSHIP_REFUSED, taken);
     refused(ask(replace), Reason.MEMBERSHIP_REFUSED, taken);
 
+    refused(
+        ask(
+            new MembershipChange()
+                .add(new Member("n4", "sim", Integer.parseInt(leader.nodeId().substring(1))))),
+        Reason.MEMBERSHIP_REFUSED,
+        "is the address of " + leader.nodeId());
+
     old.machine().crash();
     cluster.run(2 * T);
 
-    refused(ask(add), Reason.MEMBERSHIP_REFUSED, taken);
+    done(ask(add));
     done(ask(replace));
   }
 

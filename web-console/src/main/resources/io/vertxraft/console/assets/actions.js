@@ -61,11 +61,11 @@ function stepTable({ steps = [] }) {
 }
 
 /** A failed action may have taken effect in part. */
-function resultOf({ outcome, text, result }) {
+function resultOf({ outcome, aborted, text, result }) {
   if (result?.shortfall || result?.stopWarning) {
     return { kind: 'warning', label: result.shortfall ? 'Incomplete' : 'Warning', text };
   }
-  const [kind, label] = { REFUSED: ['critical', 'Refused'], ABORTED: ['warning', 'Aborted'] }[outcome] ?? ['critical', 'Failed'];
+  const [kind, label] = aborted ? ['warning', 'Aborted'] : ['critical', outcome === 'REFUSED' ? 'Refused' : 'Failed'];
   return outcome === 'DONE' ? done(text) : { kind, label, text };
 }
 

@@ -21,9 +21,11 @@ export class Refused extends Error {
 /** Sends a request, and returns the JSON of its response. Every failure is a Refused. */
 async function request(address, options) {
   const lost = AbortSignal.timeout(LOST_MS);
+  const abort = new AbortController();
+  [lost, options.signal].forEach((signal) => signal?.addEventListener('abort', () => abort.abort()));
   let response, body;
   try {
-    response = await fetch(address, { ...options, cache: 'no-store', signal: AbortSignal.any([lost, options.signal ?? lost]) });
+    response = await fetch(address, { ...options, cache: 'no-store', signal: abort.signal });
     body = (response.headers.get('Content-Type') ?? '').includes('json') ? await response.json() : null;
   } catch {
     throw new Refused(0, { error: lost.aborted ? silence(LOST_MS) : 'the member cannot be reached' });

@@ -81,7 +81,7 @@ export class Outcome {
     const pending = { enable: () => enabled.forEach((control) => { control.disabled = false; }) };
     this.pending = pending;
     enabled.forEach((control) => { control.disabled = true; });
-    const isShown = () => this.pending === pending && this.place.checkVisibility();
+    const isShown = () => this.pending === pending && this.place.getClientRects().length > 0;
     const progress = (text) => {
       if (this.pending === pending) {
         this.draw({ kind: 'muted', label: 'Running', text });

@@ -1,9 +1,10 @@
-// Data that is fetched only while it is drawn. A request that fails or stays unanswered is repeated, unless it
-// is denied.
+// Data that is fetched only while it is drawn. A request that fails or stays unanswered is repeated.
 
 import { get, watched } from './api.js';
 
 const RETRY_MS = 2000;
+/** The audit log records a denied request, and the browser may ask for credentials. */
+const DENIED_RETRY_MS = 60_000;
 
 export class Polled {
   /**
@@ -63,8 +64,7 @@ export class Polled {
     let pauseMs = intervalMs;
     const result = await watched(this.send(path, parameters, { signal: pending.signal }), (problem) => report({ problem }))
       .then((answer) => ({ answer, problem: null }), (problem) => {
-        // The audit log records each denied request.
-        pauseMs = problem.status === 403 ? Infinity : Math.min(intervalMs, RETRY_MS);
+        pauseMs = [401, 403].includes(problem.status) ? DENIED_RETRY_MS : Math.min(intervalMs, RETRY_MS);
         return { problem: problem.message };
       });
     if (this.pending === pending && pauseMs !== Infinity) {

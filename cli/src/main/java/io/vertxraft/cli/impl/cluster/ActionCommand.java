@@ -162,7 +162,7 @@ abstract class ActionCommand extends ConsoleCommand {
     return switch (answer.getString("outcome")) {
       case "DONE" -> exitCodeDone(answer);
       case "DRY_RUN" -> refusal(answer) == null ? ExitCodes.OK : ExitCodes.REFUSED;
-      case "REFUSED", "ABORTED" -> ExitCodes.REFUSED;
+      case "REFUSED" -> ExitCodes.REFUSED;
       default -> ExitCodes.USAGE;
     };
   }

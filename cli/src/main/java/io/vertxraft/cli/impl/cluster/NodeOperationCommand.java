@@ -12,6 +12,7 @@ import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ abstract class NodeOperationCommand extends HostActionCommand {
    */
   private static final long GRACE_SECONDS = 30;
 
+  /** A group whose leadership has just moved cannot be judged until its followers have answered. */
+  private static final long SETTLE_SECONDS = 2;
+
   @Option(
       names = "--no-wait",
       description = "Return once the operation has started; 'raftctl nodes' shows its progress.")
@@ -38,7 +42,6 @@ abstract class NodeOperationCommand extends HostActionCommand {
     if (noWait) {
       return answer;
     }
-    String stopWarning = report.getString("stopWarning");
     if (!report.getBoolean("finished")) {
       progress.begin(answer.getString("text"));
     }
@@ -65,6 +68,10 @@ abstract class NodeOperationCommand extends HostActionCommand {
                 PlainText.text(OperationText.subject(report)), GRACE_SECONDS));
       }
     }
+    String stopWarning =
+        "DRAIN".equals(report.getString("kind"))
+            ? stopWarning(console, report.getString("nodeId"))
+            : null;
     String end =
         isIncomplete(report)
             ? format(" is incomplete: %s still leads the groups below", report.getString("nodeId"))
@@ -74,6 +81,21 @@ abstract class NodeOperationCommand extends HostActionCommand {
         .put(
             "text",
             OperationText.subject(report) + end + (stopWarning == null ? "" : ". " + stopWarning));
+  }
+
+  /** Returns why the drained node must not be stopped now, or null. */
+  private static String stopWarning(ConsoleClient console, String nodeId) {
+    try {
+      JsonObject check =
+          SafeToStopCommand.await(
+              console,
+              List.of(nodeId),
+              SETTLE_SECONDS,
+              new Progress(new PrintWriter(Writer.nullWriter())));
+      return WhatIfCommand.isSafe(check) ? null : check.getString("text");
+    } catch (ConsoleException e) {
+      return "Whether it is safe to stop could not be checked: " + e.getMessage();
+    }
   }
 
   /** Returns the operation's current report, or null. An unfinished one takes precedence. */

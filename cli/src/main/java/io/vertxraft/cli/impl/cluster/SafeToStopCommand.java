@@ -54,7 +54,7 @@ public final class SafeToStopCommand extends ConsoleCommand {
     if (members.isEmpty() && console.hasSeveralEndpoints()) {
       throw usageError("the member is missing: with several endpoints, name the member to stop");
     }
-    JsonObject answer = await(console);
+    JsonObject answer = await(console, members, waitSeconds, new Progress(err()));
     if (json()) {
       print(answer, out);
     } else {
@@ -63,13 +63,14 @@ public final class SafeToStopCommand extends ConsoleCommand {
     return WhatIfCommand.isSafe(answer) ? ExitCodes.OK : ExitCodes.NO_LEADER;
   }
 
-  private JsonObject await(ConsoleClient console) {
+  /** Checks until the members are safe to stop or the time is up, and returns the last answer. */
+  static JsonObject await(
+      ConsoleClient console, List<String> members, long waitSeconds, Progress progress) {
     long beganNanos = System.nanoTime();
-    Progress progress = new Progress(err());
     while (true) {
       boolean isLast = ConsoleClient.secondsSince(beganNanos) >= waitSeconds;
       try {
-        JsonObject answer = check(console);
+        JsonObject answer = check(console, members);
         if (isLast || WhatIfCommand.isSafe(answer)) {
           return answer;
         }
@@ -85,7 +86,7 @@ public final class SafeToStopCommand extends ConsoleCommand {
     }
   }
 
-  private JsonObject check(ConsoleClient console) {
+  private static JsonObject check(ConsoleClient console, List<String> members) {
     String ids = String.join(",", members);
     try {
       return console.get("safe-to-stop", ids.isEmpty() ? Map.of() : Map.of("nodes", ids), "safe");

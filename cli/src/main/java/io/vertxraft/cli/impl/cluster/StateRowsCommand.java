@@ -324,15 +324,7 @@ public final class StateRowsCommand extends ConsoleCommand {
 
     @Override
     JsonObject send(ConsoleClient console) throws IOException {
-      JsonObject request = JsonObject.of("tag", tag, "json", RowInput.json(json));
-      // Only a write has an unknown outcome if its response is lost.
-      boolean isQuery =
-          StatusText.objects(console.rows("read", new JsonObject(), false).getJsonArray("calls"))
-              .stream()
-              .anyMatch(
-                  call ->
-                      tag.equals(call.getValue("tag")) && "query".equals(call.getValue("kind")));
-      return console.rows("call", request, !isQuery);
+      return console.rows("call", JsonObject.of("tag", tag, "json", RowInput.json(json)), true);
     }
 
     @Override

@@ -27,12 +27,7 @@ final class StateActions {
       List<ActionParameter> parameters,
       Function<ActionCall, Future<ActionEffect>> preview,
       Function<ActionCall, Future<String>> body)
-      implements ToolkitAction {
-    @Override
-    public String kind() {
-      return "app";
-    }
-
+      implements ConsoleAction {
     @Override
     public Future<ActionEffect> effect(ActionCall call) {
       return preview.apply(call);
@@ -68,13 +63,43 @@ final class StateActions {
           "A lock, an election or a singleton.");
 
   static final ConsoleAction RELEASE =
-      new Action(
+      new Release(
           "release",
           "Release",
           "Asks the holder to release it. A holder that does not answer loses it with its session.",
-          List.of(NAME, KIND, CLUSTER),
-          call -> release(call, true).map(found -> previewRelease(call, found.holder())),
-          call -> release(call, false).map(done -> describeRelease(call, done)));
+          List.of(NAME, KIND, CLUSTER));
+
+  /** Its confirmation covers the holder's token, but not the number of waiters. */
+  private record Release(
+      String name, String title, String description, List<ActionParameter> parameters)
+      implements ToolkitAction {
+    @Override
+    public String kind() {
+      return "app";
+    }
+
+    @Override
+    public Future<Plan> plan(ActionCall call) {
+      return release(call, true)
+          .map(Administration.Released::holder)
+          .map(
+              holder ->
+                  new Plan(
+                      previewRelease(call, holder),
+                      holder == null ? "" : holder.nodeId() + " " + holder.token(),
+                      call));
+    }
+
+    @Override
+    public Future<ActionEffect> effect(ActionCall call) {
+      return plan(call).map(Plan::effect);
+    }
+
+    @Override
+    public Future<String> run(ActionCall call) {
+      return release(call, false).map(done -> describeRelease(call, done));
+    }
+  }
 
   static final ConsoleAction LIMITS =
       new Action(

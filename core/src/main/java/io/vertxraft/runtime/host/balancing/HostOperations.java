@@ -156,7 +156,9 @@ public final class HostOperations {
   }
 
   public Future<GroupPage> listWithLost(GroupFilter filter) {
-    return lost.find().compose(found -> census.list(filter, found));
+    return filter.isLocal()
+        ? listGroups(filter)
+        : lost.find().compose(found -> census.list(filter, found));
   }
 
   public Future<HostStatus> nodeStatus(String nodeId) {

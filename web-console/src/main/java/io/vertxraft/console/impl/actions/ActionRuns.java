@@ -276,7 +276,10 @@ public final class ActionRuns {
         .put("auditSequence", sequence);
     return switch (outcome) {
       case "DONE" -> new Reply(200, body);
-      case "REFUSED", "ABORTED" -> new Reply(409, body.put("error", told));
+      case "REFUSED" -> new Reply(409, body.put("error", told));
+      // For callers, it is a refusal: nothing has changed.
+      case "ABORTED" ->
+          new Reply(409, body.put("outcome", "REFUSED").put("aborted", true).put("error", told));
       default -> new Reply(500, body.put("error", told));
     };
   }

@@ -6,9 +6,8 @@ import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ConsoleAction;
 
 /**
- * An action of the toolkit. The text of its effect changes only with what it would do, so a
- * confirmation covers that text. The text of an application's action may contain figures that never
- * stop changing.
+ * An action of the toolkit. By default a confirmation covers the text of its effect. An action
+ * whose text has figures that keep changing must state another basis.
  */
 public interface ToolkitAction extends ConsoleAction {
   /**
