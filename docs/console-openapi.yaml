@@ -900,7 +900,7 @@ components:
           properties:
             waited: {type: integer, format: int64}
             unknown: {type: integer, format: int64}
-            rejected: {type: integer, format: int64}
+            rejected: {type: integer, format: int64, description: 'A lower bound, because equal commands count once.'}
         headline: {type: string}
         text: {type: string, description: The report as one paragraph.}
         sentences:

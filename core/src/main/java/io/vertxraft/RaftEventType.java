@@ -77,9 +77,9 @@ public enum RaftEventType {
   /**
    * A leader is known again, in the term {@code ledTerm}. Further details: the number of this
    * member's calls of {@link RaftNode#apply} that {@code waited} for a leader, ended as {@code
-   * unknown}, or were {@code rejected}; and {@code ofClientsMin}, a lower bound of the other calls
-   * that were delayed or failed, such as those of sessions. Only their clients, which retry, know
-   * their outcomes.
+   * unknown}, or were {@code rejected}, where equal commands count once; and {@code ofClientsMin},
+   * a lower bound of the other calls that were delayed or failed, such as those of sessions. Only
+   * their clients, which retry, know their outcomes.
    */
   COMMANDS_DELAYED,
   /** Storage or the state machine failed. */

@@ -110,6 +110,11 @@ class ReplicasTest {
       assertThat(
               act("repair-replica", JsonObject.of("member", "n1", "from", "n3")).getString("text"))
           .isEqualTo("the state of n1 was replaced with a snapshot of n3");
+
+      server.node.isSilent("n3", "it has stopped");
+      JsonObject fromN3 = JsonObject.of("member", "n1", "from", "n3");
+      Await.until(
+          () -> act("repair-replica?dryRun=true", fromN3).getString("text").contains("not answer"));
     }
 
     @Test

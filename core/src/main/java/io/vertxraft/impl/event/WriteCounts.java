@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param waited the direct calls that succeeded late
  * @param unknown the direct calls that ended with an unknown outcome
- * @param rejected the direct calls that were rejected
+ * @param rejected a lower bound of the direct calls that were rejected, and perhaps retried
  * @param ofClientsMin a lower bound of the calls of clients, which alone know the outcomes
  */
 public record WriteCounts(long waited, long unknown, long rejected, long ofClientsMin) {
@@ -47,14 +47,14 @@ public record WriteCounts(long waited, long unknown, long rejected, long ofClien
     List<String> clauses = new ArrayList<>();
     add(clauses, "", waited, "write waited", "writes waited");
     add(clauses, "", unknown, "write had an unknown outcome", "writes had an unknown outcome");
-    add(clauses, "", rejected, "write was rejected", "writes were rejected");
     add(
         clauses,
         "at least ",
         ofClientsMin,
         "write of a client was delayed or failed",
         "writes of clients were delayed or failed");
-    return Words.list(clauses);
+    add(clauses, "at least ", rejected, "write was rejected", "writes were rejected");
+    return Words.list(clauses) + (rejected > 0 ? ", which callers may have retried" : "");
   }
 
   private static void add(List<String> clauses, String bound, long count, String one, String many) {

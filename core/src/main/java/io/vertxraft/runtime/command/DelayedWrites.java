@@ -12,17 +12,19 @@ import java.util.Set;
  *
  * <p>The member knows the outcome only of a direct call. A client retries, perhaps on other
  * members, so its attempts give just a lower bound: one call for each distinct session command, and
- * at least one in all. A forwarded command is counted by the member that has forwarded it.
+ * at least one in all. Any caller may repeat a rejected call, so equal commands that are rejected
+ * count once. A forwarded command is counted by the member that has forwarded it.
  */
 public final class DelayedWrites {
   private static final int IDS_MAX = 1_000;
 
   private final boolean isHosted;
   private final Set<CommandId> ids = new HashSet<>();
+  private final Set<Long> rejected = new HashSet<>();
   private boolean hasAttempts;
+  private boolean hasRejections;
   private long waited;
   private long unknown;
-  private long rejected;
   private boolean isLed;
   private long ledAt;
 
@@ -48,14 +50,22 @@ public final class DelayedWrites {
       if (proposal.id != null && ids.size() < IDS_MAX) {
         ids.add(proposal.id);
       }
+    } else if (failure instanceof Rejected) {
+      hasRejections = true;
+      if (!proposal.isHandedOn() && rejected.size() < IDS_MAX) {
+        rejected.add(proposal.checksum());
+      }
     } else {
       waited += failure == null ? 1 : 0;
       unknown += failure instanceof Unknown ? 1 : 0;
-      rejected += failure instanceof Rejected ? 1 : 0;
     }
   }
 
   WriteCounts counts() {
-    return new WriteCounts(waited, unknown, rejected, Math.max(hasAttempts ? 1 : 0, ids.size()));
+    return new WriteCounts(
+        waited,
+        unknown,
+        Math.max(hasRejections ? 1 : 0, rejected.size()),
+        Math.max(hasAttempts ? 1 : 0, ids.size()));
   }
 }

@@ -9,6 +9,7 @@ import io.vertxraft.runtime.context.PendingCall;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 
 /** One pending call of {@code apply}. */
 public final class Proposal extends PendingCall {
@@ -147,6 +148,13 @@ public final class Proposal extends PendingCall {
   /** Returns the kind of envelope, or {@code COMMAND} for a plain command; not for a check. */
   Envelope.Kind kind() {
     return type() == EntryType.ENVELOPE ? Envelope.kindOfUnsealed(encoded) : Envelope.Kind.COMMAND;
+  }
+
+  /** Returns a checksum of the entry; call before the entry is taken. */
+  long checksum() {
+    CRC32C checksum = new CRC32C();
+    checksum.update(encoded);
+    return checksum.getValue();
   }
 
   /** Takes the entry, and returns its payload for forwarding. */

@@ -42,10 +42,14 @@ class LeaderLossTest {
   }
 
   @Test
-  void aDirectCallCountsWithItsOutcome() {
-    var unused = fixture.node.apply(COMMAND);
-    fixture.run();
-    assertThat(reported()).containsExactly("while no leader was known, 1 write was rejected");
+  void theRepetitionsOfARejectedCallCountOnce() {
+    for (int i = 0; i < 50; i++) {
+      var unused = fixture.node.apply(Buffer.buffer("command " + i % 3));
+      fixture.run();
+    }
+    assertThat(reported())
+        .containsExactly(
+            "while no leader was known, at least 3 writes were rejected, which callers may have retried");
   }
 
   @Test

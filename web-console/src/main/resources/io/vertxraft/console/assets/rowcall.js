@@ -14,6 +14,8 @@ export class CallForm {
     this.outcome = new Outcome(byId('call-reply'));
     this.calls = [];
     byId('call-tag').addEventListener('change', () => this.start());
+    // The outcome of a write must not stand under another write.
+    byId('call-json').addEventListener('input', () => isQuery(this.chosen) || this.outcome.clear());
     onSubmit(byId('call-form'), () => (isQuery(this.chosen) ? this.run() : this.ask()));
     onConfirm(byId('write-confirm'), () => {
       byId('write').close();

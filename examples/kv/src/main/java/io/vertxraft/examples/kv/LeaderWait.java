@@ -35,28 +35,6 @@ record LeaderWait(
         .recover(cause -> retry(cause, startMs + timeoutMs.getAsLong(), DELAY_FIRST_MS, repeat));
   }
 
-  /**
-   * Like {@link #call}, but skips the attempts during an election, except the last. The member
-   * would report each of them as a rejected write.
-   */
-  Future<Buffer> write(
-      Supplier<Future<Buffer>> first, LongSupplier timeoutMs, LongFunction<Future<Buffer>> repeat) {
-    return call(
-        () -> isElecting() ? skipped() : first.get(),
-        timeoutMs,
-        leftMs -> isElecting() && leftMs >= 2 * DELAY_MAX_MS ? skipped() : repeat.apply(leftMs));
-  }
-
-  private boolean isElecting() {
-    RaftStatus newest = status.get();
-    return newest.getLeaderId() == null && expectsLeader(newest);
-  }
-
-  private static Future<Buffer> skipped() {
-    return Future.failedFuture(
-        new Rejected(Rejected.Reason.NOT_LEADER, "no leader is known; retry with backoff", null));
-  }
-
   private Future<Buffer> retry(
       Throwable cause, long deadlineMs, long delayMs, LongFunction<Future<Buffer>> repeat) {
     // The last attempt needs time of its own, or it would end with an unknown outcome.

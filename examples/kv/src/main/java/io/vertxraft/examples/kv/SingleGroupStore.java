@@ -29,7 +29,7 @@ record SingleGroupStore(RaftNode node, StatusCache status, LeaderWait leader) im
   public Future<KvReply> apply(KvKey key, Buffer command) {
     return unlessFailed(
         () ->
-            leader.write(
+            leader.call(
                 () -> node.apply(command),
                 () -> node.options().getApplyTimeoutMs(),
                 leftMs -> node.apply(command, new ApplyOptions().setTimeoutMs(leftMs))));

@@ -61,26 +61,6 @@ class LeaderWaitTest {
     assertThat(nowMs).isBetween(TIMEOUT_MS - 400, TIMEOUT_MS);
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {0, 3_000, Long.MAX_VALUE})
-  void the_member_sees_a_write_once_however_long_the_election_takes(long electedMs) {
-    List<Long> attemptsMs = new ArrayList<>();
-    Supplier<Future<Buffer>> attempt =
-        () -> {
-          attemptsMs.add(nowMs);
-          return nowMs < electedMs ? Future.failedFuture(NO_LEADER) : Future.succeededFuture();
-        };
-    Future<Buffer> outcome =
-        new LeaderWait(
-                () -> status.setLeaderId(nowMs < electedMs ? null : "n2"),
-                () -> nowMs,
-                ms -> Future.succeededFuture(nowMs += ms))
-            .write(attempt, () -> TIMEOUT_MS, leftMs -> attempt.get());
-
-    assertThat(attemptsMs).hasSize(1);
-    assertThat(outcome.cause()).isSameAs(electedMs < TIMEOUT_MS ? null : NO_LEADER);
-  }
-
   @Test
   void a_write_that_may_have_been_applied_is_never_repeated() {
     assertFailsAtOnce(new Unknown(Unknown.Reason.LEADERSHIP_LOST, "lost", null));

@@ -353,6 +353,11 @@ class RowsBrowserTest {
     call("remove", "{\"key\": \"note-100\"}");
     page.click("#write-confirm");
     assertThat(reply).containsText("Done");
+    page.fill("#call-json", "{\"key\": \"note-102\"}");
+    assertThat(reply).isHidden();
+    page.click("#call-run");
+    page.click("#write-confirm");
+    assertThat(reply).containsText("Done");
 
     page.click("#call-run");
     Route second = delay("call", () -> page.click("#write-confirm"));

@@ -89,7 +89,7 @@ final class NodeActions {
             "node",
             List.of(),
             p -> Future.succeededFuture(allow("the rebalance starts no more moves")),
-            p -> done(host.cancelRebalance(), "the rebalance was cancelled")),
+            p -> done(host.cancelRebalance(), "no rebalance starts further moves")),
         new HostAction(
             "finalize-upgrade",
             "Finalize upgrade",

@@ -156,6 +156,10 @@ final class ReplicaActions {
             "%s cannot be repaired from itself: use the console of the member whose state is wrong",
             self);
       }
+      String from = call.text("from");
+      if (from != null && call.view().member(from).filter(call.view()::isFresh).isEmpty()) {
+        return from + " does not answer: start it, or choose another source";
+      }
       if (member != null || differs(own)) {
         return null;
       }

@@ -56,7 +56,7 @@ public record Outage(
    *
    * @param waited the number that waited for a leader
    * @param unknown the number that ended with an unknown outcome
-   * @param rejected the number that were rejected
+   * @param rejected a lower bound of those that were rejected, and perhaps retried
    */
   public record Commands(long waited, long unknown, long rejected) {
     /** No commands were affected. */

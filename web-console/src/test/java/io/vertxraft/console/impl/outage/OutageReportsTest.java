@@ -238,7 +238,8 @@ class OutageReportsTest {
     assertThat(reports().get(0).text())
         .contains(
             "While n1 and n2 knew no leader, 1 write waited, 1,028 writes had an unknown outcome,"
-                + " 1,229 writes were rejected and at least 3 writes of clients were delayed or failed.");
+                + " at least 3 writes of clients were delayed or failed and at least 1,229 writes were"
+                + " rejected, which callers may have retried.");
   }
 
   @Test
