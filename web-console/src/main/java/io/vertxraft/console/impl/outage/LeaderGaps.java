@@ -204,13 +204,23 @@ final class LeaderGaps {
     Silence silence = new Silence(silentMs, Math.max(0, noticedMs - silentMs), untilMs);
     LossCause cause = LossCause.of(evidence, leader, silence, losses.values());
     List<String> down = new ArrayList<>(List.of(leader));
-    StringBuilder text = new StringBuilder(cause.text());
     VoterSets voters = evidence.votersAt(silentMs);
-    for (String id : MissingVoters.of(evidence, voters, leader, losses, silence)) {
+    List<String> missing = MissingVoters.of(evidence, voters, leader, losses, silence);
+    List<String> paused = MissingVoters.paused(evidence, voters, leader, losses, silence);
+    boolean isWitnessed = paused.isEmpty() || missing.isEmpty();
+    if (!isWitnessed && !cause.isRecorded()) {
+      String undated = cause.text() + " at an unknown time";
+      cause = new LossCause(OutageCause.PAUSED, undated, silentMs, paused.get(0));
+    }
+    StringBuilder text = new StringBuilder(cause.text());
+    for (String id : missing) {
       down.add(id);
       text.append(format("; %s %s", id, LossCause.of(evidence, id, silence, List.of()).text()));
     }
-    return new Loss(new LossCause(cause.cause(), text.toString(), cause.sinceMs(), leader), down);
+    return new Loss(
+        new LossCause(cause.cause(), text.toString(), cause.sinceMs(), cause.culprit()),
+        down,
+        isWitnessed);
   }
 
   /**
@@ -248,7 +258,7 @@ final class LeaderGaps {
     if (next != null && next.planned()) {
       String text = format("%s transferred leadership to %s", before.leader(), next.leader());
       story.add(new OutageSentence(text, next.wonMs(), before.leader()));
-    } else if (known == null && !allDown) {
+    } else if (loss.isWitnessed() && !allDown) {
       noticed(losses, silentMs, story);
     }
     if (downtime != null && !allDown) {

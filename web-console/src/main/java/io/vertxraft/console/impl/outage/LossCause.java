@@ -62,6 +62,11 @@ record LossCause(OutageCause cause, String text, long sinceMs, String culprit) {
             member);
   }
 
+  /** Returns whether the member's own events show when this happened. */
+  boolean isRecorded() {
+    return cause != OutageCause.ENDED && cause != OutageCause.UNKNOWN;
+  }
+
   /** Returns whether a leader stepped down on time, without a restart, while nobody heard it. */
   private static boolean keptRunning(Evidence evidence, String leader, Silence silence) {
     long dueMs = silence.sinceMs() + 2 * silence.noticeMs() + BEFORE_MS;

@@ -16,8 +16,12 @@ final class MajorityLoss {
 
   private MajorityLoss() {}
 
-  /** The cause of a quorum loss, and the voters that were missing. */
-  record Loss(LossCause cause, List<String> down) {}
+  /**
+   * The cause of a quorum loss, and the voters that were missing.
+   *
+   * @param isWitnessed whether running followers saw the leader fail
+   */
+  record Loss(LossCause cause, List<String> down, boolean isWitnessed) {}
 
   /**
    * Returns the cause of the quorum loss, or null if the leader stepped down for another reason.
@@ -78,6 +82,7 @@ final class MajorityLoss {
             : causes.stream().map(one -> one.culprit() + " " + one.text()).collect(joining("; "));
     return new Loss(
         new LossCause(known.cause(), "lost its quorum: " + why, silence.sinceMs(), known.culprit()),
-        down);
+        down,
+        false);
   }
 }

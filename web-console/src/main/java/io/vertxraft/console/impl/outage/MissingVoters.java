@@ -2,6 +2,7 @@ package io.vertxraft.console.impl.outage;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.impl.quorum.VoterSets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,28 @@ final class MissingVoters {
   private static final long NOTICE_MS = 1_000;
 
   private MissingVoters() {}
+
+  /**
+   * Returns the followers whose pauses stopped the writes whatever happened to the leader; empty if
+   * the leader and the other reporters of its loss were a quorum.
+   */
+  static List<String> paused(
+      Evidence evidence,
+      VoterSets voters,
+      String leader,
+      Map<String, RaftEvent> losses,
+      Silence silence) {
+    List<String> paused = new ArrayList<>();
+    List<String> running = new ArrayList<>(List.of(leader));
+    for (String id : voters.voters().stream().filter(losses::containsKey).toList()) {
+      boolean wasPaused =
+          Pause.explaining(evidence, id, silence)
+              .filter(pause -> pause.isLong() && pause.fromMs() < losses.get(id).getTimeMs())
+              .isPresent();
+      (wasPaused ? paused : running).add(id);
+    }
+    return voters.tally(running).isQuorum() ? List.of() : paused;
+  }
 
   /**
    * Returns the missing voters other than the leader; empty if the rest were a quorum.
@@ -34,12 +57,13 @@ final class MissingVoters {
     Collection<String> absent = untilMs == Long.MAX_VALUE ? evidence.absent() : null;
     boolean wasLong = Math.min(untilMs, evidence.nowMs()) > noticedMs;
     List<String> others = voters.voters().stream().filter(id -> !id.equals(leader)).toList();
+    List<String> paused = paused(evidence, voters, leader, losses, silence);
     List<String> missing =
         others.stream()
             .filter(
                 id -> {
-                  if (absent != null) {
-                    return absent.contains(id);
+                  if (absent != null || paused.contains(id)) {
+                    return paused.contains(id) || absent.contains(id);
                   }
                   RaftEvent loss = losses.get(id);
                   // A late report alone shows only that the member waited for its timeout.

@@ -34,7 +34,7 @@ record Pause(long fromMs, long toMs, long ms, RaftEvent event) {
     long readMs = loss.getTimeMs() - loss.getDurationMs();
     // Messages that it read after a long pause may be as old as the pause.
     return endingAfter(evidence, loss.getNodeId(), readMs - RESUME_MS)
-        .filter(pause -> pause.toMs - pause.fromMs == pause.ms && pause.ms >= RESUME_MS)
+        .filter(Pause::isLong)
         .mapToLong(Pause::fromMs)
         .reduce(readMs, Math::min);
   }
@@ -53,6 +53,11 @@ record Pause(long fromMs, long toMs, long ms, RaftEvent event) {
     long ms = Phrases.number(event, EventCodes.PAUSED_MS);
     long toMs = atMs - Phrases.number(event, EventCodes.PAUSE_AGE_MS);
     return ms == 0 ? Stream.empty() : Stream.of(new Pause(toMs - ms, toMs, ms, event));
+  }
+
+  /** Returns whether this is one pause, and long enough to hide the leader from the member. */
+  boolean isLong() {
+    return toMs - fromMs == ms && ms >= RESUME_MS;
   }
 
   private boolean hasReason() {

@@ -186,6 +186,54 @@ class OutageReportsTest {
     assertThat(reports().get(0).down()).containsExactly("n3", "n2");
   }
 
+  /** n2 and n3 pause from the 100th to the 108th second, and then miss their leader n1. */
+  private void followersResumeWithoutLeader(String connectError) {
+    leads(10_000, "n1", 1, "n2", "n3");
+    for (String follower : List.of("n2", "n3")) {
+      loses(108_100, follower, 1, "n1", 80);
+      RaftEvent loss = events.get(events.size() - 1);
+      EventCodes.addPause(loss.setDetails(EventCodes.leaderLoss(connectError)), 8_000, 100);
+    }
+    leads(108_300, "n3", 2, "n2");
+  }
+
+  @Test
+  void pausedFollowersCannotDateTheFailureOfTheirLeader() {
+    followersResumeWithoutLeader("Connection refused");
+
+    Outage outage = reports().get(0);
+    assertThat(outage.text())
+        .isEqualTo(
+            "No writes for 8.3 s: the quorum was lost: n1, the leader of term 1, went down"
+                + " (connection refused) at an unknown time; n2 paused for 8.0 s; n3 paused for"
+                + " 8.0 s. n3 won term 2 with the vote of n2. n1 has not rejoined.");
+    assertThat(outage.cause()).isEqualTo(OutageCause.PAUSED);
+    assertThat(outage.culprit()).isEqualTo("n2");
+  }
+
+  @Test
+  void aPauseOfAllMembersNamesEachOfThem() {
+    followersResumeWithoutLeader(null);
+    paused(108_000, "n1", 8_000);
+
+    assertThat(reports().get(0).text())
+        .startsWith(
+            "No writes for 8.3 s: the quorum was lost: n1, the leader of term 1, paused for 8.0 s"
+                + " because of garbage collection; n2 paused for 8.0 s; n3 paused for 8.0 s. n3 won");
+  }
+
+  @Test
+  void briefPausesOfTheFollowersDoNotReplaceACrash() {
+    fallsSilent();
+    events.forEach(event -> event.setDetails(EventCodes.leaderLoss("Connection refused")));
+    paused(100_800, "n1", 700);
+    paused(100_800, "n2", 700);
+    leads(101_300, "n2", 2, "n1");
+
+    assertThat(reports().get(0).text())
+        .contains("went down (connection refused). n1 detected the failure first, after 1.0 s.");
+  }
+
   @Test
   void aLeaderThatNeverServedDoesNotEndTheOutage() {
     fallsSilent();
