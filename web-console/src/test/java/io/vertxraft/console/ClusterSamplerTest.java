@@ -35,7 +35,8 @@ class ClusterSamplerTest {
         node,
         new RaftConsoleOptions().setSilentAfterMs(silentAfterMs),
         new EventRing(10),
-        new OutageLog(node, false, analysis -> Future.succeededFuture(List.of())),
+        new OutageLog(
+            node, new EventRing(10), false, analysis -> Future.succeededFuture(List.of())),
         published::add);
   }
 

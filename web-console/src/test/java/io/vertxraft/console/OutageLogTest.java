@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
+import io.vertxraft.console.impl.cluster.EventRing;
 import io.vertxraft.console.impl.cluster.OutageLog;
 import io.vertxraft.console.impl.outage.Outage;
 import java.util.ArrayList;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class OutageLogTest {
   private final List<Promise<List<Outage>>> analyses = new ArrayList<>();
   private final OutageLog log =
-      new OutageLog(new ScriptedNode("n1"), false, task -> Future.future(analyses::add));
+      new OutageLog(
+          new ScriptedNode("n1"), new EventRing(10), false, task -> Future.future(analyses::add));
 
   @Test
   void requestsDuringAnAnalysisShareTheNextOne() {

@@ -64,6 +64,16 @@ class OutagesTest {
   }
 
   @Test
+  void theEventsFromBeforeTheConsolesStartAreListedOnce() {
+    outage();
+    outage();
+
+    assertThat(server.get("/raft/api/v1/history").json().getJsonArray("events"))
+        .extracting(event -> ((JsonObject) event).getLong("number"))
+        .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
+  }
+
+  @Test
   void theAnalysisLeavesTheEventLoopToTheMember() {
     Set<Boolean> onEventLoop = ConcurrentHashMap.newKeySet();
     server.node.past =
@@ -82,7 +92,7 @@ class OutagesTest {
 
     outage();
 
-    assertThat(onEventLoop).containsExactly(false);
+    assertThat(onEventLoop).as("the event loop only adds them to the event list").contains(false);
   }
 
   @Test

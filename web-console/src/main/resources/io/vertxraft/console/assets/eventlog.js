@@ -181,21 +181,21 @@ export class EventLog {
     const events = timeline.eventsUntil(travel.isLive ? Infinity : frame.timeMs);
     const isLinked = (event) => this.page.isRecorded(event.timeMs);
     // The list is long and rarely changes.
-    const key = [frame.seenFrom, events.length, events[0]?.sequence, events.filter(isLinked).length, kind, zone(), search, gap].join(' ');
+    const key = [frame.seenFrom, events.length, events[0]?.sequence, events.at(-1)?.sequence,
+      events.filter(isLinked).length, kind, zone(), search, gap].join(' ');
     if (key === this.drawn) {
       return;
     }
     this.drawn = key;
-    // Sort by time, because peers' events arrive later than local ones.
-    const found = events.filter((event) => `${words(event)} ${detail(event) ?? ''} ${event.cause ?? ''}`.toLowerCase().includes(search))
-      .sort((a, b) => b.timeMs - a.timeMs);
+    const found = events.filter((event) => `${words(event)} ${detail(event) ?? ''} ${event.cause ?? ''}`.toLowerCase().includes(search));
     const chosen = found.filter((event) => isOfKind(event, kind));
     const others = search === '' ? 0 : found.length - chosen.length;
     const whose = new Set(events.map((event) => event.nodeId)).size > 1 ? 'all members' : frame.seenFrom;
+    const limit = timeline.events.length < timeline.eventsMax ? '' : `. Older events are not searched (eventsMax=${timeline.eventsMax})`;
     show(byId('events-body'),
       gap && h('p', { class: 'problem', 'data-key': 'gap' }, `Older events are not loaded yet: ${gap}.`),
       others > 0 && h('p', { class: 'strip', 'data-key': 'others' }, `Select “All” to see ${plural(others, 'match', 'matches')} of other kinds.`),
-      eventList(chosen, events.length, (event) => eventRow(event, isLinked(event)), `of ${whose}`));
+      eventList(chosen, events.length, (event) => eventRow(event, isLinked(event)), `of ${whose}${limit}`));
     this.mark();
   }
 }

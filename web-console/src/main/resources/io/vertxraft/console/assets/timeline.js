@@ -51,11 +51,12 @@ export class Timeline {
     /** Times of all known frames, ascending. */
     this.moments = [];
     this.spans = [];
-    /** Oldest first. */
+    /** Oldest first. Peers' events and stored ones arrive late, so this is not the order of their sequence numbers. */
     this.events = [];
-    /** Reports of outages: their times are exact, also where no frame was recorded. */
+    /** Reports of outages, newest first: their times are exact, also where no frame was recorded. */
     this.outages = [];
     this.keepMs = 300000;
+    /** The member's limit. */
     this.eventsMax = EVENTS_KEPT;
   }
 
@@ -88,8 +89,8 @@ export class Timeline {
    * now down.
    */
   load(overview) {
-    const { firstMs, lastMs, moments = [], spans = [], events = [], eventsMax = 0 } = overview;
-    this.eventsMax = Math.max(EVENTS_KEPT, eventsMax);
+    const { firstMs, lastMs, moments = [], spans = [], events = [], eventsMax = EVENTS_KEPT } = overview;
+    this.eventsMax = eventsMax;
     if (Number.isFinite(firstMs) && Number.isFinite(lastMs)) {
       const own = this.spans;
       const known = this.moments;
@@ -121,7 +122,7 @@ export class Timeline {
     const added = events.filter((event) => !known.has(event.sequence));
     if (added.length > 0) {
       this.events = [...this.events, ...added]
-        .sort((a, b) => a.sequence - b.sequence).slice(-this.eventsMax);
+        .sort((a, b) => a.timeMs - b.timeMs || a.sequence - b.sequence).slice(-Math.max(EVENTS_KEPT, this.eventsMax));
     }
   }
 
@@ -164,17 +165,10 @@ export class Timeline {
     return this.moments[at] === timeMs ? timeMs : this.moments[at + 1] ?? this.lastMs;
   }
 
-  /**
-   * The latest incident that began before a time, or null: its start, and a time inside it. An incident is an outage, or
-   * another end of good health. The states that follow it until the group is healthy again belong to it.
-   */
+  /** The latest outage that began before a time, or null: its start, and a time inside it. */
   troubleBefore(timeMs) {
-    const { outages, spans } = this;
-    const isOfOutage = (span) => outages.some(({ fromMs, durationMs }) => span.fromMs >= fromMs && span.fromMs <= fromMs + durationMs + GAP_MS);
-    const lapses = spans.filter((span, i) => span.health !== 'HEALTHY' && span.fromMs >= this.firstMs && !isOfOutage(span)
-      && (i === 0 ? outages.length === 0 : spans[i - 1].health === 'HEALTHY'));
-    const latest = [...lapses, ...outages].filter(({ fromMs }) => fromMs < timeMs).sort((a, b) => a.fromMs - b.fromMs).at(-1);
-    return latest ? { fromMs: latest.fromMs, insideMs: latest.fromMs + Math.min(NOTICED_MS, Math.max(0, (latest.durationMs ?? 0) - 1)) } : null;
+    const latest = this.outages.find(({ fromMs }) => fromMs < timeMs);
+    return latest ? { fromMs: latest.fromMs, insideMs: latest.fromMs + Math.min(NOTICED_MS, Math.max(0, latest.durationMs - 1)) } : null;
   }
 
   spanAt(timeMs) {

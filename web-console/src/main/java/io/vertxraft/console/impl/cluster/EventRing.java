@@ -9,6 +9,7 @@ import io.vertxraft.RaftStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The latest events of the node and its peers, numbered from 1 in arrival order. Bounded in count
- * and size. Not thread-safe.
+ * The latest events of the node and its peers, numbered from 1 in arrival order. Stored events
+ * arrive late, but are listed at their time. Bounded in count and size. Not thread-safe.
  */
 public final class EventRing {
   /** Longer causes are truncated to bound the memory use. */
@@ -30,9 +31,18 @@ public final class EventRing {
     }
   }
 
+  /** Identifies an event that a member has numbered. */
+  private record Key(String nodeId, long number) {
+    Key(RaftEvent event) {
+      this(event.getNodeId(), event.getNumber());
+    }
+  }
+
   private final int eventsMax;
   private final Deque<Entry> entries = new ArrayDeque<>();
+  private final Set<Key> keys = new HashSet<>();
   private long newest;
+  private long evictedUpToMs = Long.MIN_VALUE;
   private long leaderLostTimeMs;
 
   /** The number of the latest known event of each peer. */
@@ -97,15 +107,48 @@ public final class EventRing {
     }
   }
 
+  /**
+   * Adds the missing events of the member's history, which reaches back before its last start.
+   *
+   * @param sinceMs later shutdowns are ignored, because {@link #hearStops} has added them
+   */
+  void recall(List<RaftEvent> history, long sinceMs) {
+    long before = newest;
+    history.stream()
+        .filter(event -> event.getTimeMs() > evictedUpToMs && event.getNumber() > 0)
+        .filter(event -> event.getType() != RaftEventType.STOPPED || event.getTimeMs() < sinceMs)
+        .forEach(this::append);
+    if (newest > before) {
+      List<Entry> sorted = new ArrayList<>(entries);
+      sorted.sort(Comparator.comparingLong(entry -> entry.event().getTimeMs()));
+      entries.clear();
+      entries.addAll(sorted);
+      trim();
+    }
+  }
+
   private void keep(RaftEvent event) {
+    append(event);
+    trim();
+  }
+
+  private void append(RaftEvent event) {
+    if (event.getNumber() > 0 && !keys.add(new Key(event))) {
+      return;
+    }
     String cause = event.getCause();
     RaftEvent kept = event;
     if (cause != null && cause.length() > CAUSE_CHARS_MAX) {
       kept = new RaftEvent(event.toJson()).setCause(cause.substring(0, CAUSE_CHARS_MAX) + "…");
     }
     entries.addLast(new Entry(++newest, kept));
-    if (entries.size() > eventsMax) {
-      entries.removeFirst();
+  }
+
+  private void trim() {
+    while (entries.size() > eventsMax) {
+      RaftEvent evicted = entries.removeFirst().event();
+      keys.remove(new Key(evicted));
+      evictedUpToMs = Math.max(evictedUpToMs, evicted.getTimeMs());
     }
   }
 

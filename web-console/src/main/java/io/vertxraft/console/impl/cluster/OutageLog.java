@@ -33,6 +33,7 @@ public final class OutageLog {
   private static final long NEWS_MS = 600_000;
 
   private final RaftNode node;
+  private final EventRing ring;
   private final boolean logs;
   private final Function<Callable<List<Outage>>, Future<List<Outage>>> worker;
   private final long beganMs = System.currentTimeMillis();
@@ -47,13 +48,18 @@ public final class OutageLog {
   /**
    * Creates a log without reports.
    *
+   * @param ring receives the events that the reports are built from
    * @param worker runs the analysis. The member may share the console's event loop, where a pause
    *     would cause an election, and thus the next analysis
    */
   public OutageLog(
-      RaftNode node, boolean logs, Function<Callable<List<Outage>>, Future<List<Outage>>> worker) {
+      RaftNode node,
+      EventRing ring,
+      boolean logs,
+      Function<Callable<List<Outage>>, Future<List<Outage>>> worker) {
     this.worker = worker;
     this.node = node;
+    this.ring = ring;
     this.logs = logs;
   }
 
@@ -120,6 +126,7 @@ public final class OutageLog {
             OutageReports.of(
                 events, members, node.nodeId(), System.currentTimeMillis(), leaderless, absent);
     return node.history()
+        .onSuccess(events -> ring.recall(events, beganMs))
         .compose(events -> worker.apply(() -> analysis.apply(events)).onFailure(OutageLog::warn));
   }
 

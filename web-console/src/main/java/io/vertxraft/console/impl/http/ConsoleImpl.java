@@ -83,7 +83,8 @@ public final class ConsoleImpl implements RaftConsole {
     this.history = new HistoryRing(options.getHistoryMs(), options.getHistoryBytesMax());
     this.hub = new StreamHub(vertx, options, events, audit::newest);
     this.outages =
-        new OutageLog(node, options.isLogHealth(), task -> context.executeBlocking(task, false));
+        new OutageLog(
+            node, events, options.isLogHealth(), task -> context.executeBlocking(task, false));
     this.sampler = new ClusterSampler(vertx, node, options, events, outages, this::sampled);
     this.admission = new StreamAdmission(context, options, hub, sampler);
     this.executor = new ActionExecutor(context, node, setup.actions(), audit);

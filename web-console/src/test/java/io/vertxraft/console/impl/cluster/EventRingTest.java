@@ -50,6 +50,51 @@ class EventRingTest {
     assertThat(ring.leaderLostTimeMs()).isZero();
   }
 
+  private static RaftEvent numbered(long timeMs) {
+    return leaderChanged("n2", timeMs).setNodeId("n1").setNumber(timeMs);
+  }
+
+  private static List<Long> times(JsonArray events) {
+    return events.stream().map(event -> ((JsonObject) event).getLong("timeMs")).toList();
+  }
+
+  @Test
+  void storedEventsAreListedOnceAtTheirTimeAndReachAStream() {
+    EventRing ring = new EventRing(4);
+    ring.add(numbered(40));
+    long sent = ring.newest();
+    List<RaftEvent> history =
+        List.of(numbered(10), numbered(20), numbered(30), numbered(40), numbered(50));
+
+    ring.recall(history, 35);
+    ring.add(numbered(50));
+
+    assertThat(times(ring.newestFirst(10))).containsExactly(50L, 40L, 30L, 20L);
+    assertThat(times(ring.since(sent))).containsExactly(20L, 30L, 50L);
+
+    ring.add(numbered(60));
+    sent = ring.newest();
+    ring.recall(history, 35);
+
+    assertThat(ring.newest()).as("evicted events do not return").isEqualTo(sent);
+    assertThat(times(ring.since(0))).containsExactly(30L, 40L, 50L, 60L);
+  }
+
+  @Test
+  void aStoredShutdownDoesNotRepeatAnObservedOne() {
+    EventRing ring = new EventRing(10);
+    PeerContact peer = new PeerContact().setNodeId("n1").setHeardAgeMs(5).setStopped(true);
+    ring.hearStops(new RaftStatus().setTimeMs(100).setContacts(List.of(peer)), 50);
+
+    ring.recall(
+        List.of(
+            numbered(10).setType(RaftEventType.STOPPED),
+            numbered(96).setType(RaftEventType.STOPPED)),
+        50);
+
+    assertThat(times(ring.since(0))).containsExactly(10L, 95L);
+  }
+
   private static RaftEvent leaderChanged(String leaderId, long timeMs) {
     return new RaftEvent()
         .setType(RaftEventType.LEADER_CHANGED)
