@@ -18,14 +18,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The latest events of the node and its peers, numbered from 1 in arrival order. Stored events
- * arrive late, but are listed at their time. Bounded in count and size. Not thread-safe.
+ * The latest events of the node and its peers, numbered from 1 in arrival order. Events from before
+ * the console's start arrive late, but are listed first. Bounded in count and size. Not
+ * thread-safe.
  */
 public final class EventRing {
   /** Longer causes are truncated to bound the memory use. */
   static final int CAUSE_CHARS_MAX = 1_000;
 
-  private record Entry(long sequence, RaftEvent event) {
+  private record Entry(long sequence, RaftEvent event, boolean predatesConsole) {
     JsonObject toJson() {
       return event.toJson().put("sequence", sequence);
     }
@@ -110,17 +111,19 @@ public final class EventRing {
   /**
    * Adds the missing events of the member's history, which reaches back before its last start.
    *
-   * @param sinceMs later shutdowns are ignored, because {@link #hearStops} has added them
+   * @param sinceMs the console's start. Later shutdowns are ignored, because {@link #hearStops} has
+   *     added them
    */
   void recall(List<RaftEvent> history, long sinceMs) {
     long before = newest;
     history.stream()
         .filter(event -> event.getTimeMs() > evictedUpToMs && event.getNumber() > 0)
         .filter(event -> event.getType() != RaftEventType.STOPPED || event.getTimeMs() < sinceMs)
-        .forEach(this::append);
+        .forEach(event -> append(event, event.getTimeMs() < sinceMs));
     if (newest > before) {
       List<Entry> sorted = new ArrayList<>(entries);
-      sorted.sort(Comparator.comparingLong(entry -> entry.event().getTimeMs()));
+      sorted.sort(
+          Comparator.comparingLong(e -> e.predatesConsole() ? e.event().getTimeMs() : sinceMs));
       entries.clear();
       entries.addAll(sorted);
       trim();
@@ -128,11 +131,11 @@ public final class EventRing {
   }
 
   private void keep(RaftEvent event) {
-    append(event);
+    append(event, false);
     trim();
   }
 
-  private void append(RaftEvent event) {
+  private void append(RaftEvent event, boolean predatesConsole) {
     if (event.getNumber() > 0 && !keys.add(new Key(event))) {
       return;
     }
@@ -141,7 +144,7 @@ public final class EventRing {
     if (cause != null && cause.length() > CAUSE_CHARS_MAX) {
       kept = new RaftEvent(event.toJson()).setCause(cause.substring(0, CAUSE_CHARS_MAX) + "…");
     }
-    entries.addLast(new Entry(++newest, kept));
+    entries.addLast(new Entry(++newest, kept, predatesConsole));
   }
 
   private void trim() {
@@ -164,12 +167,17 @@ public final class EventRing {
     return array;
   }
 
-  /** Returns at most {@code max} events, newest first. */
+  /**
+   * Returns at most {@code max} events since the console's start, by descending sequence number.
+   */
   public JsonArray newestFirst(int max) {
     List<JsonObject> all = new ArrayList<>();
     var iterator = entries.descendingIterator();
     while (iterator.hasNext() && all.size() < max) {
-      all.add(iterator.next().toJson());
+      Entry entry = iterator.next();
+      if (!entry.predatesConsole()) {
+        all.add(entry.toJson());
+      }
     }
     return new JsonArray(Collections.unmodifiableList(all));
   }

@@ -69,7 +69,7 @@ class EventRingTest {
     ring.recall(history, 35);
     ring.add(numbered(50));
 
-    assertThat(times(ring.newestFirst(10))).containsExactly(50L, 40L, 30L, 20L);
+    assertThat(times(ring.since(0))).containsExactly(20L, 30L, 40L, 50L);
     assertThat(times(ring.since(sent))).containsExactly(20L, 30L, 50L);
 
     ring.add(numbered(60));
@@ -78,6 +78,16 @@ class EventRingTest {
 
     assertThat(ring.newest()).as("evicted events do not return").isEqualTo(sent);
     assertThat(times(ring.since(0))).containsExactly(30L, 40L, 50L, 60L);
+  }
+
+  @Test
+  void theStateKeepsItsEventsInTheOrderOfTheirSequenceNumbers() {
+    EventRing ring = new EventRing(10);
+    ring.add(numbered(50));
+
+    ring.recall(List.of(numbered(10), numbered(40)), 35);
+
+    assertThat(times(ring.newestFirst(10))).containsExactly(40L, 50L);
   }
 
   @Test
