@@ -921,7 +921,8 @@ components:
     NodeOutage:
       description: >-
         A period in which a node of a cluster of hosts was down. The last 200 are kept, and 50 survive a restart;
-        without recordAlways, only those that somebody has watched.
+        without recordAlways, only those that somebody has watched. If the culprit is seenFrom, that node has recorded
+        its own downtime or pause. It observed no group in that time, so only the headline describes the effect.
       type: object
       properties:
         id: {type: string}
@@ -933,8 +934,14 @@ components:
         replicas: {type: integer, format: int64}
         leaders: {type: integer, format: int64}
         leaderlessMax: {type: integer, format: int64}
-        unavailableMax: {type: integer, format: int64, description: The most groups that were unavailable at a time because of the node.}
-        unavailableMs: {type: integer, format: int64, description: How long any of them was unavailable.}
+        unavailableMax: {type: integer, format: int64, description: The most groups with the node as a voter that were seen without a quorum at a time.}
+        unavailableMs: {type: integer, format: int64, description: How long any of them was without a quorum.}
+        failoverMs:
+          type: integer
+          format: int64
+          description: >-
+            An upper bound on the time for which the groups that the node led had no leader; 0 if no sample shows one.
+            It is -1 in reports of earlier releases, whose unavailableMax includes groups that were seen electing.
         groups: {type: integer, format: int64, description: All groups of the cluster.}
     Capabilities:
       description: Omits what the caller's role may not use.

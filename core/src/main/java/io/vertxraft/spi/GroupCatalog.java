@@ -55,6 +55,11 @@ public interface GroupCatalog {
   /** Returns the host's record at the time the catalogue was opened; empty if there was none. */
   byte[] hostRecord();
 
+  /** Returns the store for the host's last-alive mark. By default the mark is discarded. */
+  default EventStore events() {
+    return EventStore.NONE;
+  }
+
   /** Returns the file that requests the bootstrap of a cluster. By default there is none. */
   default Optional<BootstrapFile> bootstrapFile() {
     return Optional.empty();

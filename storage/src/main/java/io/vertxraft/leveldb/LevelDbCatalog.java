@@ -8,6 +8,7 @@ import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord.State;
 import io.vertxraft.spi.BootstrapFile;
+import io.vertxraft.spi.EventStore;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.Room;
@@ -62,6 +63,12 @@ final class LevelDbCatalog implements ClusterImport.Catalog {
   @Override
   public byte[] hostRecord() {
     return hostRecord;
+  }
+
+  @Override
+  public EventStore events() {
+    // Group numbers start at 1.
+    return storage.events().of(0, context);
   }
 
   @Override

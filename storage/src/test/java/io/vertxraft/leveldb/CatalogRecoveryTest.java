@@ -68,6 +68,17 @@ class CatalogRecoveryTest {
     Path unused = Damages.copy(home, stages.resolve(name));
   }
 
+  @Test
+  void theMarkOfTheHostSurvivesARestart() throws Exception {
+    try (TestHost host = TestHost.start(work)) {
+      host.create("g");
+      host.catalog().events().mark(TestHost.RECORD);
+    }
+    try (TestHost host = TestHost.start(work)) {
+      assertThat(await(host.catalog().events().read())).containsExactly(TestHost.RECORD);
+    }
+  }
+
   /** Returns a copy of a stage in which the named files are those of another stage. */
   private Path mix(String stage, String other, String names) throws IOException {
     Path home = Damages.copy(stages.resolve(stage), work.resolve("home"));

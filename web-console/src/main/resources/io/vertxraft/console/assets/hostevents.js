@@ -22,7 +22,7 @@ export function incidentsCard({ answer, problem }) {
   return [
     h('h2', {}, 'Node outages'),
     problem && h('p', { class: 'problem' }, problem),
-    outages?.length === 0 && h('p', { class: 'empty muted' }, 'No incidents. A report appears here when a node with replicas is down.'),
+    outages?.length === 0 && h('p', { class: 'empty muted' }, 'No incidents. A report appears here when a node with replicas is down or paused.'),
     outages?.length > 0
       && table('Outages, ongoing ones first', [['Start'], ['Duration', 'number'], ['Summary', 'wrap']],
         outages.map((outage) => ({ key: outage.id, cells: [when(outage.fromMs), duration(outage.durationMs), outage.headline] }))),

@@ -14,6 +14,7 @@ import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.NodeState;
 import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.impl.host.Absence;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.NodeMoveCheck;
@@ -253,6 +254,7 @@ public final class HostOperations {
     count(Observation.UNRECOVERED, Replica::hasFailedToRecover);
     Map<String, String> noticed =
         Observation.with(attributes.all(), Observation.NOTICE, firstNotice());
+    noticed = Observation.with(noticed, Absence.ATTRIBUTE, parts.liveness().updateAbsences());
     return Observation.with(noticed, Observation.AWAITS_BOOTSTRAP, lifecycle.bootstrapAdvice());
   }
 

@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
- * Exchanges one ping per heartbeat interval with each known node, and decides which are up. Nothing
- * is persisted. Confined to the host's context, except for the methods of {@link NodeLiveness}.
+ * Exchanges one ping per heartbeat interval with each known node, and decides which are up. That is
+ * not persisted. Confined to the host's context, except for the methods of {@link NodeLiveness}.
  */
 public final class HostLiveness implements NodeLiveness {
   /** Every so many pings, one peer is sent the node list, in case the first one was lost. */
@@ -62,6 +62,7 @@ public final class HostLiveness implements NodeLiveness {
   private boolean isRestarting = true;
   private String stall;
   private long pings;
+  private AbsenceLog absences;
   private RaftScheduler.Timer timer;
 
   public HostLiveness(
@@ -108,6 +109,7 @@ public final class HostLiveness implements NodeLiveness {
   }
 
   public void start() {
+    absences = new AbsenceLog(scheduler, catalog.events(), timing().getHeartbeatIntervalMs());
     loops().forEach(ReplicaLoop::start);
     tick();
   }
@@ -198,6 +200,15 @@ public final class HostLiveness implements NodeLiveness {
   public void restarting(boolean restarts) {
     isRestarting = restarts;
     peers().forEach(peer -> ping(peer, scheduler.nanoTime()));
+  }
+
+  /** Records a pause that the timer has not noticed yet, and returns the absences, or null. */
+  public String updateAbsences() {
+    if (absences == null) {
+      return null;
+    }
+    absences.ran();
+    return absences.attribute();
   }
 
   /** Returns the number of groups that this node leads. */
@@ -299,6 +310,7 @@ public final class HostLiveness implements NodeLiveness {
     loops.forEach(loop -> congestion.lagged(loop.lag(now)));
     congestion.adapt();
     grace.ran(now);
+    absences.ran();
     if (grace.remaining(now) == 0) {
       stall = stalls.check(now);
     }

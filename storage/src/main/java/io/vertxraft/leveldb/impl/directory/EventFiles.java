@@ -107,7 +107,7 @@ public final class EventFiles implements AutoCloseable {
   /**
    * Returns the event store of one group.
    *
-   * @param group the group's number in the directory
+   * @param group the group's number in the directory, or 0 for the host
    * @param context the context on which {@link EventStore#read} completes
    */
   public EventStore of(int group, Executor context) {

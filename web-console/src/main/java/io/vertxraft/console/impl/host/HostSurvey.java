@@ -115,9 +115,9 @@ public final class HostSurvey {
     return history;
   }
 
-  /** Adds the statuses of the nodes to the history, unless they are recent. */
-  public Future<Void> record() {
-    return (isUsable(sample) ? sample : readStatuses()).mapEmpty();
+  /** Adds the statuses of the nodes to the history, unless they are recent, and returns them. */
+  public Future<List<HostStatus>> record() {
+    return (isUsable(sample) ? sample : readStatuses()).map(Timed::value);
   }
 
   private Future<Timed<List<HostStatus>>> readStatuses() {

@@ -8,6 +8,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.console.impl.host.NodeOutage.End;
+import io.vertxraft.impl.host.Absence;
 import io.vertxraft.impl.host.HostNotes;
 import io.vertxraft.impl.host.ShardRegistry;
 import io.vertxraft.impl.host.ShardSet;
@@ -25,8 +26,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps one report for each time that a node was down, however many groups it held. The newest are
- * stored in the host's directory. Confined to the console's context.
+ * Keeps one report for each time that a node was down, however many groups it held. The reporting
+ * node takes its own outages from its host's record, and concludes nothing about other nodes from
+ * the time in which it was absent. The newest reports are stored in the host's directory. Confined
+ * to the console's context.
  */
 public final class NodeOutages {
   public static final int REPORTS_MAX = 200;
@@ -35,8 +38,14 @@ public final class NodeOutages {
   private static final int STORED_MAX = 50;
   private static final long STORE_INTERVAL_MS = 10_000;
 
-  /** After a start, every node seems to be down until its first ping. */
+  /** After a start or a pause, any node may seem to be down until pings are exchanged. */
   private static final long FIRST_CONTACT_MS = 5_000;
+
+  /** After a pause, a node may seem to be up until the queued pings have expired. */
+  private static final long STALE_CONTACT_MS = 2_000;
+
+  /** Shorter pauses are common while a process starts on a busy machine. */
+  private static final long OWN_OUTAGE_MS_MIN = 2_000;
 
   /** Null for a host that the application implements. */
   private final HostNotes notes;
@@ -48,8 +57,14 @@ public final class NodeOutages {
 
   private final Map<String, NodeOutage> ongoing = new HashMap<>();
 
-  /** The stored outages that may or may not have ended before this start. */
+  /** The outages that may or may not have ended while this node was absent. */
   private final Set<NodeOutage> inherited = new HashSet<>();
+
+  /** The nodes that were not seen up since this node's last absence. */
+  private final Set<String> unconfirmed = new HashSet<>();
+
+  /** The end of that absence. */
+  private long returnedAtMs;
 
   private Future<Void> loaded;
   private long loadedAtMs;
@@ -82,30 +97,76 @@ public final class NodeOutages {
     for (NodeOutage outage : JsonLists.objects(note.getJsonArray("reports"), NodeOutage::of)) {
       reports.addLast(outage);
       if (outage.isOngoing() && ongoing.putIfAbsent(outage.nodeId(), outage) == null) {
-        inherited.add(outage);
+        inherit(outage);
+      } else if (outage.isOwn()) {
+        returnedAtMs = Math.max(returnedAtMs, outage.untilMs());
       }
     }
     return null;
   }
 
+  private void inherit(NodeOutage outage) {
+    outage.interrupt();
+    inherited.add(outage);
+  }
+
+  private void seeOwnAbsences(HostStatus status) {
+    for (Absence absence : Absence.of(status)) {
+      if (absence.toMs() > returnedAtMs) {
+        returnedAtMs = absence.toMs();
+        status.nodes().forEach(node -> unconfirmed.add(node.nodeId()));
+        ongoing.values().forEach(this::inherit);
+        boolean isLong = absence.toMs() - absence.fromMs() >= OWN_OUTAGE_MS_MIN;
+        if (isLong && status.replicaCount() > 0 && !isCreatingStore()) {
+          add(NodeOutage.own(status, absence));
+        }
+      }
+    }
+  }
+
+  /**
+   * Compares this node's own outages with those that its peers have recorded. An outage of all
+   * nodes becomes the first report, because it explains those of the nodes that returned later.
+   *
+   * @param statuses the local host's status, followed by those of the peers that have answered
+   */
+  public void seeAbsences(List<HostStatus> statuses) {
+    Map<String, List<Absence>> absences = new HashMap<>();
+    statuses.stream().skip(1).forEach(peer -> absences.put(peer.nodeId(), Absence.of(peer)));
+    for (NodeOutage own : reports.stream().filter(at -> at.isOwn() && !at.wasTotal()).toList()) {
+      hasNews |= own.seeAbsences(absences, statuses.get(0).nodes().size() - 1);
+      if (own.wasTotal()) {
+        reports.remove(own);
+        add(own);
+      }
+    }
+  }
+
   private void compare(HostStatus status, long nowMs) {
+    seeOwnAbsences(status);
+    // The wall clock may have been set back.
+    long presentMs = Math.abs(nowMs - returnedAtMs);
+    boolean isSettled = presentMs >= FIRST_CONTACT_MS && nowMs - loadedAtMs >= FIRST_CONTACT_MS;
     Map<String, NodeInfo> nodes = new HashMap<>();
     for (NodeInfo node : status.nodes()) {
       nodes.put(node.nodeId(), node);
       String id = node.nodeId();
-      if (node.up() || ongoing.containsKey(id) || isCreatingStore()) {
-        continue;
+      if (node.up() && presentMs >= STALE_CONTACT_MS) {
+        unconfirmed.remove(id);
       }
       boolean wasHeard = node.contactAgeMs() >= 0;
-      if (wasHeard && node.replicas() > 0) {
-        begin(new NodeOutage(id, node.replicas(), node.leaders(), nowMs - node.contactAgeMs()));
-      } else if (!wasHeard
-          && nowMs - loadedAtMs >= FIRST_CONTACT_MS
-          && RegisteredNodes.of(host).contains(id)) {
-        begin(NodeOutage.sinceStart(id, loadedAtMs));
+      boolean isEmpty = wasHeard && node.replicas() == 0;
+      if (node.up() || ongoing.containsKey(id) || isEmpty || isCreatingStore()) {
+        continue;
+      }
+      long contactMs = wasHeard ? nowMs - node.contactAgeMs() : loadedAtMs;
+      if (wasHeard && !unconfirmed.contains(id)) {
+        begin(new NodeOutage(id, node.replicas(), node.leaders(), contactMs));
+      } else if (isSettled && RegisteredNodes.of(host).contains(id)) {
+        begin(NodeOutage.sinceStart(id, Math.max(contactMs, nowMs - presentMs)));
       }
     }
-    if (nowMs - loadedAtMs >= FIRST_CONTACT_MS) {
+    if (isSettled) {
       inherited.removeIf(
           outage -> nodes.containsKey(outage.nodeId()) && !nodes.get(outage.nodeId()).up());
     }
@@ -129,8 +190,12 @@ public final class NodeOutages {
   }
 
   private void begin(NodeOutage outage) {
-    hasNews = true;
     ongoing.put(outage.nodeId(), outage);
+    add(outage);
+  }
+
+  private void add(NodeOutage outage) {
+    hasNews = true;
     reports.addFirst(outage);
     if (reports.size() > REPORTS_MAX) {
       reports.removeLast();

@@ -117,7 +117,7 @@ final class HostGroups implements GroupSource {
     console.open().retain(host::replica);
     if (setup.options().isRecordAlways() && sampled.isComplete()) {
       sampled = sample();
-      Future<Void> unused = survey.record();
+      survey.record().onSuccess(outages::seeAbsences);
     }
   }
 

@@ -15,7 +15,7 @@ class NodeOutageTest {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 
   private long nowMs = 1_000_000;
-  private final NodeOutage outage = new NodeOutage("n3", 32, 10, nowMs);
+  private NodeOutage outage = new NodeOutage("n3", 32, 10, nowMs);
 
   private static Cohort groups(int size, String leader, List<String> voters, String... down) {
     Map<String, String> conditions = new HashMap<>();
@@ -43,11 +43,29 @@ class NodeOutageTest {
     see(1_000, groups(32, "n1", VOTERS, "n3"));
     see(1_000, groups(16, null, VOTERS, "n3"));
     assertThat(see(1_000, groups(32, "n2", VOTERS, "n3")))
-        .endsWith("Up to 4 of 32 groups were unavailable, for 1.0 s.");
+        .endsWith("led 10 groups, which could not accept writes for up to 3.0 s.");
   }
 
   @Test
-  void electionsLongAfterAnUnwatchedFailureDoNotCount() {
+  void aFailoverBetweenTwoSamplesIsNotCalledHarmless() {
+    assertThat(see(2_000, groups(10, "n3", VOTERS)))
+        .endsWith("led 10 groups, which needed an election to accept writes again.");
+    assertThat(see(1_000, groups(32, "n1", VOTERS, "n3")))
+        .endsWith("led 10 groups, which could not accept writes for up to 3.0 s.");
+  }
+
+  @Test
+  void anOutageThatWasPartlyObservedIsNotCalledHarmless() {
+    outage = NodeOutage.sinceStart("n3", nowMs);
+    assertThat(see(6_000, groups(32, "n1", VOTERS, "n3"))).doesNotContain("No group");
+    see(1_000, groups(7, null, VOTERS, "n2", "n3"));
+    assertThat(see(1_000, groups(7, null, VOTERS, "n2", "n3")))
+        .contains("7 of 32 groups were without a quorum, for at least 1.0 s.");
+  }
+
+  @Test
+  void electionsAreNotChargedToANodeThatLedNothing() {
+    outage = new NodeOutage("n3", 32, 0, nowMs);
     assertThat(see(60_000, groups(16, null, VOTERS, "n3")))
         .endsWith("No group was seen unavailable because of it.");
   }
@@ -56,6 +74,6 @@ class NodeOutageTest {
   void aLostQuorumCountsAtAnyTimeIfTheNodeIsAVoter() {
     Cohort others = groups(5, null, List.of("n1", "n2", "n4"), "n2", "n4");
     assertThat(see(60_000, groups(7, null, VOTERS, "n2", "n3"), others))
-        .endsWith("Up to 7 of 32 groups were unavailable.");
+        .endsWith("Up to 7 of 32 groups were without a quorum.");
   }
 }

@@ -225,8 +225,8 @@ public final class Shards {
         () -> {
           List<String> files = new ArrayList<>(names(node.data().resolve("snapshots")));
           files.addAll(names(node.data().resolve("events")));
-          // All groups share these files.
-          files.removeAll(List.of("history", "marks"));
+          // These files belong to no single group.
+          files.removeAll(List.of("history", "marks", "0.mark"));
           return files.isEmpty() ? null : node + " still has " + files;
         });
   }
