@@ -70,7 +70,7 @@ paths:
         - name: since
           in: query
           schema: {type: integer, format: int64}
-          description: Returns events with a higher sequence number.
+          description: Returns events with a higher sequence number. Stored ones come first, so continue from `newest`.
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Events'}}}}
         default: {$ref: '#/components/responses/Error'}
