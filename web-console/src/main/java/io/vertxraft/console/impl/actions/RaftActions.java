@@ -97,6 +97,11 @@ public final class RaftActions {
             id, follower.state().name().toLowerCase(Locale.ROOT).replace('_', ' '));
   }
 
+  /** Returns whether a member's report is current. */
+  static boolean answers(ActionCall call, String nodeId) {
+    return call.view().member(nodeId).filter(call.view()::isFresh).isPresent();
+  }
+
   private static boolean leads(ActionCall call) {
     return call.node().nodeId().equals(call.leaderId());
   }

@@ -151,13 +151,13 @@ final class ReplicaActions {
             "this is the console of %s, and a console repairs only its own member: use the console of %s",
             self, member);
       }
-      if (self.equals(call.text("from"))) {
+      String from = call.text("from");
+      if (self.equals(from)) {
         return format(
             "%s cannot be repaired from itself: use the console of the member whose state is wrong",
             self);
       }
-      String from = call.text("from");
-      if (from != null && call.view().member(from).filter(call.view()::isFresh).isEmpty()) {
+      if (from != null && !RaftActions.answers(call, from)) {
         return from + " does not answer: start it, or choose another source";
       }
       if (member != null || differs(own)) {

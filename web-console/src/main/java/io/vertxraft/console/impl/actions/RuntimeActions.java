@@ -257,8 +257,7 @@ final class RuntimeActions {
                 call, candidate.equals(call.leaderId()) ? null : candidate, effect));
       }
       boolean canCampaign =
-          call.view().voters().contains(candidate)
-              && call.view().member(candidate).filter(call.view()::isFresh).isPresent();
+          call.view().voters().contains(candidate) && RaftActions.answers(call, candidate);
       return Future.succeededFuture(
           canCampaign
               ? effect
