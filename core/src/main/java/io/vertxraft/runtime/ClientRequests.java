@@ -10,6 +10,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.apply.ChangeFeeds;
@@ -69,14 +70,18 @@ final class ClientRequests {
 
   /** Like {@link #execute(ClientRequest)}, and records the stages of a command or query. */
   Future<Buffer> execute(ClientRequest request, CallStages stages) {
+    return execute(request, stages, null);
+  }
+
+  /**
+   * Like {@link #execute(ClientRequest, CallStages)}, and may answer a query before it returns.
+   *
+   * @param gate may be null
+   */
+  Future<Buffer> execute(ClientRequest request, CallStages stages, ReadGate gate) {
     try {
       return switch (request.kind()) {
-        case READ ->
-            reads.offerAttempt(
-                Consistency.parse(request.consistency()),
-                request.body(),
-                request.timeoutMs(),
-                stages);
+        case READ -> read(request, stages, gate);
         case RESOLVE -> reads.offer(new Read.Place(request.sequence(), request.acknowledged()));
         case FEED, WATCH -> CallerFutures.bind(scheduler, feeds.serve(request));
         case MEMBERS -> CallerFutures.bind(scheduler, memberPolls.serve(request));
@@ -91,6 +96,14 @@ final class ClientRequests {
     } catch (IllegalArgumentException e) {
       return CallerFutures.failed(scheduler, e);
     }
+  }
+
+  private Future<Buffer> read(ClientRequest request, CallStages stages, ReadGate gate) {
+    Consistency consistency = Consistency.parse(request.consistency());
+    Buffer reply = gate == null ? null : gate.answerNow(consistency, request.body(), stages);
+    return reply == null
+        ? reads.offerAttempt(consistency, request.body(), request.timeoutMs(), stages)
+        : CallerFutures.bind(scheduler, Future.succeededFuture(reply));
   }
 
   private byte[] entry(ClientRequest request) {

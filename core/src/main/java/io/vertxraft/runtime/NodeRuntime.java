@@ -370,7 +370,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
     }
     CallStages stages = CallStages.begin(scheduler);
     return clientRequests
-        .execute(request, stages)
+        .execute(request, stages, gate())
         .transform(
             done ->
                 Future.succeededFuture(

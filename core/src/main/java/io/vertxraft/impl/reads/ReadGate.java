@@ -1,7 +1,9 @@
 package io.vertxraft.impl.reads;
 
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.state.PublishedState;
 import java.util.function.Supplier;
 
@@ -20,6 +22,12 @@ public interface ReadGate {
 
   /** Confirms it after a wait, on the caller's context. Fails like one attempt of a read. */
   Future<?> whenCurrent(Consistency consistency);
+
+  /**
+   * Answers a client's query on this thread, if it is short and its consistency needs no wait.
+   * Returns null otherwise.
+   */
+  Buffer answerNow(Consistency consistency, Buffer query, CallStages stages);
 
   /**
    * Runs a query here, reports it if it is slow, and counts it as a read unless it returns null.

@@ -1,9 +1,11 @@
 package io.vertxraft.runtime.apply;
 
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.consensus.LeaseState;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.runtime.context.ConsensusHost;
@@ -34,6 +36,7 @@ public final class MemberGate implements ReadGate {
   private final StateMachineCalls calls;
   private final PendingReads reads;
   private final Applier applier;
+  private final DirectQueries direct;
 
   /** Null while this member rejects reads. */
   private volatile Turn turn;
@@ -59,6 +62,8 @@ public final class MemberGate implements ReadGate {
     this.calls = calls;
     this.reads = reads;
     this.applier = applier;
+    this.direct = new DirectQueries(scheduler, scheduler::nanoTime, state);
+    applier.queries().include(direct);
   }
 
   /** Publishes the state of the core. */
@@ -137,6 +142,18 @@ public final class MemberGate implements ReadGate {
   @Override
   public Future<?> whenCurrent(Consistency consistency) {
     return reads.offerBarrier(consistency);
+  }
+
+  @Override
+  public Buffer answerNow(Consistency consistency, Buffer query, CallStages stages) {
+    Object before = state.published();
+    // The confirmation holds for the state of that moment, and not for a snapshot loaded since.
+    Buffer reply =
+        isCurrent(consistency) && state.published() == before
+            ? direct.answer(before, query, stages)
+            : null;
+    parts.shared().traffic().read(reply == null ? 0 : 1);
+    return reply;
   }
 
   @Override

@@ -19,7 +19,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Holds reads until the state machine has applied their index. All due queries then run in one
- * task, between two batches of commands. Confined to the node's context.
+ * task, between two batches of commands, unless {@link DirectQueries} answers them first. Confined
+ * to the node's context.
  */
 final class WaitingQueries {
   private record Waiting(long index, long order, Read read) {}
@@ -36,6 +37,9 @@ final class WaitingQueries {
   private Runnable batchDone = () -> {};
   private long added;
   private Watches watches;
+
+  /** Null unless the state machine publishes its state. */
+  private DirectQueries direct;
 
   WaitingQueries(
       RaftScheduler scheduler, CallContext stateMachineContext, StateMachine stateMachine) {
@@ -65,6 +69,11 @@ final class WaitingQueries {
     watches = newWatches;
   }
 
+  /** Offers the due queries of clients to {@code newDirect}; call before the first read. */
+  void include(DirectQueries newDirect) {
+    direct = newDirect;
+  }
+
   boolean isEmpty() {
     return waiting.isEmpty() && (watches == null || watches.isEmpty());
   }
@@ -82,21 +91,29 @@ final class WaitingQueries {
       return;
     }
     List<Read> due = new ArrayList<>();
-    List<Read> barriers = new ArrayList<>();
+    List<Answer> here = new ArrayList<>();
     while (!waiting.isEmpty() && waiting.peek().index() <= appliedIndex) {
       Read read = waiting.poll().read();
       if (!read.isDone()) {
         read.stateIndex = stateIndex;
-        (read.isBarrier() ? barriers : due).add(read);
+        Buffer reply = mayBeDirect(read) ? direct.answerLatest(read.query, read.stages) : null;
+        if (reply != null || read.isBarrier()) {
+          here.add(new Answer(read, Future.succeededFuture(reply)));
+        } else {
+          due.add(read);
+        }
       }
     }
-    if (!barriers.isEmpty()) {
-      barriers.forEach(read -> answered.accept(read, Future.succeededFuture()));
-      batchDone.run();
+    if (!here.isEmpty()) {
+      deliver(here);
     }
     if (!due.isEmpty()) {
       stateMachineContext.call(() -> ask(due));
     }
+  }
+
+  private boolean mayBeDirect(Read read) {
+    return direct != null && read.isOfClient;
   }
 
   /** Runs queries on the state machine's context, and returns synchronous results in one task. */
@@ -104,7 +121,10 @@ final class WaitingQueries {
     List<Answer> answers = new ArrayList<>(due.size());
     for (Read read : due) {
       read.stages.handling();
-      Future<Buffer> result = redacted(read, query(read));
+      Future<Buffer> result =
+          redacted(
+              read,
+              mayBeDirect(read) ? direct.observe(read.query, () -> query(read)) : query(read));
       if (result.isComplete()) {
         read.stages.handled();
         answers.add(new Answer(read, result));
@@ -173,12 +193,13 @@ final class WaitingQueries {
   }
 
   private void handBack(List<Answer> answers) {
-    scheduler.execute(
-        () -> {
-          for (Answer answer : answers) {
-            answered.accept(answer.read(), answer.result());
-          }
-          batchDone.run();
-        });
+    scheduler.execute(() -> deliver(answers));
+  }
+
+  private void deliver(List<Answer> answers) {
+    for (Answer answer : answers) {
+      answered.accept(answer.read(), answer.result());
+    }
+    batchDone.run();
   }
 }

@@ -8,6 +8,8 @@ import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.ReadBudget;
+import io.vertxraft.impl.reads.EncodedQueries;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -16,7 +18,11 @@ import java.util.function.Supplier;
  * @param loads how many snapshots the state machine had loaded
  * @param <S> the type of the state
  */
-public record PublishedRows<S>(Model<S> model, ManagedState<S> rows, long revision, long loads) {
+public record PublishedRows<S>(Model<S> model, ManagedState<S> rows, long revision, long loads)
+    implements EncodedQueries {
+  /** A longer query may take too long to decode. */
+  private static final int QUERY_BYTES_MAX = 4 * 1024;
+
   static <S> PublishedRows<S> of(Replica<S> replica, long loads) {
     ManagedState<S> rows = replica.managed().fork(ReadBudget.UNLIMITED);
     return new PublishedRows<>(replica.model(), rows, replica.revisions().revision(), loads);
@@ -48,13 +54,56 @@ public record PublishedRows<S>(Model<S> model, ManagedState<S> rows, long revisi
    */
   @SuppressWarnings("unchecked") // by the query's type argument
   public <R> Future<Revised<R>> answer(Registered<?> type, Supplier<Object> query) {
+    Function<Object, Future<Revised<R>>> revised =
+        value -> Future.succeededFuture(new Revised<>(revision, (R) value));
+    return run(
+        (Registered<S>) type,
+        query,
+        plainTypesOf(type).reply() ? revised : null,
+        bytes ->
+            Future.succeededFuture(bytes).compose(it -> revised.apply(Replies.decode(type, it))));
+  }
+
+  @Override
+  public String kindOf(Buffer query) {
+    String tag;
+    try {
+      tag = Frame.parse(query).tag();
+    } catch (IllegalArgumentException reportedByTheStateMachine) {
+      return null;
+    }
+    boolean isOwn = model.has(Kind.QUERY, tag) && handles(model.tagged(Kind.QUERY, tag));
+    return isOwn && query.length() <= QUERY_BYTES_MAX ? tag : null;
+  }
+
+  @Override
+  public Buffer answer(Buffer query) {
+    Frame frame = Frame.parse(query);
+    Registered<S> type = model.tagged(Kind.QUERY, frame.tag());
+    return run(
+        type,
+        () -> type.decode(frame.payload()),
+        null,
+        bytes -> Replies.atRevision(revision, bytes));
+  }
+
+  /**
+   * Returns null if the query is long or its handler fails.
+   *
+   * @param plain takes the handler's value; null if that must be encoded
+   * @param encoded takes the encoded value or refusal
+   */
+  private <T> T run(
+      Registered<S> type,
+      Supplier<Object> query,
+      Function<Object, T> plain,
+      Function<Buffer, T> encoded) {
     ReadBudget budget = ReadBudget.ofShortQuery();
     Buffer bytes;
     try {
-      Object value =
-          ((Registered<S>) type).handler().handle(rows.fork(budget).state(), query.get(), null);
-      if (plainTypesOf(type).reply() && !budget.isExhausted()) {
-        return Future.succeededFuture(new Revised<>(revision, (R) value));
+      Object value = type.handler().handle(rows.fork(budget).state(), query.get(), null);
+      if (plain != null && !budget.isExhausted()) {
+        return plain.apply(value);
       }
       Reply reply = Reply.of(type, value, ModelCapability.FORMAT_VERSION);
       bytes = budget.isExhausted() || reply.isLarge() ? null : reply.encode();
@@ -63,9 +112,6 @@ public record PublishedRows<S>(Model<S> model, ManagedState<S> rows, long revisi
     } catch (Throwable repeatedByTheStateMachine) {
       bytes = null;
     }
-    return bytes == null || budget.isExhausted()
-        ? null
-        : Future.succeededFuture(bytes)
-            .map(it -> new Revised<>(revision, Replies.<R>decode(type, it)));
+    return bytes == null || budget.isExhausted() ? null : encoded.apply(bytes);
   }
 }

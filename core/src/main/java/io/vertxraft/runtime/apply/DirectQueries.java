@@ -1,0 +1,96 @@
+package io.vertxraft.runtime.apply;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.context.CallStages;
+import io.vertxraft.impl.context.TurnBudget;
+import io.vertxraft.impl.reads.EncodedQueries;
+import io.vertxraft.impl.state.PublishedState;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Answers the short queries of clients on the event loop that holds them, which saves two thread
+ * switches. That loop also runs the consensus, so the queries share its {@link TurnBudget}, and a
+ * kind of query must first prove short on the state machine's thread. A handler that is always slow
+ * therefore never runs here. Thread-safe.
+ */
+final class DirectQueries {
+  /** How many queries of a kind must be short at first, and at least after a slow one. */
+  static final int PROBATION = 64;
+
+  /** A slow query extends the probation by one query for each such time that it has taken. */
+  static final long NANOS_PER_EXTENSION = TimeUnit.MICROSECONDS.toNanos(50);
+
+  private final Executor owner;
+  private final LongSupplier nanoTime;
+  private final PublishedState state;
+
+  /** How many more short queries of each kind the state machine has to answer. */
+  private final Map<String, AtomicLong> probations = new ConcurrentHashMap<>();
+
+  DirectQueries(Executor owner, LongSupplier nanoTime, PublishedState state) {
+    this.owner = owner;
+    this.nanoTime = nanoTime;
+    this.state = state;
+  }
+
+  /**
+   * Answers a query on this thread.
+   *
+   * @param published a state that has the consistency of the read; may be null
+   * @return null if the state machine must answer
+   */
+  Buffer answer(Object published, Buffer query, CallStages stages) {
+    AtomicLong probation = probationOf(published, query);
+    if (probation == null || probation.get() > 0 || !TurnBudget.hasTime(owner)) {
+      return null;
+    }
+    stages.handling();
+    long start = nanoTime.getAsLong();
+    Buffer reply = ((EncodedQueries) published).answer(query);
+    long nanos = nanoTime.getAsLong() - start;
+    stages.handled();
+    TurnBudget.spend(owner, nanos);
+    record(probation, reply != null, nanos);
+    return reply;
+  }
+
+  /** Answers a query from the latest state, on this thread; null if the state machine must. */
+  Buffer answerLatest(Buffer query, CallStages stages) {
+    return answer(state.published(), query, stages);
+  }
+
+  /** Passes a query to the state machine, on its context, and records whether it was short. */
+  Future<Buffer> observe(Buffer query, Supplier<Future<Buffer>> stateMachine) {
+    AtomicLong probation = probationOf(state.published(), query);
+    long start = nanoTime.getAsLong();
+    Future<Buffer> reply = stateMachine.get();
+    if (probation != null) {
+      record(probation, reply.succeeded(), nanoTime.getAsLong() - start);
+    }
+    return reply;
+  }
+
+  private AtomicLong probationOf(Object published, Buffer query) {
+    String kind = published instanceof EncodedQueries rows ? rows.kindOf(query) : null;
+    return kind == null ? null : probations.computeIfAbsent(kind, it -> new AtomicLong(PROBATION));
+  }
+
+  /**
+   * A pause of the process also makes a query slow. The extension is therefore proportional to the
+   * delay, and only a handler that keeps causing delays stays on the state machine's thread.
+   */
+  private static void record(AtomicLong probation, boolean isAnswered, long nanos) {
+    if (!isAnswered || nanos > TurnBudget.NANOS) {
+      probation.accumulateAndGet(PROBATION + nanos / NANOS_PER_EXTENSION, Math::max);
+    } else if (probation.get() > 0) {
+      probation.updateAndGet(left -> Math.max(0, left - 1));
+    }
+  }
+}
