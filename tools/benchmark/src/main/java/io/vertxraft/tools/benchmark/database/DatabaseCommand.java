@@ -1,6 +1,7 @@
 package io.vertxraft.tools.benchmark.database;
 
-import io.vertxraft.tools.benchmark.database.DatabaseTable.Side;
+import io.vertxraft.tools.benchmark.database.DatabaseTable.Caller;
+import io.vertxraft.tools.benchmark.database.DatabaseTable.Row;
 import io.vertxraft.tools.benchmark.member.Directories;
 import io.vertxraft.tools.benchmark.member.EarlierBuild;
 import io.vertxraft.tools.benchmark.options.OptionChecks;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Runs the transactions of pgbench on a RaftApp and on PostgreSQL, three processes each.",
-      "Prints Markdown tables; progress goes to standard error."
+      "Prints a Markdown table; progress goes to standard error."
     })
 public final class DatabaseCommand implements Callable<Integer> {
   private static final int WARM_UP_MILLIS = 600;
@@ -39,8 +41,15 @@ public final class DatabaseCommand implements Callable<Integer> {
       names = "--work",
       split = ",",
       defaultValue = "HOT,SPREAD,READ,LEASE",
-      description = "Transactions with and without hot rows, and reads (${DEFAULT-VALUE}).")
+      description = "Any of ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
   private List<Work> works;
+
+  @Option(
+      names = "--callers",
+      split = ",",
+      defaultValue = "REMOTE,EMBEDDED",
+      description = "A remote client, or the leader's process (${DEFAULT-VALUE}).")
+  private List<Caller> callers;
 
   @Option(
       names = "--scale",
@@ -51,8 +60,12 @@ public final class DatabaseCommand implements Callable<Integer> {
   @Option(names = "--earlier", paramLabel = "DIRECTORY", description = EarlierBuild.HELP)
   private Path earlier;
 
-  /** A cluster, and whether its remote client or its leader makes the calls. */
-  private record Caller(Side side, LedgerCluster cluster, boolean isRemote) {}
+  /** A cluster, and who calls it. */
+  private record Side(LedgerCluster cluster, boolean isEarlier, Caller caller) {
+    LedgerCluster.Result measure(Work work, int clients, long millis) throws InterruptedException {
+      return cluster.measure(caller == Caller.REMOTE, work, clients, millis);
+    }
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -69,21 +82,23 @@ public final class DatabaseCommand implements Callable<Integer> {
       if (postgres != null) {
         out.println("PostgreSQL " + postgres.start(Collections.max(options.clients)) + "\n");
       }
-      ours.start(directory.resolve("ours"), List.of(), options.jvmOptions, branches);
-      List<Caller> callers = new ArrayList<>();
-      callers.add(new Caller(Side.REMOTE, ours, true));
-      callers.add(new Caller(Side.EMBEDDED, ours, false));
+      ours.start(directory.resolve("ours"), List.of(), options.jvmOptions, branches, works);
       if (earlier != null) {
-        before.start(directory.resolve("earlier"), earlierJars, options.jvmOptions, branches);
-        callers.add(1, new Caller(Side.EARLIER_REMOTE, before, true));
-        callers.add(new Caller(Side.EARLIER_EMBEDDED, before, false));
+        before.start(
+            directory.resolve("earlier"), earlierJars, options.jvmOptions, branches, works);
       }
-      warmUp(callers);
-      DatabaseTable table = measure(callers, postgres);
+      List<Side> sides = new ArrayList<>();
+      for (Caller caller : callers) {
+        sides.add(new Side(ours, false, caller));
+        if (earlier != null) {
+          sides.add(new Side(before, true, caller));
+        }
+      }
+      warmUp(sides);
+      DatabaseTable table = measure(sides, postgres);
       ours.verify();
-      out.println(table.besidePostgres());
+      out.println(table);
       if (earlier != null) {
-        out.println(table.besideEarlier());
         out.println(
             "Live heap of the leader: "
                 + (ours.heapBytes() >> 20)
@@ -96,45 +111,46 @@ public final class DatabaseCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void warmUp(List<Caller> callers) throws InterruptedException {
+  private void warmUp(List<Side> sides) throws InterruptedException {
     progress("warming up");
-    long end =
-        System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmUpSeconds) * callers.size() / 2;
+    int clusters = sides.size() / callers.size();
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmUpSeconds) * clusters;
     for (int turn = 0; System.nanoTime() - end < 0; turn++) {
       Work work = works.get(turn % works.size());
-      // Most turns have many clients, because the compilers count calls.
-      int count = Collections.max(options.clients);
-      if (turn / works.size() % 3 == 1) {
-        count = Collections.min(options.clients);
+      int count = Collections.min(work.clients(options.clients));
+      // Most turns have many clients and no pauses, because the compilers count calls.
+      if (turn / works.size() % 3 != 1) {
+        work = work.withoutPauses();
+        count = Collections.max(work.clients(options.clients));
       }
-      for (Caller caller : callers) {
-        caller.cluster().measure(caller.isRemote(), work, count, WARM_UP_MILLIS);
+      for (Side side : sides) {
+        side.measure(work, count, WARM_UP_MILLIS);
       }
     }
   }
 
-  private DatabaseTable measure(List<Caller> callers, Postgres postgres)
+  private DatabaseTable measure(List<Side> sides, Postgres postgres)
       throws IOException, InterruptedException {
-    DatabaseTable table = new DatabaseTable(works, options.clients);
+    DatabaseTable table = new DatabaseTable();
     for (int round = 1; round <= options.rounds; round++) {
       progress("round " + round + " of " + options.rounds);
       for (Work work : works) {
-        for (int count : options.clients) {
-          for (Caller caller : callers) {
+        for (int count : work.clients(options.clients)) {
+          for (Side side : sides) {
             table.add(
-                caller.side(),
-                work,
-                count,
-                caller.cluster().measure(caller.isRemote(), work, count, options.seconds * 1_000L));
+                new Row(work, count, side.caller()),
+                side.isEarlier(),
+                side.measure(work, count, options.seconds * 1_000L));
           }
-          Work same = work.inPostgres();
-          if (postgres != null && (same == work || !works.contains(same))) {
-            double perSecond = postgres.measure(same, count, options.seconds);
-            table.add(Side.POSTGRES, same, count, new LedgerCluster.Result(perSecond, Double.NaN));
+          Optional<Work> same =
+              work.inPostgres().filter(other -> other == work || !works.contains(other));
+          if (postgres != null && same.isPresent()) {
+            table.addPostgres(
+                same.get(), count, postgres.measure(same.get(), count, options.seconds));
           }
         }
       }
-      Collections.reverse(callers);
+      Collections.reverse(sides);
     }
     return table;
   }
@@ -146,6 +162,7 @@ public final class DatabaseCommand implements Callable<Integer> {
   /** Returns the jars of the earlier build. */
   private List<Path> validate() {
     works = works.stream().distinct().toList();
+    callers = callers.stream().distinct().toList();
     options.validate(checks);
     checks.within("--scale", branches, 1, 1_000);
     try {

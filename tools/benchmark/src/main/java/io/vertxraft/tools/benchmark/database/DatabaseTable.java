@@ -1,133 +1,116 @@
 package io.vertxraft.tools.benchmark.database;
 
+import io.vertxraft.tools.benchmark.database.LedgerCluster.Result;
 import io.vertxraft.tools.benchmark.report.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.DoubleFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** The figures of all rounds, as medians with ranges. Ratios pair the figures of one round. */
 final class DatabaseTable {
-  /** A way to make calls. */
-  enum Side {
+  /** Where the calls to a cluster come from. */
+  enum Caller {
     REMOTE,
-    EMBEDDED,
-    EARLIER_REMOTE,
-    EARLIER_EMBEDDED,
-    POSTGRES
+    EMBEDDED
   }
 
-  private record Cell(Side side, Work work, int clients) {}
+  /** One load of a cluster. */
+  record Row(Work work, int clients, Caller caller) {}
 
-  private final List<Work> works;
-  private final List<Integer> clients;
-  private final Map<Cell, List<LedgerCluster.Result>> rounds = new HashMap<>();
+  private record PostgresLoad(Work work, int clients) {}
 
-  DatabaseTable(List<Work> works, List<Integer> clients) {
-    this.works = works;
-    this.clients = clients;
+  private final Map<Row, List<Result>> ours = new LinkedHashMap<>();
+  private final Map<Row, List<Result>> earlier = new HashMap<>();
+  private final Map<PostgresLoad, List<Result>> postgres = new HashMap<>();
+
+  void add(Row row, boolean isEarlier, Result result) {
+    (isEarlier ? earlier : ours).computeIfAbsent(row, first -> new ArrayList<>()).add(result);
   }
 
-  void add(Side side, Work work, int count, LedgerCluster.Result result) {
-    rounds.computeIfAbsent(new Cell(side, work, count), cell -> new ArrayList<>()).add(result);
-  }
-
-  private List<LedgerCluster.Result> results(Side side, Work work, int count) {
-    return rounds.getOrDefault(new Cell(side, work, count), List.of());
-  }
-
-  private double[] rates(Side side, Work work, int count) {
-    return results(side, work, count).stream()
-        .mapToDouble(LedgerCluster.Result::perSecond)
-        .toArray();
-  }
-
-  private double[] cpu(Side side, Work work, int count) {
-    return results(side, work, count).stream()
-        .mapToDouble(LedgerCluster.Result::cpuMicros)
-        .toArray();
+  void addPostgres(Work work, int clients, Result result) {
+    postgres
+        .computeIfAbsent(new PostgresLoad(work, clients), first -> new ArrayList<>())
+        .add(result);
   }
 
   /** A connection pool could serve the clients with the best number of connections, or fewer. */
-  private double[] postgres(Work work, int count) {
-    double[] best = rates(Side.POSTGRES, work.inPostgres(), count);
-    for (int fewer : clients) {
-      double[] other = rates(Side.POSTGRES, work.inPostgres(), Math.min(fewer, count));
-      Arrays.setAll(best, round -> Math.max(best[round], other[round]));
-    }
+  private List<Result> bestOfPostgres(Row row) {
+    Work work = row.work().inPostgres().orElse(row.work());
+    List<Result> best =
+        new ArrayList<>(postgres.getOrDefault(new PostgresLoad(work, row.clients()), List.of()));
+    postgres.forEach(
+        (load, rounds) -> {
+          if (load.work() == work && load.clients() < row.clients()) {
+            for (int round = 0; round < best.size(); round++) {
+              if (rounds.get(round).perSecond() > best.get(round).perSecond()) {
+                best.set(round, rounds.get(round));
+              }
+            }
+          }
+        });
     return best;
   }
 
-  /** Returns the calls per second beside PostgreSQL's. */
-  String besidePostgres() {
-    StringBuilder table =
-        header("`RaftApp.connect`", "Embedded", "PostgreSQL", "Remote to PostgreSQL");
-    for (Work work : works) {
-      for (int count : clients) {
-        double[] remote = rates(Side.REMOTE, work, count);
-        double[] postgres = postgres(work, count);
-        row(
-            table,
-            work,
-            count,
-            range(remote, Numbers::grouped),
-            range(rates(Side.EMBEDDED, work, count), Numbers::grouped),
-            range(postgres, Numbers::grouped),
-            ratio(remote, postgres));
-      }
-    }
+  @Override
+  public String toString() {
+    String head =
+        "| Work | Clients | Caller | Calls/s | CPU µs/call |"
+            + (postgres.isEmpty() ? "" : headBeside("PostgreSQL"))
+            + (earlier.isEmpty() ? "" : headBeside("earlier"));
+    StringBuilder table = new StringBuilder(head + "\n" + head.replaceAll("[^|]+", "---") + "\n");
+    ours.forEach(
+        (row, rounds) ->
+            table
+                .append("| " + row.work().title + " | " + row.clients() + " |")
+                .append(" " + row.caller().name().toLowerCase(Locale.ROOT) + " |")
+                .append(figures(rounds))
+                .append(postgres.isEmpty() ? "" : beside(rounds, bestOfPostgres(row)))
+                .append(earlier.isEmpty() ? "" : beside(rounds, earlier.get(row)))
+                .append('\n'));
     return table.toString();
   }
 
-  /** Returns the ratios to the earlier build. */
-  String besideEarlier() {
-    StringBuilder table =
-        header("Remote calls/s", "Remote CPU/call", "Embedded calls/s", "Embedded CPU/call");
-    for (Work work : works) {
-      for (int count : clients) {
-        row(
-            table,
-            work,
-            count,
-            ratio(rates(Side.REMOTE, work, count), rates(Side.EARLIER_REMOTE, work, count)),
-            ratio(cpu(Side.REMOTE, work, count), cpu(Side.EARLIER_REMOTE, work, count)),
-            ratio(rates(Side.EMBEDDED, work, count), rates(Side.EARLIER_EMBEDDED, work, count)),
-            ratio(cpu(Side.EMBEDDED, work, count), cpu(Side.EARLIER_EMBEDDED, work, count)));
-      }
-    }
-    return table.toString();
+  private static String headBeside(String other) {
+    return " Calls/s of X | CPU of X | Rate to X | CPU to X |".replace("X", other);
   }
 
-  private static StringBuilder header(String... columns) {
-    return new StringBuilder("| Work | Clients | " + String.join(" | ", columns) + " |\n|")
-        .append("---|".repeat(2 + columns.length))
-        .append('\n');
+  private static String beside(List<Result> rounds, List<Result> other) {
+    return figures(other)
+        + ratio(rounds, other, Result::perSecond)
+        + ratio(rounds, other, Result::cpuMicros);
   }
 
-  private static void row(StringBuilder table, Work work, int count, String... cells) {
-    table.append("| " + work.title + " | " + count + " | " + String.join(" | ", cells) + " |\n");
+  private static String figures(List<Result> rounds) {
+    return cell(rounds.stream().mapToDouble(Result::perSecond), Numbers::grouped)
+        + cell(rounds.stream().mapToDouble(Result::cpuMicros), Numbers::brief);
   }
 
-  private static String ratio(double[] ours, double[] theirs) {
-    return range(
-        IntStream.range(0, Math.min(ours.length, theirs.length))
-            .mapToDouble(round -> ours[round] / theirs[round])
-            .toArray(),
+  private static String ratio(
+      List<Result> rounds, List<Result> other, ToDoubleFunction<Result> figure) {
+    return cell(
+        IntStream.range(0, other.size())
+            .mapToDouble(
+                i -> figure.applyAsDouble(rounds.get(i)) / figure.applyAsDouble(other.get(i))),
         Numbers::brief);
   }
 
-  private static String range(double[] values, DoubleFunction<String> format) {
-    double[] sorted = Arrays.stream(values).sorted().toArray();
+  private static String cell(DoubleStream values, DoubleFunction<String> format) {
+    double[] sorted = values.filter(Double::isFinite).sorted().toArray();
     return sorted.length == 0
-        ? "-"
-        : format.apply(Numbers.median(Arrays.stream(sorted)))
-            + " ("
-            + format.apply(sorted[0])
-            + "–"
-            + format.apply(sorted[sorted.length - 1])
-            + ")";
+        ? " - |"
+        : String.format(
+            Locale.ROOT,
+            " %s (%s–%s) |",
+            format.apply(Numbers.median(Arrays.stream(sorted))),
+            format.apply(sorted[0]),
+            format.apply(sorted[sorted.length - 1]));
   }
 }

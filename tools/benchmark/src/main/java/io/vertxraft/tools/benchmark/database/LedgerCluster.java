@@ -3,13 +3,14 @@ package io.vertxraft.tools.benchmark.database;
 import io.vertxraft.tools.benchmark.load.LoadPlan;
 import io.vertxraft.tools.benchmark.load.LoadResult;
 import io.vertxraft.tools.benchmark.member.AppProcesses;
+import io.vertxraft.tools.benchmark.member.CpuMeter;
 import io.vertxraft.tools.benchmark.member.JavaCommand;
 import io.vertxraft.tools.benchmark.member.MemberFailure;
 import io.vertxraft.tools.benchmark.member.MemberProcess;
-import io.vertxraft.tools.benchmark.member.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Three members of the {@link Ledger} and a remote client, each in a process of its own. */
 final class LedgerCluster implements AutoCloseable {
@@ -20,16 +21,21 @@ final class LedgerCluster implements AutoCloseable {
    *
    * @param cpuMicros per call, in all processes, without the JIT compilers
    */
-  record Result(double perSecond, double cpuMicros) {}
+  record Result(double perSecond, double cpuMicros) {
+    static Result of(double perSecond, double cpuMicrosPerSecond) {
+      return new Result(perSecond, cpuMicrosPerSecond / perSecond);
+    }
+  }
 
   private final AppProcesses processes = new AppProcesses();
 
   /**
-   * Starts the processes, and opens the accounts.
+   * Starts the processes, and creates the rows that the works need.
    *
    * @param jars replace this project's libraries, if there are any
    */
-  void start(Path directory, List<Path> jars, List<String> jvmOptions, int branches)
+  void start(
+      Path directory, List<Path> jars, List<String> jvmOptions, int branches, List<Work> works)
       throws IOException, InterruptedException {
     processes.start(
         directory,
@@ -44,6 +50,9 @@ final class LedgerCluster implements AutoCloseable {
     for (int branch = 0; branch < branches; branch++) {
       processes.leader().ask(LedgerMember.OPEN + " " + branch);
     }
+    if (works.contains(Work.PAGE) || works.contains(Work.SCAN)) {
+      processes.leader().ask(LedgerMember.PLACE);
+    }
   }
 
   /** Makes a load from the remote client, or else from the leader's process. */
@@ -51,29 +60,27 @@ final class LedgerCluster implements AutoCloseable {
       throws InterruptedException {
     MemberProcess caller = isRemote ? processes.client() : processes.leader();
     caller.ask(LedgerMember.PREPARE + " " + work);
+    if (work == Work.IDLE) {
+      TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
+      CpuMeter cpu = startCpuMeter();
+      TimeUnit.MILLISECONDS.sleep(millis);
+      return Result.of(1, cpu.microsPerSecond());
+    }
     LoadPlan plan = new LoadPlan(work.operation, 0, clients, 0, SETTLE_MILLIS, millis);
     caller.startLoad(plan);
     caller.awaitOpened(plan);
-    long openedAt = System.nanoTime();
-    long cpuBefore = cpuNanos();
+    CpuMeter cpu = startCpuMeter();
     caller.awaitClosed(plan);
-    long closedAt = System.nanoTime();
-    double cores = (cpuNanos() - cpuBefore) / (double) (closedAt - openedAt);
+    double cpuMicrosPerSecond = cpu.microsPerSecond();
     LoadResult result = caller.awaitResult();
     if (!result.firstFailure().isEmpty()) {
       throw new MemberFailure("a call has failed: " + result.firstFailure());
     }
-    return new Result(result.perSecond(), cores * 1e6 / result.perSecond());
+    return Result.of(result.perSecond(), cpuMicrosPerSecond);
   }
 
-  private long cpuNanos() throws InterruptedException {
-    processes.all().forEach(MemberProcess::askUsage);
-    long nanos = 0;
-    for (MemberProcess process : processes.all()) {
-      Usage usage = process.awaitUsage();
-      nanos += usage.cpuNanos() - usage.compilerNanos();
-    }
-    return nanos;
+  private CpuMeter startCpuMeter() {
+    return new CpuMeter(processes.all().stream().map(MemberProcess::handle).toList());
   }
 
   /** Returns the live heap of the leader, without the history. */

@@ -1,16 +1,23 @@
 package io.vertxraft.tools.benchmark.database;
 
+import io.vertx.core.Future;
 import io.vertxraft.Consistency;
+import io.vertxraft.tools.benchmark.database.Ledger.Order;
 import io.vertxraft.tools.benchmark.member.MemberMain;
 import io.vertxraft.tools.benchmark.peer.Completion;
 import io.vertxraft.tools.benchmark.peer.ReadKind;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** A process that calls the {@link Ledger}: one of its members, or a remote client. */
 public final class LedgerMember extends ModelProcess {
   /** Opens the accounts of the branch that follows the word. */
   static final String OPEN = "open";
+
+  /** Creates the orders. */
+  static final String PLACE = "place";
 
   /** Empties the history, as pgbench does, and selects the work that follows the word. */
   static final String PREPARE = "prepare";
@@ -21,10 +28,13 @@ public final class LedgerMember extends ModelProcess {
   static final String TOTAL = "total";
 
   private static final int OPENED_PER_WRITE = 2_000;
+  private static final String TEXT = "some text ".repeat(50_000);
+  private static final long LARGE_ORDERS =
+      IntStream.range(0, Ledger.ORDERS).mapToObj(Order::of).filter(Order::isLarge).count();
 
   private final AtomicLong booked = new AtomicLong();
   private final int branches;
-  private volatile boolean isHot;
+  private volatile Work work = Work.READ;
 
   private LedgerMember(String id, String members, String directory, int branches) {
     super(Ledger.MODEL, id, members, directory);
@@ -40,7 +50,48 @@ public final class LedgerMember extends ModelProcess {
 
   @Override
   public void apply(byte[] ignored, Completion completion) {
-    ThreadLocalRandom random = ThreadLocalRandom.current();
+    call(completion);
+  }
+
+  @Override
+  public void read(ReadKind ignored, Completion completion) {
+    call(completion);
+  }
+
+  private void call(Completion completion) {
+    Future<?> reply = call(work, ThreadLocalRandom.current());
+    if (work.pauses()) {
+      reply.onComplete(
+          done -> vertx.setTimer(Work.PAUSE_MILLIS, timer -> completion.done(done.cause())));
+    } else {
+      reply.onComplete(done -> completion.done(done.cause()));
+    }
+  }
+
+  /** Makes one call, and verifies its reply. */
+  private Future<?> call(Work kind, ThreadLocalRandom random) {
+    return switch (kind) {
+      case HOT, PAUSED_WRITE -> transfer(true, random);
+      case SPREAD -> transfer(false, random);
+      case READ, PAUSED_READ, IDLE -> balance(Consistency.LINEARIZABLE);
+      case LEASE, PAUSED_LEASE -> balance(Consistency.LEASE);
+      case PAGE -> page(random.nextInt(Ledger.ORDERS - Ledger.PAGE_ROWS));
+      case SCAN ->
+          client
+              .read(new Ledger.Count(), Consistency.LEASE)
+              .expecting(count -> count == LARGE_ORDERS);
+      case APPEND ->
+          client
+              .apply(new Ledger.Join("new-" + random.nextInt()))
+              .expecting(size -> size == Ledger.TEAM_SIZE);
+      case LARGE ->
+          client
+              .apply(new Ledger.Document(random.nextLong(), TEXT))
+              .expecting(length -> length == TEXT.length());
+    };
+  }
+
+  private Future<?> transfer(boolean isHot, ThreadLocalRandom random) {
     Ledger.Transfer transfer =
         new Ledger.Transfer(
             randomAccount(),
@@ -48,20 +99,22 @@ public final class LedgerMember extends ModelProcess {
             random.nextInt(branches),
             random.nextInt(-Ledger.AMOUNT_MAX, Ledger.AMOUNT_MAX + 1),
             isHot);
-    client
+    return client
         .apply(transfer)
-        .onComplete(
-            done -> {
-              booked.addAndGet(done.succeeded() && transfer.hot() ? transfer.amount() : 0);
-              completion.done(done.cause());
-            });
+        .andThen(done -> booked.addAndGet(done.succeeded() && isHot ? transfer.amount() : 0));
   }
 
-  @Override
-  public void read(ReadKind kind, Completion completion) {
-    Ledger.Balance query = new Ledger.Balance(randomAccount());
-    (kind == ReadKind.LEASE ? client.read(query, Consistency.LEASE) : client.read(query))
-        .onComplete(done -> completion.done(done.cause()));
+  private Future<?> balance(Consistency consistency) {
+    return client
+        .read(new Ledger.Balance(randomAccount()), consistency)
+        .expecting(Objects::nonNull);
+  }
+
+  private Future<?> page(int from) {
+    int last = Ledger.PAGE_ROWS - 1;
+    return client
+        .read(new Ledger.Page(from), Consistency.LEASE)
+        .expecting(page -> page.size() == last + 1 && page.get(last).equals(Order.of(from + last)));
   }
 
   private int randomAccount() {
@@ -79,8 +132,14 @@ public final class LedgerMember extends ModelProcess {
         }
         return "";
       }
+      case PLACE -> {
+        for (int from = 0; from < Ledger.ORDERS; from += OPENED_PER_WRITE) {
+          client.apply(new Ledger.Place(from, OPENED_PER_WRITE)).await();
+        }
+        return "";
+      }
       case PREPARE -> {
-        isHot = Work.valueOf(words[1]) == Work.HOT;
+        work = Work.valueOf(words[1]);
         client.apply(new Ledger.ForgetHistory()).await();
         return "";
       }

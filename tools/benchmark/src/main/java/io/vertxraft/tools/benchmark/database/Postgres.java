@@ -1,5 +1,7 @@
 package io.vertxraft.tools.benchmark.database;
 
+import io.vertxraft.tools.benchmark.database.LedgerCluster.Result;
+import io.vertxraft.tools.benchmark.member.CpuMeter;
 import io.vertxraft.tools.harness.FreePorts;
 import io.vertxraft.tools.harness.Launcher;
 import io.vertxraft.tools.harness.ManagedProcess;
@@ -16,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -48,6 +51,15 @@ final class Postgres implements AutoCloseable {
         end if;
         return result;
       end $$
+      """;
+
+  /** The rows of {@link Ledger.Order}. */
+  private static final String ORDERS =
+      """
+      create table orders as select id, 'customer-' || id customer, 'city-' || id %% 1000 city,
+        id::bigint %% 9973 cents, id %% 7 items, 'leave it at the door, please'::text note
+        from generate_series(0, %d - 1) id;
+      alter table orders add primary key (id)
       """;
 
   /** The outbox is new for each run, so that no dead rows of an earlier one slow it down. */
@@ -143,6 +155,8 @@ final class Postgres implements AutoCloseable {
     program("pgbench", "--initialize", "--quiet", "--fillfactor=90", "--scale=" + branches)
         .runChecked();
     sql(TRANSFER);
+    sql(String.format(Locale.ROOT, ORDERS, Ledger.ORDERS));
+    sql("vacuum analyze orders");
     sql("select sum(abalance) from pgbench_accounts where aid > 0");
     return sql("show server_version");
   }
@@ -156,40 +170,59 @@ final class Postgres implements AutoCloseable {
     return server;
   }
 
-  /** Returns the calls per second. */
-  double measure(Work work, int clients, int seconds) throws IOException, InterruptedException {
-    String script = "--builtin=select-only";
+  /** Measures a work that {@link Work#inPostgres} has returned. */
+  Result measure(Work work, int clients, int seconds) throws IOException, InterruptedException {
     if (work.operation.isWrite()) {
       sql("truncate pgbench_history");
       sql("vacuum pgbench_branches, pgbench_tellers");
-      Files.writeString(directory.resolve("transfer.sql"), script(work));
-      script = "--file=transfer.sql";
     }
-    return pgbench(script, clients, seconds);
+    return pgbench(script(work), clients, seconds, work == Work.IDLE);
   }
 
   /** Returns the tasks per second if each connection enqueues one, and then completes one. */
   double measureOutbox(int clients, int seconds) throws IOException, InterruptedException {
     sql(OUTBOX);
-    Files.writeString(
-        directory.resolve("outbox.sql"),
+    String script =
         String.format(
             Locale.ROOT,
             "\\set id random(1, %d)%nselect accept(:id, '%s' || random());%nselect deliver();%n",
             Outbox.MESSAGES,
-            "x".repeat(Outbox.BODY_CHARS)));
-    return pgbench("--file=outbox.sql", clients, seconds);
+            "x".repeat(Outbox.BODY_CHARS));
+    return pgbench(script, clients, seconds, false).perSecond();
   }
 
-  /** Returns the rate of a script, without a first second in which the connections warm up. */
-  private double pgbench(String script, int clients, int seconds)
+  /** Measures a script, without a first second in which the connections warm up. */
+  private Result pgbench(String script, int clients, int seconds, boolean isIdle)
       throws IOException, InterruptedException {
     int threads = Math.min(clients, Runtime.getRuntime().availableProcessors());
+    Files.writeString(directory.resolve("script.sql"), script);
+    Path log = Files.createTempFile(directory, "pgbench-", ".log");
     // The report of the last second may be missing.
-    String output =
-        program("pgbench", "--no-vacuum", "--protocol=prepared", "--progress=1", script)
+    try (ManagedProcess pgbench =
+        program(
+                "pgbench",
+                "--no-vacuum",
+                "--protocol=prepared",
+                "--progress=1",
+                "--file=script.sql")
             .arguments("--client=" + clients, "--jobs=" + threads, "--time=" + (seconds + 2))
-            .runChecked();
+            .start(log)) {
+      pgbench.awaitOutput("progress: ", START_TIME);
+      CpuMeter cpu =
+          new CpuMeter(
+              Stream.concat(servers.stream(), Stream.of(pgbench))
+                  .map(ManagedProcess::handle)
+                  .toList());
+      TimeUnit.SECONDS.sleep(seconds);
+      double cpuMicrosPerSecond = cpu.microsPerSecond();
+      if (pgbench.awaitExit(START_TIME) != 0) {
+        throw new IOException("pgbench has failed:\n" + pgbench.output());
+      }
+      return Result.of(isIdle ? 1 : rate(pgbench.output(), seconds), cpuMicrosPerSecond);
+    }
+  }
+
+  private static double rate(String output, int seconds) throws IOException {
     return PROGRESS
         .matcher(output)
         .results()
@@ -200,7 +233,10 @@ final class Postgres implements AutoCloseable {
         .orElseThrow(() -> new IOException("pgbench has reported no progress:\n" + output));
   }
 
-  /** No checkpoint interrupts a run, so no page is logged in full twice. */
+  /**
+   * No checkpoint interrupts a run, so no page is logged in full twice. A scan starts no workers,
+   * whose CPU time would be lost when they end.
+   */
   private static String settings(int connections) {
     return String.format(
         Locale.ROOT,
@@ -212,12 +248,37 @@ final class Postgres implements AutoCloseable {
         max_wal_size = 16GB
         checkpoint_timeout = 1h
         jit = off
+        max_parallel_workers_per_gather = 0
         synchronous_standby_names = 'ANY 1 (standby1, standby2)'
         """,
         connections);
   }
 
   private String script(Work work) {
+    return switch (work) {
+      case HOT, SPREAD -> transfer(work == Work.HOT);
+      case READ ->
+          "\\set id random(1, "
+              + branches * Ledger.ACCOUNTS_PER_BRANCH
+              + ")\n"
+              + "select abalance from pgbench_accounts where aid = :id;\n";
+      case PAUSED_WRITE, PAUSED_READ ->
+          script(work.withoutPauses()) + "\\sleep " + Work.PAUSE_MILLIS + " ms\n";
+      case IDLE -> "\\sleep 1 s\n";
+      case PAGE ->
+          "\\set id random(0, "
+              + (Ledger.ORDERS - Ledger.PAGE_ROWS)
+              + ")\n"
+              + "select customer, city, cents, items, note from orders where id >= :id order by id"
+              + " limit "
+              + Ledger.PAGE_ROWS
+              + ";\n";
+      case SCAN -> "select count(*) from orders where items > 3;\n";
+      default -> throw new IllegalArgumentException(work + " has no script");
+    };
+  }
+
+  private String transfer(boolean isHot) {
     return String.format(
         Locale.ROOT,
         """
@@ -231,7 +292,7 @@ final class Postgres implements AutoCloseable {
         branches * Ledger.TELLERS_PER_BRANCH,
         branches,
         Ledger.AMOUNT_MAX,
-        work == Work.HOT);
+        isHot);
   }
 
   private String sql(String statement) throws IOException, InterruptedException {

@@ -30,6 +30,9 @@ public final class EarlierBuild {
           new Artifact("server", "vertx-raft-server", false),
           new Artifact("app", "vertx-raft", false));
 
+  /** Where a checkout's own benchmark keeps copies of the jars. */
+  private static final String COPIES = "tools/benchmark/target/raft-bench-lib/";
+
   private EarlierBuild() {}
 
   /**
@@ -45,12 +48,21 @@ public final class EarlierBuild {
   }
 
   private static List<Path> jars(Path directory, Artifact artifact) {
-    Path target = directory.resolve(artifact.module()).resolve("target");
     Pattern name = Pattern.compile(artifact.id() + "(-[\\d.]+(-SNAPSHOT)?)?\\.jar");
-    try (Stream<Path> files =
-        Files.list((Files.isDirectory(target) ? target : directory).toRealPath())) {
-      List<Path> found =
-          files.filter(file -> name.matcher(String.valueOf(file.getFileName())).matches()).toList();
+    try {
+      Path root = directory.toRealPath();
+      List<Path> found = List.of();
+      for (String place :
+          List.of(artifact.module() + "/target", "", COPIES + "ours", COPIES + "app")) {
+        if (found.isEmpty() && Files.isDirectory(root.resolve(place))) {
+          try (Stream<Path> files = Files.list(root.resolve(place))) {
+            found =
+                files
+                    .filter(file -> name.matcher(String.valueOf(file.getFileName())).matches())
+                    .toList();
+          }
+        }
+      }
       if (found.size() > 1 || (found.isEmpty() && artifact.isRequired())) {
         throw new IllegalArgumentException(
             String.format(

@@ -23,8 +23,9 @@ public record JvmTime(long compilerNanos, long collectorNanos) {
   /** Keeps idle compiler threads, whose time would be lost with them. */
   public static final String JVM_OPTION = "-XX:-UseDynamicNumberOfCompilerThreads";
 
+  static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
+
   private static final Path TASKS = Path.of("/proc/self/task");
-  private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
   private static final Pattern COLLECTOR =
       Pattern.compile("(GC Thread|G1 |VM Thread|[XZ]Worker|Shenandoah).*");
 

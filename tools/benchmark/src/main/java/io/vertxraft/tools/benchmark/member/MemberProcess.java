@@ -87,6 +87,11 @@ public final class MemberProcess implements AutoCloseable {
     }
   }
 
+  /** Returns the operating system's handle. */
+  public ProcessHandle handle() {
+    return process.handle();
+  }
+
   /** Waits until its members run. */
   public void awaitStart() throws InterruptedException {
     await(Words.STARTED, START_SECONDS);

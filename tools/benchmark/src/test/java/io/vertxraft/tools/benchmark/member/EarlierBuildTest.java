@@ -32,6 +32,11 @@ class EarlierBuildTest {
 
     Path consensus = file("consensus/target/vertx-raft-consensus-0.1.0.jar");
     assertThat(EarlierBuild.jars(directory)).containsExactly(core, storage, transport, consensus);
+
+    file("tools/benchmark/target/raft-bench-lib/ours/vertx-raft-core-0.1.0.jar");
+    Path app = file("tools/benchmark/target/raft-bench-lib/app/vertx-raft-0.1.0.jar");
+    assertThat(EarlierBuild.jars(directory))
+        .containsExactly(core, storage, transport, consensus, app);
   }
 
   @Test
