@@ -1,6 +1,5 @@
 package io.vertxraft.app.impl.types;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ public final class CollectionTypes {
     }
 
     @Override
-    public Object read(JsonParser in) throws IOException {
+    public Object read(JsonReader in) throws IOException {
       return Optional.of(content.read(in));
     }
 
@@ -79,7 +78,7 @@ public final class CollectionTypes {
     }
 
     @Override
-    public Object read(JsonParser in) throws IOException {
+    public Object read(JsonReader in) throws IOException {
       return form.wrap(content.read(in));
     }
 
@@ -110,7 +109,7 @@ public final class CollectionTypes {
     }
 
     @Override
-    public Object read(JsonParser in) throws IOException {
+    public Object read(JsonReader in) throws IOException {
       return Collections.unmodifiableList(readAll(element, in, new ArrayList<>()));
     }
 
@@ -143,7 +142,7 @@ public final class CollectionTypes {
 
     @Override
     @SuppressWarnings("JdkObsolete") // an ArrayDeque has no equals, and cannot hold null
-    public Object read(JsonParser in) throws IOException {
+    public Object read(JsonReader in) throws IOException {
       return readAll(list.element(), in, new LinkedList<>());
     }
 
@@ -176,7 +175,7 @@ public final class CollectionTypes {
     }
 
     @Override
-    public Object read(JsonParser in) throws IOException {
+    public Object read(JsonReader in) throws IOException {
       return copyOf(readAll(set.element(), in, new ArrayList<>()));
     }
 
@@ -209,8 +208,8 @@ public final class CollectionTypes {
     }
 
     @Override
-    public Object read(JsonParser in) throws IOException {
-      int from = Origins.position(in);
+    public Object read(JsonReader in) throws IOException {
+      int from = in.start();
       List<Object> elements = readAll(element, in, new ArrayList<>());
       Set<Object> set = Collections.unmodifiableSet(new LinkedHashSet<>(elements));
       Origins.noteCollection(in, from, this, set, elements, set.size());
@@ -247,9 +246,9 @@ public final class CollectionTypes {
     }
 
     @Override
-    public Object read(JsonParser in) throws IOException {
+    public Object read(JsonReader in) throws IOException {
       ValueType.expect(in.currentToken(), JsonToken.START_ARRAY);
-      int from = Origins.position(in);
+      int from = in.start();
       List<Object> keys = new ArrayList<>();
       Map<Object, Object> map = new LinkedHashMap<>();
       while (in.nextToken() != JsonToken.END_ARRAY) {
@@ -313,7 +312,7 @@ public final class CollectionTypes {
     out.close("]");
   }
 
-  private static <C extends Collection<Object>> C readAll(ValueType element, JsonParser in, C into)
+  private static <C extends Collection<Object>> C readAll(ValueType element, JsonReader in, C into)
       throws IOException {
     ValueType.expect(in.currentToken(), JsonToken.START_ARRAY);
     while (in.nextToken() != JsonToken.END_ARRAY) {

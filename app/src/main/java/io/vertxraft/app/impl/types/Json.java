@@ -2,8 +2,6 @@ package io.vertxraft.app.impl.types;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,23 +26,23 @@ public record Json(String text) {
 
   /** Returns an operator's JSON with the spaces and escapes of a stored row. */
   public static Json parse(String what, String text) {
-    try (JsonParser in = ValueType.PARSERS.createParser(text)) {
-      in.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    JsonReader in = new JsonReader(bytes);
+    try {
       JsonText json = in.nextToken() == null ? null : JsonText.unlimited().copy(in);
       if (json == null || in.nextToken() != null) {
         throw new IllegalArgumentException(format("%s must be exactly one JSON value", what));
       }
+      // Half of a surrogate pair needs an escape, without which it has become a question mark.
+      in.require(text.equals(new String(bytes, StandardCharsets.UTF_8)));
       return new Json(json.toString());
-    } catch (JsonProcessingException quotesTheText) {
+    } catch (IOException invalid) {
+      String[] lines = new String(bytes, 0, in.end(), StandardCharsets.UTF_8).split("\r\n?|\n", -1);
       throw new IllegalArgumentException(
           format(
               "%s is not valid JSON at line %d, column %d: write it like the stored values, with"
                   + " names and strings in double quotes",
-              what,
-              quotesTheText.getLocation() == null ? 1 : quotesTheText.getLocation().getLineNr(),
-              quotesTheText.getLocation() == null ? 1 : quotesTheText.getLocation().getColumnNr()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+              what, lines.length, lines[lines.length - 1].length() + 1));
     }
   }
 
@@ -80,9 +78,10 @@ public record Json(String text) {
 
   /** Returns the text of a scalar, without the quotes and escapes of a string. */
   public String token() {
-    try (JsonParser in = ValueType.PARSERS.createParser(text)) {
+    JsonReader in = new JsonReader(toBytes());
+    try {
       in.nextToken();
-      return in.getText();
+      return in.text();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -139,12 +138,13 @@ public record Json(String text) {
     if (text.charAt(0) != bracket) {
       return;
     }
-    try (JsonParser in = ValueType.PARSERS.createParser(text)) {
+    JsonReader in = new JsonReader(toBytes());
+    try {
       in.nextToken();
       while (!in.nextToken().isStructEnd()) {
         String name = null;
-        if (in.hasToken(JsonToken.FIELD_NAME)) {
-          name = in.currentName();
+        if (in.currentToken() == JsonToken.FIELD_NAME) {
+          name = in.text();
           in.nextToken();
         }
         parts.accept(name, new Json(JsonText.unlimited().copy(in).toString()));

@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.types;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -21,6 +20,9 @@ import java.util.Set;
 public record JsonTreeType(Class<?> type) implements ValueType {
   private static final Set<Class<?>> PLAIN =
       Set.of(Boolean.class, Byte.class, Short.class, Integer.class, Long.class, BigInteger.class);
+
+  /** So many digits always fit a long. */
+  private static final int LONG_DIGITS = 18;
 
   @Override
   public void write(Object value, JsonText out) {
@@ -57,9 +59,7 @@ public record JsonTreeType(Class<?> type) implements ValueType {
   private List<String> sortedNames(Map<?, ?> map) {
     List<String> names = new ArrayList<>(map.size());
     for (Object key : map.keySet()) {
-      // Whether Jackson reads an unpaired surrogate in a name depends on its version.
-      if (!(key instanceof String name)
-          || name.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+      if (!(key instanceof String name) || !JsonReader.isValidName(name)) {
         throw refusal("a name that is no valid string", "use strings of whole characters");
       }
       names.add(name);
@@ -74,18 +74,19 @@ public record JsonTreeType(Class<?> type) implements ValueType {
   }
 
   @Override
-  public Object read(JsonParser in) throws IOException {
+  public Object read(JsonReader in) throws IOException {
     ValueType.expect(
         in.currentToken(),
         type == JsonObject.class ? JsonToken.START_OBJECT : JsonToken.START_ARRAY);
     return readAny(in);
   }
 
-  private static Object readAny(JsonParser in) throws IOException {
+  private static Object readAny(JsonReader in) throws IOException {
     return switch (in.currentToken()) {
       case START_OBJECT -> {
         JsonObject object = new JsonObject();
-        for (String name; (name = in.nextFieldName()) != null; ) {
+        while (in.nextToken() == JsonToken.FIELD_NAME) {
+          String name = in.text();
           in.nextToken();
           object.put(name, readAny(in));
         }
@@ -98,12 +99,24 @@ public record JsonTreeType(Class<?> type) implements ValueType {
         }
         yield array;
       }
-      case VALUE_STRING -> in.getText();
-      case VALUE_NUMBER_INT -> in.getNumberValue();
-      case VALUE_NUMBER_FLOAT -> Double.valueOf(in.getText());
-      case VALUE_TRUE, VALUE_FALSE -> in.getBooleanValue();
+      case VALUE_STRING -> in.text();
+      case VALUE_NUMBER_INT -> wholeNumber(in.text());
+      case VALUE_NUMBER_FLOAT -> Double.valueOf(in.text());
+      case VALUE_TRUE, VALUE_FALSE -> in.currentToken() == JsonToken.VALUE_TRUE;
       default -> null;
     };
+  }
+
+  /** Returns the first of {@code Integer}, {@code Long} and {@code BigInteger} that fits. */
+  private static Object wholeNumber(String token) {
+    BigInteger number =
+        token.length() <= LONG_DIGITS
+            ? BigInteger.valueOf(Long.parseLong(token))
+            : new BigInteger(token);
+    if (number.bitLength() < Integer.SIZE) {
+      return number.intValue();
+    }
+    return number.bitLength() < Long.SIZE ? (Object) number.longValue() : number;
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.vertxraft.app.impl.types;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,16 +19,16 @@ public final class Origins {
   private record Collapsed(ValueType collection, List<Json> entries) {}
 
   /** Makes the value types report what they decode. */
-  private final class Parser extends JsonParserDelegate {
+  private final class Parser extends JsonReader {
     private final byte[] row;
 
-    Parser(JsonParser parser, byte[] row) {
-      super(parser);
+    Parser(byte[] row) {
+      super(row);
       this.row = row;
     }
 
     Span note(int from, Object value) {
-      Span span = new Span(row, from, position(this) + 1);
+      Span span = new Span(row, from, end());
       spans.put(value, span);
       return span;
     }
@@ -49,16 +47,11 @@ public final class Origins {
 
   /** Decodes a row for the handler. */
   public Object decode(ValueType type, byte[] row) {
-    return type.decode(row, parser -> new Parser(parser, row));
-  }
-
-  /** Returns the offset of the current token, if the parser is one of {@link #decode}. */
-  static int position(JsonParser in) {
-    return in instanceof Parser ? (int) in.currentTokenLocation().getByteOffset() : 0;
+    return type.decode(new Parser(row));
   }
 
   /** Reports a record that extends from an offset to the current token. */
-  static void noteRecord(JsonParser in, int from, Object record) {
+  static void noteRecord(JsonReader in, int from, Object record) {
     if (in instanceof Parser parser) {
       parser.note(from, record);
     }
@@ -71,7 +64,7 @@ public final class Origins {
    * @param size the number of distinct ones
    */
   static void noteCollection(
-      JsonParser in, int from, ValueType type, Object collection, List<Object> keys, int size) {
+      JsonReader in, int from, ValueType type, Object collection, List<Object> keys, int size) {
     if (in instanceof Parser parser) {
       Span span = parser.note(from, collection);
       if (size < keys.size()) {

@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.types;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
 import java.io.IOException;
@@ -17,7 +16,7 @@ import java.util.function.IntFunction;
 public final class RecordType implements ValueType {
   public static final String KIND = "record";
 
-  private record Component(int position, String label, ValueType type) {}
+  private record Component(int position, byte[] quoted, ValueType type) {}
 
   private final Components components;
   private final Map<String, Component> byName = new HashMap<>();
@@ -75,8 +74,8 @@ public final class RecordType implements ValueType {
   /** Sets the types of the components, which may refer to this one. */
   void resolve(IntFunction<ValueType> typeAt) {
     for (int i = 0; i < components.size(); i++) {
-      String label = new JsonText().quote(components.name(i)) + ":";
-      byName.put(components.name(i), new Component(i, label, typeAt.apply(i)));
+      byte[] quoted = new JsonText().quote(components.name(i)).toBytes();
+      byName.put(components.name(i), new Component(i, quoted, typeAt.apply(i)));
     }
     sorted = new TreeMap<>(byName).values().toArray(Component[]::new);
     absent = new Object[sorted.length];
@@ -89,21 +88,28 @@ public final class RecordType implements ValueType {
     for (Component each : sorted) {
       Object component = components.get(value, each.position());
       if (!each.type().isAbsent(component)) {
-        each.type().write(component, out.next().append(each.label()));
+        each.type().write(component, out.next().append(each.quoted()).append(':'));
       }
     }
     out.close("}");
   }
 
   @Override
-  public Object read(JsonParser in) throws IOException {
+  public Object read(JsonReader in) throws IOException {
     ValueType.expect(in.currentToken(), JsonToken.START_OBJECT);
     Object[] values = absent.clone();
-    int from = Origins.position(in);
-    for (String name; (name = in.nextFieldName()) != null; ) {
-      Component component = byName.get(name);
+    int from = in.start();
+    for (Component each : sorted) {
+      if (in.takesName(each.quoted())) {
+        in.nextToken();
+        values[each.position()] = read(each, in);
+      }
+    }
+    // What remains was written for other classes, or by an operator.
+    while (in.nextToken() == JsonToken.FIELD_NAME) {
+      Component component = byName.get(in.text());
       if (component == null && discarded == null) {
-        throw new IllegalArgumentException(format("%s has no component %s", components, name));
+        throw new IllegalArgumentException(format("%s has no component %s", components, in.text()));
       }
       in.nextToken();
       if (component != null) {
@@ -120,7 +126,7 @@ public final class RecordType implements ValueType {
   }
 
   /** Names the innermost field whose value does not fit, because the message does not quote it. */
-  private Object read(Component component, JsonParser in) throws IOException {
+  private Object read(Component component, JsonReader in) throws IOException {
     try {
       return component.type().readOrAbsent(in);
     } catch (IllegalArgumentException e) {

@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.types;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.io.NumberInput;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.util.ClassUtil;
@@ -219,10 +218,10 @@ public record Scalar(
   }
 
   @Override
-  public Object read(JsonParser in) throws IOException {
+  public Object read(JsonReader in) throws IOException {
     if (in.currentToken() == null || !in.currentToken().isScalarValue()) {
       throw new WrongKind(in.currentToken(), "a " + kind);
     }
-    return parse(in.getText());
+    return parse(in.text());
   }
 }

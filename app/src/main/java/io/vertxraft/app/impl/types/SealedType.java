@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.types;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.HashMap;
@@ -61,13 +60,13 @@ public final class SealedType implements ValueType {
   }
 
   @Override
-  public Object read(JsonParser in) throws IOException {
+  public Object read(JsonReader in) throws IOException {
     ValueType.expect(in.currentToken(), JsonToken.START_OBJECT);
     requireOneSubtype(in.nextToken() == JsonToken.FIELD_NAME);
-    Subtype subtype = byName.get(in.currentName());
+    Subtype subtype = byName.get(in.text());
     if (subtype == null) {
       throw new IllegalArgumentException(
-          format("%s has no subtype %s", type.getSimpleName(), in.currentName()));
+          format("%s has no subtype %s", type.getSimpleName(), in.text()));
     }
     in.nextToken();
     Object value = subtype.encoding().read(in);

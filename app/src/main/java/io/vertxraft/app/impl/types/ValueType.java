@@ -1,13 +1,10 @@
 package io.vertxraft.app.impl.types;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import io.vertxraft.impl.json.Redaction;
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /** Maps the values of one type to canonical JSON, in which equal values have equal bytes. */
 public interface ValueType {
@@ -30,7 +27,7 @@ public interface ValueType {
   void write(Object value, JsonText out);
 
   /** Reads a value from its first token, which is not null, to its last. */
-  Object read(JsonParser in) throws IOException;
+  Object read(JsonReader in) throws IOException;
 
   /** Names the type in snapshots. A row can be loaded only as a type of the same kind. */
   String kind();
@@ -81,7 +78,7 @@ public interface ValueType {
     }
   }
 
-  default Object readOrAbsent(JsonParser in) throws IOException {
+  default Object readOrAbsent(JsonReader in) throws IOException {
     return in.currentToken() == JsonToken.VALUE_NULL ? absent() : read(in);
   }
 
@@ -102,17 +99,17 @@ public interface ValueType {
    * @throws IllegalArgumentException if the bytes are no value of this type
    */
   default Object decode(byte[] bytes) {
-    return decode(bytes, UnaryOperator.identity());
+    return decode(new JsonReader(bytes));
   }
 
-  default Object decode(byte[] bytes, UnaryOperator<JsonParser> wrap) {
-    try (JsonParser in = wrap.apply(PARSERS.createParser(bytes))) {
+  default Object decode(JsonReader in) {
+    try {
       in.nextToken();
       Object value = readOrAbsent(in);
       expect(in.nextToken(), null);
       return value;
     } catch (IOException e) {
-      throw new IllegalArgumentException("it is not valid JSON", Redaction.of(e, Object.class));
+      throw new IllegalArgumentException("it is not valid JSON", e);
     }
   }
 

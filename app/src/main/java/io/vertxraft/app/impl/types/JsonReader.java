@@ -1,0 +1,296 @@
+package io.vertxraft.app.impl.types;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/**
+ * Reads the tokens of a stored value, and accepts only JSON in UTF-8 as RFC 8259 defines it. It
+ * works on the row's own bytes, because a scan creates one for each row, and a parser of a library
+ * would set up buffers and a symbol table each time.
+ */
+public class JsonReader {
+  /** Far above {@link JsonText#DEPTH_MAX}; keeps a corrupt row from overflowing the stack. */
+  private static final int DEPTH_MAX = 1000;
+
+  /** Reads eight bytes of a string at a time, with the first in the lowest bits. */
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  private static final long ONES = 0x0101010101010101L;
+
+  private final byte[] bytes;
+  private int at;
+
+  /** The closing bracket of each open object and array. */
+  private byte[] closers = new byte[8];
+
+  private int depth;
+  private JsonToken token;
+  private int start;
+
+  /** The text of the current token; null if that is its bytes, which are ASCII. */
+  private String decoded;
+
+  /** Has space for any further string; null until one needs decoding. */
+  private char[] units;
+
+  /** Creates a reader that is before the first token. */
+  public JsonReader(byte[] bytes) {
+    this.bytes = bytes;
+  }
+
+  /** Returns the current token; null before the first and after the last. */
+  public JsonToken currentToken() {
+    return token;
+  }
+
+  /** Advances to the next token, and returns it. */
+  public JsonToken nextToken() throws IOException {
+    int first = skipSpaces();
+    boolean isName = false;
+    if (token == JsonToken.FIELD_NAME) {
+      first = skipSeparator(':');
+    } else if (depth > 0 && first == closers[depth - 1]) {
+      depth--;
+      start = at++;
+      return token = first == '}' ? JsonToken.END_OBJECT : JsonToken.END_ARRAY;
+    } else if (depth > 0) {
+      first = token.isStructStart() ? first : skipSeparator(',');
+      isName = closers[depth - 1] == '}';
+    } else if (first < 0) {
+      return token = null;
+    }
+    start = at;
+    decoded = null;
+    if (first == '"') {
+      readString();
+      require(!isName || decoded == null || isValidName(decoded));
+      return token = isName ? JsonToken.FIELD_NAME : JsonToken.VALUE_STRING;
+    }
+    require(!isName);
+    return token =
+        switch (first) {
+          case '{' -> open('}', JsonToken.START_OBJECT);
+          case '[' -> open(']', JsonToken.START_ARRAY);
+          case 't' -> readWord(JsonToken.VALUE_TRUE);
+          case 'f' -> readWord(JsonToken.VALUE_FALSE);
+          case 'n' -> readWord(JsonToken.VALUE_NULL);
+          default -> readNumber();
+        };
+  }
+
+  /** Returns false for half of a surrogate pair, which earlier releases may not read in a name. */
+  static boolean isValidName(String name) {
+    return name.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE);
+  }
+
+  /** Advances from the start of an object or array to its end; stays at any other token. */
+  public void skipChildren() throws IOException {
+    for (int outer = token.isStructStart() ? depth - 1 : depth; depth > outer; ) {
+      nextToken();
+    }
+  }
+
+  /**
+   * Passes the next name of the current object if that has exactly these bytes, with its quotes, so
+   * that the next token is its value. Otherwise returns false and stays.
+   */
+  boolean takesName(byte[] quoted) {
+    int from = token == JsonToken.START_OBJECT ? at : at + 1;
+    int to = from + quoted.length;
+    if (to > bytes.length
+        || (from > at && bytes[at] != ',')
+        || !Arrays.equals(bytes, from, to, quoted, 0, quoted.length)) {
+      return false;
+    }
+    at = to;
+    token = JsonToken.FIELD_NAME;
+    return true;
+  }
+
+  /** Returns the current name or scalar, without quotes and escapes. */
+  @SuppressWarnings("deprecation") // correct for ASCII, and a plain copy
+  public String text() {
+    int quotes = bytes[start] == '"' ? 1 : 0;
+    return decoded != null
+        ? decoded
+        : new String(bytes, 0, start + quotes, at - start - 2 * quotes);
+  }
+
+  /** Returns the offset of the current token's first byte. */
+  int start() {
+    return start;
+  }
+
+  /** Returns the offset after the current token's last byte. */
+  int end() {
+    return at;
+  }
+
+  private int peek() {
+    return at < bytes.length ? bytes[at] & 0xff : -1;
+  }
+
+  private int take() throws IOException {
+    require(at < bytes.length);
+    return bytes[at++] & 0xff;
+  }
+
+  private boolean takes(char expected) {
+    boolean isNext = peek() == expected;
+    at += isNext ? 1 : 0;
+    return isNext;
+  }
+
+  private int skipSpaces() {
+    int next;
+    while ((next = peek()) <= ' '
+        && (next == ' ' || next == '\n' || next == '\r' || next == '\t')) {
+      at++;
+    }
+    return next;
+  }
+
+  private int skipSeparator(char separator) throws IOException {
+    require(takes(separator));
+    return skipSpaces();
+  }
+
+  private JsonToken open(char closer, JsonToken opened) throws IOException {
+    require(depth < DEPTH_MAX);
+    if (depth == closers.length) {
+      closers = Arrays.copyOf(closers, 2 * depth);
+    }
+    closers[depth++] = (byte) closer;
+    at++;
+    return opened;
+  }
+
+  private JsonToken readWord(JsonToken word) throws IOException {
+    for (char letter : word.asCharArray()) {
+      require(takes(letter));
+    }
+    return ended(word);
+  }
+
+  private JsonToken readNumber() throws IOException {
+    takes('-');
+    if (!takes('0')) {
+      readDigits();
+    }
+    int endOfWhole = at;
+    if (takes('.')) {
+      readDigits();
+    }
+    if (takes('e') || takes('E')) {
+      at += peek() == '+' || peek() == '-' ? 1 : 0;
+      readDigits();
+    }
+    return ended(at == endOfWhole ? JsonToken.VALUE_NUMBER_INT : JsonToken.VALUE_NUMBER_FLOAT);
+  }
+
+  private void readDigits() throws IOException {
+    int from = at;
+    while (peek() >= '0' && peek() <= '9') {
+      at++;
+    }
+    require(at > from);
+  }
+
+  /** Rejects {@code 01} or {@code nullx} before a type converts its first part. */
+  private JsonToken ended(JsonToken scalar) throws IOException {
+    int next = peek();
+    require(next <= ' ' || next == ',' || next == '}' || next == ']');
+    return scalar;
+  }
+
+  private void readString() throws IOException {
+    int from = ++at;
+    skipPlain();
+    if (!takes('"')) {
+      at = from;
+      decoded = decodeString();
+    }
+  }
+
+  /** Advances to a quote, a backslash, a control character or a byte beyond ASCII. */
+  private void skipPlain() {
+    for (; at <= bytes.length - Long.BYTES; at += Long.BYTES) {
+      long word = (long) WORDS.get(bytes, at);
+      // Each subtraction sets the high bit of the first byte that is below its operand.
+      long quotes = (word ^ (ONES * '"')) - ONES;
+      long backslashes = (word ^ (ONES * '\\')) - ONES;
+      long found = (word | (word - ONES * ' ') | quotes | backslashes) & (ONES << 7);
+      if (found != 0) {
+        at += Long.numberOfTrailingZeros(found) / Byte.SIZE;
+        return;
+      }
+    }
+    while (at < bytes.length && bytes[at] >= ' ' && bytes[at] != '"' && bytes[at] != '\\') {
+      at++;
+    }
+  }
+
+  private String decodeString() throws IOException {
+    units = units == null ? new char[bytes.length - at] : units;
+    int length = 0;
+    for (int next; (next = take()) != '"'; ) {
+      if (next >= 0x80) {
+        length += Character.toChars(readCodePoint(next), units, length);
+      } else {
+        require(next >= ' ');
+        units[length++] = next == '\\' ? readEscape() : (char) next;
+      }
+    }
+    return new String(units, 0, length);
+  }
+
+  /** Reads the rest of a sequence of UTF-8, which must be the shortest one of its character. */
+  private int readCodePoint(int first) throws IOException {
+    int point = followedByNext(first & 0x1f);
+    if (first < 0xe0) {
+      require(first >= 0xc2);
+    } else if (first < 0xf0) {
+      point = followedByNext(point);
+      require(point >= 0x800 && !Character.isSurrogate((char) point));
+    } else {
+      point = followedByNext(followedByNext(point & 0x3ff));
+      require(Character.isSupplementaryCodePoint(point));
+    }
+    return point;
+  }
+
+  private int followedByNext(int bits) throws IOException {
+    int next = take();
+    require((next & 0xc0) == 0x80);
+    return (bits << 6) | (next & 0x3f);
+  }
+
+  private char readEscape() throws IOException {
+    if (!takes('u')) {
+      int known = "\"\\/bfnrt".indexOf(take());
+      require(known >= 0);
+      return "\"\\/\b\f\n\r\t".charAt(known);
+    }
+    int unit = 0;
+    for (int i = 0; i < 4; i++) {
+      require(HexFormat.isHexDigit(peek()));
+      unit = (unit << 4) | HexFormat.fromHexDigit(take());
+    }
+    return (char) unit;
+  }
+
+  /** Reports invalid JSON at the current offset, without quoting it. */
+  void require(boolean isValid) throws IOException {
+    if (!isValid) {
+      throw new IOException(format("invalid JSON at byte %d of %d", at, bytes.length));
+    }
+  }
+}
