@@ -634,7 +634,7 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   /** No predecessor supports keys. */
-  private int versionFor(KeyedWrite keyed) {
+  int versionFor(KeyedWrite keyed) {
     if (!isTransactional()) {
       throw new IllegalArgumentException(
           "only a transactional model supports idempotency keys: send the write without one");

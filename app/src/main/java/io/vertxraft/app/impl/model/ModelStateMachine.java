@@ -483,12 +483,13 @@ public final class ModelStateMachine<S>
   public CommandValidator commandValidator() {
     return command -> {
       Frame frame = Frame.parse(command);
-      int since = KeyedWrite.withoutKey(frame).since();
+      KeyedWrite keyed = KeyedWrite.isIn(frame) ? KeyedWrite.parse(frame) : null;
+      int since = (keyed == null ? frame : keyed.write()).since();
       if (since > model.version()) {
         // Core rejects it, and names the members that need an upgrade.
         return since;
       }
-      return Math.max(model.versionFor(frame), since);
+      return Math.max(keyed == null ? model.versionFor(frame) : model.versionFor(keyed), since);
     };
   }
 
