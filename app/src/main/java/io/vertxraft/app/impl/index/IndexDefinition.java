@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import com.fasterxml.jackson.databind.JavaType;
 import io.vertxraft.app.Index;
 import io.vertxraft.app.impl.index.IndexValues.Value;
-import io.vertxraft.app.impl.rows.Table;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.KeyType;
 import io.vertxraft.impl.bytes.Digests;
@@ -18,9 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * A declared index, with the encoding of its <em>terms</em>: the indexed components of one entry,
@@ -124,31 +120,11 @@ public record IndexDefinition(
     return isUnique && !(includesNulls && KeyBytes.parts(term).contains(null));
   }
 
-  /** Passes each distinct term of a row. */
-  void forEachTerm(IndexValues values, Consumer<byte[]> terms) {
-    List<Set<byte[]>> encoded = new ArrayList<>(columns.size());
-    for (List<Value> ofColumn : values.columns()) {
-      Set<byte[]> distinct = new TreeSet<>(Table.ORDER);
-      ofColumn.forEach(value -> distinct.add(encode(value)));
-      encoded.add(distinct);
-    }
-    combine(encoded, 0, new byte[0], terms);
-  }
-
   /** Returns the bytes that stand for a value in a term. */
   byte[] encode(Value value) {
     KeyBytes out = KeyBytes.unlimited();
     value.parts().forEach(part -> add(part, out));
     return out.toArray();
-  }
-
-  private static void combine(
-      List<Set<byte[]>> encoded, int column, byte[] start, Consumer<byte[]> terms) {
-    if (column == encoded.size()) {
-      terms.accept(start);
-    } else {
-      encoded.get(column).forEach(next -> combine(encoded, column + 1, join(start, next), terms));
-    }
   }
 
   /** Returns the bytes with which all entries begin that have a prefix; see {@code StateIndex}. */

@@ -8,8 +8,6 @@ import io.vertxraft.impl.rows.InvalidData;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The entries of one index at one time. Immutable.
@@ -54,38 +52,22 @@ public record IndexTree(
     if (before != null && before.equals(after)) {
       return this;
     }
-    Set<byte[]> added = terms(key, after, isChecked);
-    IndexTree next = this;
-    for (byte[] term : terms(key, before, false)) {
-      if (!added.remove(term)) {
-        next = next.minus(term, key);
-      }
+    RowTerms terms = new RowTerms(definition, before, after);
+    if (isChecked && terms.entryBytes(key) > ROW_BYTES_MAX) {
+      throw new InvalidData(
+          format(
+              "the entries of a row in the index %s have more than %d bytes: limit the size of the"
+                  + " collection in %s",
+              definition.name(), ROW_BYTES_MAX, definition.by()));
     }
-    for (byte[] term : added) {
+    IndexTree next = this;
+    for (byte[] term : terms.removed()) {
+      next = next.minus(term, key);
+    }
+    for (byte[] term : terms.added()) {
       next = next.plus(term, key, isChecked);
     }
     return next;
-  }
-
-  private Set<byte[]> terms(byte[] key, IndexValues values, boolean isChecked) {
-    Set<byte[]> terms = new TreeSet<>(Table.ORDER);
-    long[] length = {0};
-    if (values != null) {
-      definition.forEachTerm(
-          values,
-          term -> {
-            terms.add(term);
-            length[0] += term.length + key.length;
-            if (isChecked && length[0] > ROW_BYTES_MAX) {
-              throw new InvalidData(
-                  format(
-                      "the entries of a row in the index %s have more than %d bytes: limit the"
-                          + " size of the collection in %s",
-                      definition.name(), ROW_BYTES_MAX, definition.by()));
-            }
-          });
-    }
-    return terms;
   }
 
   private IndexTree minus(byte[] term, byte[] key) {

@@ -46,10 +46,10 @@ public record TableIndexes(List<IndexTree> trees, Set<String> properties) {
       Object json = parse(row.getValue());
       for (int i = 0; i < trees.size(); i++) {
         IndexDefinition index = trees.get(i).definition();
-        List<Map.Entry<byte[], Integer>> own = entries.get(i);
-        index.forEachTerm(
-            index.valuesOf(row.getKey(), json),
-            term -> own.add(Map.entry(IndexDefinition.join(term, row.getKey()), term.length)));
+        RowTerms terms = new RowTerms(index, null, index.valuesOf(row.getKey(), json));
+        for (byte[] term : terms.added()) {
+          entries.get(i).add(Map.entry(IndexDefinition.join(term, row.getKey()), term.length));
+        }
       }
     }
     List<IndexTree> built = new ArrayList<>();
