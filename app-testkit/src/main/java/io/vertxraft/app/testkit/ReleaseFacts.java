@@ -54,6 +54,7 @@ record ReleaseFacts(
       Supplier<String> dependent =
           () ->
               Substitution.ofSamples(part).stream()
+                  .filter(each -> unrepeatable != null || complete.isAffectedBy(each))
                   .flatMap(each -> complete.firstCallChangedBy(script, each).stream())
                   .findFirst()
                   .orElse(null);

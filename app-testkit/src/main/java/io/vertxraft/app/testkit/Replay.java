@@ -56,6 +56,11 @@ record Replay(List<Result> results, Set<String> called, Set<String> scheduled) {
     return firstDifference(script, StateProbe.substituting(substitution));
   }
 
+  /** Returns false if repeatable calls would store exactly the same rows with a substitution. */
+  boolean isAffectedBy(Substitution substitution) {
+    return results.stream().map(Result::access).anyMatch(substitution::affects);
+  }
+
   /** Stops the other run at that call, because later ones might never end with its values. */
   private Optional<String> firstDifference(Script script, StateProbe probe) {
     BiPredicate<Integer, Result> differs =

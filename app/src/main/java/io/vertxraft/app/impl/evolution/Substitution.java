@@ -49,6 +49,17 @@ public final class Substitution {
     return part;
   }
 
+  /** Returns whether a call would have stored another row, or failed, with this substitution. */
+  public boolean affects(StateProbe.Access call) {
+    try {
+      return call.changes.stream()
+          .filter(change -> part.occursIn(change.container()) && !change.row().equals(Json.NONE))
+          .anyMatch(put -> !apply(put.container(), put.replaced(), put.row()).equals(put.row()));
+    } catch (RuntimeException | AssertionError wouldFailTheCall) {
+      return true;
+    }
+  }
+
   /** Returns the row to store, which is the handler's if a constructor rejects the other value. */
   Json apply(Container container, Json replaced, Json row) {
     Json before = part.valuesIn(container, replaced).stream().findFirst().orElse(Json.NONE);
