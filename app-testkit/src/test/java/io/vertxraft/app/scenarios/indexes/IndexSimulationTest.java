@@ -81,7 +81,7 @@ class IndexSimulationTest {
       textBlock =
           """
           index.IndexTree | next = next.minus(term, key); | next = after == null ? next.minus(term, key) : next;
-          rows.StateLoad  | state.load(container, table); | table.rows().forEach(row -> state.put(container, row.getKey(), row.getValue())); state.replace(0, new Table(table.rows(), table.bytes(), table.padding(), table.checksum(), state.table(0).indexes().of(List.of())));
+          rows.ManagedState | tables[i].indexedLike(built[i].indexes()) | new Table(tables[i].rows(), tables[i].bytes(), tables[i].padding(), tables[i].checksum(), built[i].indexes())
           rows.Table      | EMPTY.indexedLike(indexes)    | new Table(EMPTY.rows(), 0, 0, 0, indexes)
           """)
   void theSimulationFindsAnInjectedBug(String type, String snippet, String replacement)

@@ -42,6 +42,9 @@ import java.util.concurrent.Callable;
  *
  * <p>Until the group has the version of the model's conversion, the replica is of its predecessor.
  *
+ * <p>Indexes are built once, when the replay after a start has ended, because maintaining them for
+ * each replayed entry would take most of a restart. Core runs no handler before that.
+ *
  * @param <S> the type of the state
  */
 public final class ModelStateMachine<S>
@@ -60,7 +63,10 @@ public final class ModelStateMachine<S>
   private final TaskFeed tasks = new TaskFeed();
   private volatile Replica<?> replica;
 
-  /** Null during a load, while a predecessor runs, and unless the queries are thread-safe. */
+  /**
+   * Null during a load, without the indexes, while a predecessor runs, and unless the queries are
+   * thread-safe.
+   */
   private volatile PublishedRows<?> published;
 
   private long loads;
@@ -98,17 +104,53 @@ public final class ModelStateMachine<S>
   private ModelStateMachine(Model<S> model, Replica<?> replica, Worker worker) {
     this.model = model;
     this.worker = worker;
+    if (replica.managed() != null) {
+      replica.managed().dropIndexes();
+    }
     use(replica);
     publish();
   }
 
   private void publish() {
-    if (publishes() && running() == model) {
+    if (publishes() && running() == model && !lacksIndexes()) {
       published = PublishedRows.of(replica, loads);
     }
     if (transactions != null) {
-      nextDeadlineMs = new Expiry(replica.managed()).nextDeadlineMs();
+      nextDeadlineMs =
+          lacksIndexes() ? Long.MAX_VALUE : new Expiry(replica.managed()).nextDeadlineMs();
       tasks.publish(TaskView.of(replica.managed(), lastTimeMs));
+    }
+  }
+
+  private boolean lacksIndexes() {
+    return replica.managed() != null && replica.managed().lacksIndexes();
+  }
+
+  /** Builds missing indexes on the worker. Call it only while core waits with the next batch. */
+  private Future<Void> buildIndexes() {
+    return lacksIndexes()
+        ? worker
+            .run(replica.managed()::indexed)
+            .map(
+                indexed -> {
+                  useIndexes(indexed);
+                  return null;
+                })
+        : Future.succeededFuture();
+  }
+
+  /** Builds missing indexes at once, for a caller that ends no replay, such as the testkit. */
+  private void requireIndexes() {
+    if (lacksIndexes()) {
+      useIndexes(replica.managed().indexed());
+    }
+  }
+
+  private void useIndexes(ManagedState.Version indexed) {
+    if (lacksIndexes()) {
+      replica.managed().adoptIndexed(indexed);
+      account.loaded(heapBytes());
+      publish();
     }
   }
 
@@ -201,6 +243,7 @@ public final class ModelStateMachine<S>
               "the state is still that of version %d: use a query, or set a later version",
               running().version()));
     }
+    requireIndexes();
     return (S) replica.state();
   }
 
@@ -315,7 +358,7 @@ public final class ModelStateMachine<S>
       return Future.failedFuture(misfit);
     }
     if (running() == model || !running().hasRows()) {
-      return Future.succeededFuture();
+      return buildIndexes().recover(ModelStateMachine::failedConversion);
     }
     Replica<?> current = replica;
     return this.<Void>read(
@@ -377,6 +420,7 @@ public final class ModelStateMachine<S>
 
   @Override
   public void restart() {
+    requireIndexes();
     transactions.restart(account);
   }
 
@@ -414,6 +458,7 @@ public final class ModelStateMachine<S>
     if (!converting.succeeded()) {
       return converting.compose(converted -> query(query));
     }
+    requireIndexes();
     QueryCall<?> call = new QueryCall<>(replica, query, running() == model, lastIndex);
     if (running().hasRows()) {
       return call.answerFromRows(worker);
@@ -532,6 +577,7 @@ public final class ModelStateMachine<S>
 
   /** Returns the rows of a row state; otherwise null. */
   public ManagedState<?> rows() {
+    requireIndexes();
     return replica.managed();
   }
 
@@ -564,7 +610,7 @@ public final class ModelStateMachine<S>
 
     return new ModelSnapshots(worker)
         .load(model, reader)
-        .map(
+        .compose(
             loaded -> {
               lastIndex = reader.lastIndex();
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
@@ -573,7 +619,7 @@ public final class ModelStateMachine<S>
               startCheck.changed(transactionalRows());
               startCheck.declared(transactionalRows());
               publish();
-              return null;
+              return startCheck.isReplayed() ? buildIndexes() : Future.succeededFuture();
             });
   }
 }

@@ -50,6 +50,10 @@ final class StartCheck {
     }
   }
 
+  boolean isReplayed() {
+    return isReplayed;
+  }
+
   /** Returns whether the classes have passed against declared types; any thread may ask. */
   boolean isDone() {
     return isDone;

@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.evolution.StateProbe;
 import io.vertxraft.app.impl.evolution.StoredTypes;
 import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.index.IndexTree;
+import io.vertxraft.app.impl.index.TableIndexes;
 import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.impl.rows.RetainedRows;
@@ -88,6 +89,8 @@ public final class ManagedState<S> implements RowChanges {
   /** How each container has been used since this object was created. A conversion asks. */
   private final Use[] uses;
 
+  private boolean lacksIndexes;
+
   /** Creates an empty state. */
   public ManagedState(Schema<S> schema) {
     this(schema, schema.emptyTables(), ReadBudget.UNLIMITED);
@@ -155,6 +158,33 @@ public final class ManagedState<S> implements RowChanges {
   public void inherit(ManagedState<?> earlier) {
     earlier.byName().forEach(this::load);
     types = StoredTypes.inherited(schema, earlier.schema);
+  }
+
+  /** Removes the indexes, so that no change maintains them until {@link #adoptIndexed}. */
+  public void dropIndexes() {
+    lacksIndexes |= !indexes().isEmpty();
+    tables =
+        Arrays.stream(tables)
+            .map(table -> table.indexedLike(TableIndexes.NONE))
+            .toArray(Table[]::new);
+  }
+
+  /** Returns whether declared indexes have been dropped. No handler may run then. */
+  public boolean lacksIndexes() {
+    return lacksIndexes;
+  }
+
+  /** Returns the rows with newly built indexes; on any thread, while the rows do not change. */
+  public Version indexed() {
+    Table[] built = schema.emptyTables();
+    Arrays.setAll(built, i -> tables[i].indexedLike(built[i].indexes()));
+    return new Version(built, unknown);
+  }
+
+  /** Adopts the result of {@link #indexed}. */
+  public void adoptIndexed(Version indexed) {
+    adopt(indexed);
+    lacksIndexes = false;
   }
 
   /** Returns the types of a transactional state, otherwise null; may be called on any thread. */
@@ -393,7 +423,7 @@ public final class ManagedState<S> implements RowChanges {
     return position >= 0 ? tables[position] : unknown.getOrDefault(name, Table.EMPTY);
   }
 
-  /** Sets all rows of a container, and builds its indexes. */
+  /** Sets all rows of a container, and builds its indexes unless they are dropped. */
   void load(String name, Table rows) {
     replace(name, rows.indexedLike(table(name).indexes()));
   }

@@ -40,6 +40,7 @@ public final class StateLoad<S> implements RowFiles.Sink {
   public StateLoad(Schema<S> schema, RowIndex index) {
     this.state = new ManagedState<>(schema);
     this.savedKinds = index.types();
+    state.dropIndexes();
     if (schema.isEvolving()) {
       state.declare(savedKinds);
       if (state.types().conflict() != null) {
@@ -89,7 +90,7 @@ public final class StateLoad<S> implements RowFiles.Sink {
         });
   }
 
-  /** Returns the state with all rows so far. */
+  /** Returns the state with all rows so far, and without its indexes. */
   public ManagedState<S> finish() {
     if (!rows.isEmpty()) {
       Table table = Table.ofSorted(rows);
