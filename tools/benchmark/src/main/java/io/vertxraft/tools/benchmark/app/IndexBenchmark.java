@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * member in this process, with LevelDB and fsync, and the sides take turns.
  */
 public final class IndexBenchmark implements AutoCloseable {
-  private static final int ADDED_PER_WRITE = 1_000;
   private static final int IN_FLIGHT = 256;
   private static final int WARM_UP_ROUNDS = 2;
   private static final int RESTARTS = 3;
@@ -149,10 +148,7 @@ public final class IndexBenchmark implements AutoCloseable {
     double fill() {
       start(kind);
       long empty = BankMember.heap();
-      for (int from = 0; from < rows; from += ADDED_PER_WRITE) {
-        app.apply(new UserTable.Add(from, Math.min(rows, from + ADDED_PER_WRITE))).await();
-      }
-      app.node().snapshot().await();
+      UserTable.fill(app, rows);
       return (BankMember.heap() - empty) / (1024.0 * 1024);
     }
 

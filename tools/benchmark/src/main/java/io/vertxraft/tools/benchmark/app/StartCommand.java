@@ -52,6 +52,18 @@ public final class StartCommand implements Callable<Integer> {
       description = "MANAGED or TRANSACTIONAL (${DEFAULT-VALUE}).")
   private Bank bank;
 
+  @Option(
+      names = "--users",
+      paramLabel = "COUNT",
+      description = "Replaces that state with a snapshot of so many rows, which have two indexes.")
+  private int users;
+
+  @Option(
+      names = "--moves",
+      paramLabel = "COUNT",
+      description = "Writes after that snapshot, each of which changes both indexes (0).")
+  private int moves;
+
   @Spec private CommandSpec spec;
 
   /** The milliseconds from the launch to each step. */
@@ -101,14 +113,16 @@ public final class StartCommand implements Callable<Integer> {
                 bank.name(),
                 home.resolve(name).toString(),
                 String.valueOf(FreePorts.next()),
-                String.valueOf(FreePorts.next())));
+                String.valueOf(FreePorts.next()),
+                String.valueOf(users),
+                String.valueOf(moves)));
     start(command);
     return new Build(name, command, new ArrayList<>());
   }
 
   private static Start start(List<String> command) throws IOException, InterruptedException {
     long launchedAt = System.currentTimeMillis();
-    String output = Launcher.of(command).run(Duration.ofMinutes(2)).output();
+    String output = Launcher.of(command).run(Duration.ofMinutes(10)).output();
     Matcher steps = STEPS.matcher(output);
     if (!steps.find()) {
       throw new IOException("the member has not acknowledged its write:\n" + output);

@@ -3,6 +3,7 @@ package io.vertxraft.tools.benchmark.app;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Index;
 import io.vertxraft.app.Query;
+import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateMap;
@@ -14,6 +15,7 @@ enum UserTable {
   HAND_KEPT(HandKept.class),
   DECLARED(Declared.class);
 
+  private static final int ADDED_PER_WRITE = 1_000;
   private static final int CITIES = 1_000;
   private static final String BIOGRAPHY = "x".repeat(150);
 
@@ -133,6 +135,14 @@ enum UserTable {
                   new User(old.name(), old.email(), old.city(), old.profile(), old.logins() + 1));
             })
         .query("find", Find.class, (s, find) -> s.find(find.email()));
+  }
+
+  /** Adds the users with the ids from 0, and takes a snapshot. Blocks. */
+  static void fill(RaftApp<?> app, int users) {
+    for (int from = 0; from < users; from += ADDED_PER_WRITE) {
+      app.apply(new Add(from, Math.min(users, from + ADDED_PER_WRITE))).await();
+    }
+    app.node().snapshot().await();
   }
 
   /** Returns a different address for each number, in another order than the numbers. */

@@ -29,4 +29,12 @@ class StartCommandTest {
     assertThat(run("--rounds", "1", "--state", "MANAGED")).isZero();
     assertThat(output.toString()).containsPattern("\\| ours( \\| \\d+){3} \\| \\d+\\.\\d\\d \\|");
   }
+
+  @Test
+  @Tag("long")
+  @Tag("extended")
+  void aRestartWithIndexesAndALogYieldsItsFigures() {
+    assertThat(run("--rounds", "1", "--users", "1500", "--moves", "300")).isZero();
+    assertThat(output.toString()).contains("| ours |");
+  }
 }
