@@ -47,7 +47,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * reader runs alone, so that both sides poll. Run more rounds with {@code -Dreads.rounds}.
  */
 @Tag("long")
-@Tag("extended")
 class RemoteReadHistoryTest {
   private static final List<Consistency> LEVELS = List.of(LEASE, LINEARIZABLE);
 
