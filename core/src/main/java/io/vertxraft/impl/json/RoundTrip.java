@@ -60,6 +60,11 @@ final class RoundTrip {
     if (sent == null || received == null) {
       return sent == null && received == null ? null : CHANGES;
     }
+    // The most frequent values come first, because a failed test for an interface is slow.
+    if ((sent instanceof String || sent instanceof Long || sent instanceof Integer)
+        && sent.equals(received)) {
+      return null;
+    }
     if (sent instanceof Collection<?> from && received instanceof Collection<?> to) {
       return collections(declared, from, to);
     }
