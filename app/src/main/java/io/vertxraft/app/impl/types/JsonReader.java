@@ -1,6 +1,11 @@
 package io.vertxraft.app.impl.types;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
@@ -38,8 +43,11 @@ public class JsonReader {
   /** The text of the current token; null if that is its bytes, which are ASCII. */
   private String decoded;
 
-  /** Has space for any further string; null until one needs decoding. */
-  private char[] units;
+  /** Reports malformed bytes. Null until a string needs decoding, like the next field. */
+  private CharsetDecoder decoder;
+
+  /** Has space for any further string. */
+  private CharBuffer units;
 
   /** Creates a reader that is before the first token. */
   public JsonReader(byte[] bytes) {
@@ -116,12 +124,11 @@ public class JsonReader {
   }
 
   /** Returns the current name or scalar, without quotes and escapes. */
-  @SuppressWarnings("deprecation") // correct for ASCII, and a plain copy
   public String text() {
     int quotes = bytes[start] == '"' ? 1 : 0;
     return decoded != null
         ? decoded
-        : new String(bytes, 0, start + quotes, at - start - 2 * quotes);
+        : new String(bytes, start + quotes, at - start - 2 * quotes, ISO_8859_1);
   }
 
   /** Returns the offset of the current token's first byte. */
@@ -239,38 +246,23 @@ public class JsonReader {
   }
 
   private String decodeString() throws IOException {
-    units = units == null ? new char[bytes.length - at] : units;
-    int length = 0;
-    for (int next; (next = take()) != '"'; ) {
-      if (next >= 0x80) {
-        length += Character.toChars(readCodePoint(next), units, length);
-      } else {
-        require(next >= ' ');
-        units[length++] = next == '\\' ? readEscape() : (char) next;
+    if (decoder == null) {
+      decoder = UTF_8.newDecoder();
+      units = CharBuffer.allocate(bytes.length - at);
+    }
+    units.clear();
+    while (true) {
+      int from = at;
+      for (int next; (next = peek()) >= ' ' && next != '"' && next != '\\'; ) {
+        at++;
       }
+      require(decoder.reset().decode(ByteBuffer.wrap(bytes, from, at - from), units, true).isUnderflow());
+      if (takes('"')) {
+        return units.flip().toString();
+      }
+      require(takes('\\'));
+      units.put(readEscape());
     }
-    return new String(units, 0, length);
-  }
-
-  /** Reads the rest of a sequence of UTF-8, which must be the shortest one of its character. */
-  private int readCodePoint(int first) throws IOException {
-    int point = followedByNext(first & 0x1f);
-    if (first < 0xe0) {
-      require(first >= 0xc2);
-    } else if (first < 0xf0) {
-      point = followedByNext(point);
-      require(point >= 0x800 && !Character.isSurrogate((char) point));
-    } else {
-      point = followedByNext(followedByNext(point & 0x3ff));
-      require(Character.isSupplementaryCodePoint(point));
-    }
-    return point;
-  }
-
-  private int followedByNext(int bits) throws IOException {
-    int next = take();
-    require((next & 0xc0) == 0x80);
-    return (bits << 6) | (next & 0x3f);
   }
 
   private char readEscape() throws IOException {

@@ -64,7 +64,7 @@ public final class JsonText {
   }
 
   public JsonText append(String token) {
-    return write(token, false);
+    return append(token.getBytes(UTF_8));
   }
 
   /** Appends JSON that is already encoded. */
@@ -83,49 +83,38 @@ public final class JsonText {
   }
 
   public JsonText quote(String value) {
-    return append('"').write(value, true).append('"');
-  }
-
-  private JsonText write(String text, boolean escapes) {
-    for (int i = 0, point;
-        (i = copyPlain(text, i)) < text.length();
-        i += Character.charCount(point)) {
-      point = text.codePointAt(i);
-      if (escapes && (point == '"' || point == '\\')) {
-        append('\\').append(point);
-      } else if ((escapes && point < ' ') || (point >= 0xd800 && point <= 0xdfff)) {
-        append('\\').append('u').append(HexFormat.of().toHexDigits((char) point));
+    reserve(value.length());
+    append('"');
+    int from = 0;
+    for (int at; (at = nextToEscape(value, from)) < value.length(); from = at + 1) {
+      char unit = value.charAt(at);
+      append(value.substring(from, at)).append('\\');
+      if (unit == '"' || unit == '\\') {
+        append(unit);
       } else {
-        encode(point);
+        append('u').append(HexFormat.of().toHexDigits(unit));
       }
     }
-    return this;
+    return append(value.substring(from)).append('"');
   }
 
-  /** Copies the ASCII that needs no escape, and returns the position after it. */
-  private int copyPlain(String text, int from) {
-    reserve(text.length() - from);
-    byte[] target = bytes;
-    int offset = length - from;
-    int at = from;
-    for (; at < text.length(); at++) {
-      char unit = text.charAt(at);
-      if (unit < ' ' || unit >= 0x80 || unit == '"' || unit == '\\') {
-        break;
+  /** Finds a quote, a backslash, a control character, half of a surrogate pair, or the end. */
+  private static int nextToEscape(String value, int from) {
+    for (int at = from; at < value.length(); at++) {
+      char unit = value.charAt(at);
+      if (unit < ' '
+          || unit == '"'
+          || unit == '\\'
+          || (Character.isSurrogate(unit) && !isPaired(value, at))) {
+        return at;
       }
-      target[offset + at] = (byte) unit;
     }
-    length = offset + at;
-    return at;
+    return value.length();
   }
 
-  /** Appends the UTF-8 of a code point. */
-  private void encode(int point) {
-    int further = point < 0x80 ? 0 : point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
-    append((further == 0 ? 0 : 0xff80 >> further) | (point >> (6 * further)));
-    while (--further >= 0) {
-      append(0x80 | ((point >> (6 * further)) & 0x3f));
-    }
+  private static boolean isPaired(String value, int at) {
+    int high = Character.isHighSurrogate(value.charAt(at)) ? at : at - 1;
+    return high >= 0 && Character.isSupplementaryCodePoint(value.codePointAt(high));
   }
 
   /** Begins an object or an array. */
