@@ -1,8 +1,7 @@
 package io.vertxraft.app.impl.index;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.vertxraft.app.impl.types.ValueType;
+import io.vertxraft.app.impl.types.JsonReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,9 +86,9 @@ public record TableIndexes(List<IndexTree> trees, Set<String> properties) {
     if (row == null || (properties != null && properties.isEmpty())) {
       return null;
     }
-    try (JsonParser in = ValueType.PARSERS.createParser(row)) {
-      in.nextToken();
-      return read(in, properties);
+    try {
+      JsonReader in = new JsonReader(row);
+      return in.nextToken() == null ? null : read(in, properties);
     } catch (IOException invalid) {
       // The calls that read this row fail.
       return null;
@@ -97,19 +96,20 @@ public record TableIndexes(List<IndexTree> trees, Set<String> properties) {
   }
 
   /** Reads the value at the current token, but stops once it has the wanted properties. */
-  private static Object read(JsonParser in, Set<String> wanted) throws IOException {
-    if (in.isExpectedStartArrayToken()) {
+  private static Object read(JsonReader in, Set<String> wanted) throws IOException {
+    if (in.currentToken() == JsonToken.START_ARRAY) {
       List<Object> elements = new ArrayList<>();
       while (in.nextToken() != JsonToken.END_ARRAY) {
         elements.add(read(in, null));
       }
       return elements;
-    } else if (!in.isExpectedStartObjectToken()) {
-      return in.hasToken(JsonToken.VALUE_NULL) ? null : in.getText();
+    } else if (in.currentToken() != JsonToken.START_OBJECT) {
+      return in.currentToken() == JsonToken.VALUE_NULL ? null : in.text();
     }
     Map<String, Object> found = new HashMap<>();
-    for (String name;
-        (wanted == null || found.size() < wanted.size()) && (name = in.nextFieldName()) != null; ) {
+    while ((wanted == null || found.size() < wanted.size())
+        && in.nextToken() == JsonToken.FIELD_NAME) {
+      String name = in.text();
       in.nextToken();
       if (wanted == null || wanted.contains(name)) {
         found.put(name, read(in, null));

@@ -1,28 +1,11 @@
 package io.vertxraft.app.impl.types;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.util.Map;
 
 /** Maps the values of one type to canonical JSON, in which equal values have equal bytes. */
 public interface ValueType {
-  /** Reads everything that {@link JsonText} can write. */
-  JsonFactory PARSERS =
-      JsonFactory.builder()
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNumberLength(Integer.MAX_VALUE)
-                  .maxNameLength(Integer.MAX_VALUE)
-                  .build())
-          // The names in a JsonObject are data.
-          .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-          .disable(JsonFactory.Feature.CHARSET_DETECTION)
-          // The symbol table's seed differs between members, and so would this failure.
-          .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-          .build();
-
   /** Writes a value that is not {@linkplain #isAbsent absent}. */
   void write(Object value, JsonText out);
 
