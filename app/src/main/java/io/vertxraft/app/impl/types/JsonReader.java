@@ -1,8 +1,5 @@
 package io.vertxraft.app.impl.types;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -29,6 +26,9 @@ public class JsonReader {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private static final long ONES = 0x0101010101010101L;
+  private static final long HIGH_BITS = ONES << 7;
+
+  private static final int REPLACEMENT = 0xfffd;
 
   private final byte[] bytes;
   private int at;
@@ -43,11 +43,8 @@ public class JsonReader {
   /** The text of the current token; null if that is its bytes, which are ASCII. */
   private String decoded;
 
-  /** Reports malformed bytes. Null until a string needs decoding, like the next field. */
-  private CharsetDecoder decoder;
-
-  /** Has space for any further string. */
-  private CharBuffer units;
+  /** Has space for any further string; null until one has an escape. */
+  private byte[] unescaped;
 
   /** Creates a reader that is before the first token. */
   public JsonReader(byte[] bytes) {
@@ -220,49 +217,70 @@ public class JsonReader {
 
   private void readString() throws IOException {
     int from = ++at;
-    skipPlain();
-    if (!takes('"')) {
-      at = from;
-      decoded = decodeString();
+    boolean isAscii = skipUnescaped();
+    if (takes('"')) {
+      decoded = isAscii ? null : decode(bytes, from, at - 1);
+    } else {
+      decoded = unescape(from);
     }
   }
 
-  /** Advances to a quote, a backslash, a control character or a byte beyond ASCII. */
-  private void skipPlain() {
+  /**
+   * Advances to a quote, a backslash or a control character. Returns true only if all bytes before
+   * it are ASCII.
+   */
+  private boolean skipUnescaped() {
+    long seen = 0;
     for (; at <= bytes.length - Long.BYTES; at += Long.BYTES) {
       long word = (long) WORDS.get(bytes, at);
+      seen |= word;
       // Each subtraction sets the high bit of the first byte that is below its operand.
       long quotes = (word ^ (ONES * '"')) - ONES;
       long backslashes = (word ^ (ONES * '\\')) - ONES;
-      long found = (word | (word - ONES * ' ') | quotes | backslashes) & (ONES << 7);
+      long found = ((word - ONES * ' ') | quotes | backslashes) & ~word & HIGH_BITS;
       if (found != 0) {
         at += Long.numberOfTrailingZeros(found) / Byte.SIZE;
-        return;
+        return (seen & HIGH_BITS) == 0;
       }
     }
-    while (at < bytes.length && bytes[at] >= ' ' && bytes[at] != '"' && bytes[at] != '\\') {
-      at++;
+    for (int next; (next = peek()) >= ' ' && next != '"' && next != '\\'; at++) {
+      seen |= next;
+    }
+    return (seen & HIGH_BITS) == 0;
+  }
+
+  /** Reads the rest of a string from its first escape. */
+  private String unescape(int begin) throws IOException {
+    unescaped = unescaped == null ? new byte[bytes.length - begin] : unescaped;
+    StringBuilder before = new StringBuilder(0);
+    int length = 0;
+    for (int from = begin; ; skipUnescaped()) {
+      System.arraycopy(bytes, from, unescaped, length, at - from);
+      length += at - from;
+      if (takes('"')) {
+        String rest = decode(unescaped, 0, length);
+        return before.isEmpty() ? rest : before + rest;
+      }
+      require(takes('\\'));
+      char unit = readEscape();
+      if (unit < 0x80) {
+        unescaped[length++] = (byte) unit;
+      } else {
+        // It may be half of a surrogate pair, which UTF-8 cannot hold.
+        before.append(decode(unescaped, 0, length)).append(unit);
+        length = 0;
+      }
+      from = at;
     }
   }
 
-  private String decodeString() throws IOException {
-    if (decoder == null) {
-      decoder = UTF_8.newDecoder();
-      units = CharBuffer.allocate(bytes.length - at);
-    }
-    units.clear();
-    while (true) {
-      int from = at;
-      for (int next; (next = peek()) >= ' ' && next != '"' && next != '\\'; ) {
-        at++;
-      }
-      require(decoder.reset().decode(ByteBuffer.wrap(bytes, from, at - from), units, true).isUnderflow());
-      if (takes('"')) {
-        return units.flip().toString();
-      }
-      require(takes('\\'));
-      units.put(readEscape());
-    }
+  private String decode(byte[] utf8, int from, int to) throws IOException {
+    String text = new String(utf8, from, to - from, UTF_8);
+    // Malformed bytes become that character, which a text may also contain.
+    require(
+        text.indexOf(REPLACEMENT) < 0
+            || Arrays.equals(text.getBytes(UTF_8), Arrays.copyOfRange(utf8, from, to)));
+    return text;
   }
 
   private char readEscape() throws IOException {
