@@ -51,6 +51,7 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
   private final Vertx vertx;
   private final GrpcClientChannelOptions options;
   private final Context context;
+  private final Runnable onMessage;
   private final MemberLinks links;
   private final Promise<Void> closed;
   private final CertificateWatch certificates;
@@ -78,6 +79,7 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
         this.options::setTrustOptions);
     KeysInUse.select(this.options.getKeyCertOptions(), CertsDirectory.CLIENT);
     this.context = EventLoops.newLastingContext(vertx);
+    this.onMessage = BusyPolling.onMessage(context, this.options.isBusyPolling());
     this.closed = EventLoops.promise(context);
     HttpLayer http = new HttpLayer(vertx, this.options.connections());
     RateLimitedLog log = new RateLimitedLog(Logs.of(GrpcClientChannel.class));
@@ -236,6 +238,7 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
     if (link == null) {
       fail(call, unreachable(nobody(call) + " can be reached"));
     } else if (link.isOpen()) {
+      onMessage.run();
       link.send(call);
     } else {
       waiting.add(call);
@@ -363,6 +366,7 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
 
     @Override
     public void answered(OutgoingCall call, ClientReply reply) {
+      onMessage.run();
       if (call.isRouted() && reply.isMemberUnavailable()) {
         links.leave(call.link);
       }

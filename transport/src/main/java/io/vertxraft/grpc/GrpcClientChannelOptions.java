@@ -63,6 +63,7 @@ public class GrpcClientChannelOptions {
   private String groupId = RaftOptions.DEFAULT_GROUP_ID;
   private List<Member> members = new ArrayList<>();
   private boolean discoverMembers = DEFAULT_DISCOVER_MEMBERS;
+  private boolean busyPolling = true;
 
   @NumericOption(min = 1, max = Integer.MAX_VALUE / 2)
   private int callsInFlightMax = DEFAULT_CALLS_IN_FLIGHT_MAX;
@@ -98,6 +99,7 @@ public class GrpcClientChannelOptions {
       members.add(new Member(listed.getJsonObject(i)));
     }
     discoverMembers = json.getBoolean("discoverMembers", discoverMembers);
+    busyPolling = json.getBoolean("busyPolling", busyPolling);
     connections.read(json);
     callsInFlightMax = json.getInteger("callsInFlightMax", callsInFlightMax);
     bytesInFlightMax = json.getLong("bytesInFlightMax", bytesInFlightMax);
@@ -121,7 +123,8 @@ public class GrpcClientChannelOptions {
             .put("clusterId", clusterId)
             .put("groupId", groupId)
             .put("members", listed)
-            .put("discoverMembers", discoverMembers);
+            .put("discoverMembers", discoverMembers)
+            .put("busyPolling", busyPolling);
     return connections
         .writeTo(json)
         .put("callsInFlightMax", callsInFlightMax)
@@ -222,6 +225,17 @@ public class GrpcClientChannelOptions {
   /** Sets {@link #isDiscoverMembers()}. */
   public GrpcClientChannelOptions setDiscoverMembers(boolean discoverMembers) {
     this.discoverMembers = discoverMembers;
+    return this;
+  }
+
+  /** Returns the client's side of {@link GrpcTransportOptions#isBusyPolling()}. */
+  public boolean isBusyPolling() {
+    return busyPolling;
+  }
+
+  /** Sets {@link #isBusyPolling()}. */
+  public GrpcClientChannelOptions setBusyPolling(boolean busyPolling) {
+    this.busyPolling = busyPolling;
     return this;
   }
 

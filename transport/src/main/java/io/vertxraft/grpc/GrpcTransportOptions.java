@@ -35,6 +35,7 @@ public class GrpcTransportOptions extends PeerTransportOptions<GrpcTransportOpti
 
   private boolean plainSockets = true;
   private boolean serveClients;
+  private boolean busyPolling = true;
   private ClientLimits clientLimits = new ClientLimits();
 
   /** Creates options with the defaults. */
@@ -64,6 +65,7 @@ public class GrpcTransportOptions extends PeerTransportOptions<GrpcTransportOpti
     connectionWindowBytes = json.getInteger("connectionWindowBytes", connectionWindowBytes);
     plainSockets = json.getBoolean("plainSockets", plainSockets);
     serveClients = json.getBoolean("serveClients", serveClients);
+    busyPolling = json.getBoolean("busyPolling", busyPolling);
     clientLimits = new ClientLimits(json.getJsonObject("clientLimits", clientLimits.toJson()));
   }
 
@@ -79,6 +81,7 @@ public class GrpcTransportOptions extends PeerTransportOptions<GrpcTransportOpti
         .put("connectionWindowBytes", connectionWindowBytes)
         .put("plainSockets", plainSockets)
         .put("serveClients", serveClients)
+        .put("busyPolling", busyPolling)
         .put("clientLimits", clientLimits.toJson());
   }
 
@@ -143,6 +146,21 @@ public class GrpcTransportOptions extends PeerTransportOptions<GrpcTransportOpti
   /** Sets {@link #isServeClients()}. */
   public GrpcTransportOptions setServeClients(boolean serveClients) {
     this.serveClients = serveClients;
+    return this;
+  }
+
+  /**
+   * Returns whether the event loop polls for up to 200 µs before it sleeps, while single calls of
+   * remote clients follow each other that closely. On by default. It shortens those calls, and can
+   * keep one CPU busy while they last. A process with only one CPU never polls.
+   */
+  public boolean isBusyPolling() {
+    return busyPolling;
+  }
+
+  /** Sets {@link #isBusyPolling()}. */
+  public GrpcTransportOptions setBusyPolling(boolean busyPolling) {
+    this.busyPolling = busyPolling;
     return this;
   }
 

@@ -41,6 +41,7 @@ final class ServedStream extends Caller {
   private final Context context;
   private final ClientService service;
   private final ClientLimits limits;
+  private final Runnable onMessage;
   private final int messageBytesMax;
 
   /** The lower of this member's limit and the client's, if that states one. */
@@ -97,6 +98,7 @@ final class ServedStream extends Caller {
     this.context = context;
     this.service = service;
     this.limits = options.getClientLimits();
+    this.onMessage = BusyPolling.onMessage(context, options.isBusyPolling());
     this.messageBytesMax = options.getMessageBytesMax();
     this.answerBytesMax =
         request.headers().contains(Handshake.MESSAGE_BYTES_MAX)
@@ -179,6 +181,7 @@ final class ServedStream extends Caller {
     if (error != null) {
       return;
     }
+    onMessage.run();
     StreamError compressed = StreamError.ofEncoding(message);
     if (compressed == null) {
       backlog.add(message);
@@ -334,6 +337,7 @@ final class ServedStream extends Caller {
     if (over) {
       return;
     }
+    onMessage.run();
     Buffer encoded = bounded(call, affordable(call, reply));
     unsentBytes += encoded.length();
     // Without a channel, the progress of a reply cannot be seen.

@@ -59,6 +59,7 @@ class GrpcClientChannelOptionsTest {
             .setGroupId("g")
             .setMembers(List.of(new Member("n1", "a", 1), new Member("n2", "b", 2)))
             .setDiscoverMembers(false)
+            .setBusyPolling(false)
             .setConnectTimeoutMs(2)
             .setReconnectDelayMinMs(3)
             .setReconnectDelayMaxMs(4)

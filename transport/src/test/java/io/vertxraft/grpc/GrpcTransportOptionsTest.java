@@ -42,6 +42,7 @@ class GrpcTransportOptionsTest {
             .setStreamWindowBytes(100_011)
             .setConnectionWindowBytes(100_012)
             .setPlainSockets(false)
+            .setBusyPolling(false)
             .setServeClients(true)
             .setClientLimits(
                 new ClientLimits()

@@ -2,6 +2,7 @@ package io.vertxraft.peer.impl;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -62,6 +63,12 @@ public final class EventLoops {
     return context != null && context.isEventLoopContext() && internal(context).inThread()
         ? context
         : null;
+  }
+
+  /** Returns whether tasks wait for a context's event loop. */
+  public static boolean hasTasks(Context context) {
+    return internal(context).nettyEventLoop() instanceof SingleThreadEventExecutor loop
+        && loop.pendingTasks() > 0;
   }
 
   /** Returns a promise whose handlers run on {@code context}. */

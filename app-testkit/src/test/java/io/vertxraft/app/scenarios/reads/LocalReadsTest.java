@@ -37,6 +37,7 @@ import io.vertxraft.app.scenarios.reads.Counters.Shared;
 import io.vertxraft.app.scenarios.reads.Counters.Step;
 import io.vertxraft.app.scenarios.reads.Counters.Where;
 import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import io.vertxraft.tools.harness.Await;
@@ -268,6 +269,26 @@ class LocalReadsTest {
     released.complete(null);
 
     assertThat(read.get()).isEqualTo(new Pair(1, 1));
+  }
+
+  @Test
+  void theLeaseOfALeaderWhoseEventLoopIsBlockedExpires() throws Exception {
+    TestCluster cluster = start(3, counters.transactional(), options -> {});
+    RaftApp<?> former = cluster.leader();
+    RaftApp<?> other = cluster.follower();
+    awaitLease(former);
+    ((NodeRuntime) former.node()).scheduler().execute(this::block);
+    reached.join();
+
+    Await.until(
+        "a write of the next leader", () -> other.apply(new Step()).otherwise(0L).await() > 0);
+    FutureTask<Pair> read = new FutureTask<>(() -> former.readBlocking(new Both(), LEASE));
+    Thread reader = new Thread(read);
+    reader.start();
+    Await.until("the read", () -> read.isDone() || reader.getState() == Thread.State.WAITING);
+    released.complete(null);
+
+    assertThat(read.get().first()).isPositive();
   }
 
   private static void awaitLease(RaftApp<?> leader) {
