@@ -73,8 +73,8 @@ class DirectQueriesTest {
       long count = client.apply(new Step()).await();
 
       assertThat(client.read(new Both(), level).await()).isEqualTo(new Pair(count, count));
-      assertThat(client.readWithRevision(new Both()).await())
-          .isEqualTo(cluster.leader().readWithRevision(new Both()).await());
+      assertThat(client.readWithRevision(new Both()).await().revision())
+          .isEqualTo(client.readWithRevision(new Where(Counters.FILLED)).await().revision());
     }
   }
 

@@ -276,12 +276,14 @@ class LocalReadsTest {
     TestCluster cluster = start(3, counters.transactional(), options -> {});
     RaftApp<?> former = cluster.leader();
     RaftApp<?> other = cluster.follower();
+    ApplyOptions brief = new ApplyOptions().setTimeoutMs(500);
     awaitLease(former);
     ((NodeRuntime) former.node()).scheduler().execute(this::block);
     reached.join();
 
     Await.until(
-        "a write of the next leader", () -> other.apply(new Step()).otherwise(0L).await() > 0);
+        "a write of the next leader",
+        () -> other.apply(new Step(), brief).otherwise(0L).await() > 0);
     FutureTask<Pair> read = new FutureTask<>(() -> former.readBlocking(new Both(), LEASE));
     Thread reader = new Thread(read);
     reader.start();
