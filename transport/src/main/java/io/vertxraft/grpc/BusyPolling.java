@@ -65,6 +65,7 @@ final class BusyPolling {
     }
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // only the speed depends on the scheduler
   private void polled(Context context) {
     long now = System.nanoTime();
     if (!EventLoops.hasTasks(context)) {
