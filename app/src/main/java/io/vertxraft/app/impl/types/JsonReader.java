@@ -58,6 +58,11 @@ public class JsonReader {
 
   /** Advances to the next token, and returns it. */
   public JsonToken nextToken() throws IOException {
+    token = readToken();
+    return token;
+  }
+
+  private JsonToken readToken() throws IOException {
     int first = skipSpaces();
     boolean isName = false;
     if (token == JsonToken.FIELD_NAME) {
@@ -65,30 +70,29 @@ public class JsonReader {
     } else if (depth > 0 && first == closers[depth - 1]) {
       depth--;
       start = at++;
-      return token = first == '}' ? JsonToken.END_OBJECT : JsonToken.END_ARRAY;
+      return first == '}' ? JsonToken.END_OBJECT : JsonToken.END_ARRAY;
     } else if (depth > 0) {
       first = token.isStructStart() ? first : skipSeparator(',');
       isName = closers[depth - 1] == '}';
     } else if (first < 0) {
-      return token = null;
+      return null;
     }
     start = at;
     decoded = null;
     if (first == '"') {
       readString();
       require(!isName || decoded == null || isValidName(decoded));
-      return token = isName ? JsonToken.FIELD_NAME : JsonToken.VALUE_STRING;
+      return isName ? JsonToken.FIELD_NAME : JsonToken.VALUE_STRING;
     }
     require(!isName);
-    return token =
-        switch (first) {
-          case '{' -> open('}', JsonToken.START_OBJECT);
-          case '[' -> open(']', JsonToken.START_ARRAY);
-          case 't' -> readWord(JsonToken.VALUE_TRUE);
-          case 'f' -> readWord(JsonToken.VALUE_FALSE);
-          case 'n' -> readWord(JsonToken.VALUE_NULL);
-          default -> readNumber();
-        };
+    return switch (first) {
+      case '{' -> open('}', JsonToken.START_OBJECT);
+      case '[' -> open(']', JsonToken.START_ARRAY);
+      case 't' -> readWord(JsonToken.VALUE_TRUE);
+      case 'f' -> readWord(JsonToken.VALUE_FALSE);
+      case 'n' -> readWord(JsonToken.VALUE_NULL);
+      default -> readNumber();
+    };
   }
 
   /** Returns false for half of a surrogate pair, which earlier releases may not read in a name. */
