@@ -7,6 +7,7 @@ import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -50,7 +51,7 @@ public final class StartMember {
       app.apply(write).await();
       System.out.println(MARK + vertxAt + " " + modelAt + " " + System.currentTimeMillis());
     } catch (Throwable failure) {
-      failure.printStackTrace();
+      System.getLogger(StartMember.class.getName()).log(Level.ERROR, "no write", failure);
     }
     Runtime.getRuntime().halt(0);
   }

@@ -56,11 +56,12 @@ final class Postgres implements AutoCloseable {
   /** The rows of {@link Ledger.Order}. */
   private static final String ORDERS =
       """
-      create table orders as select id, 'customer-' || id customer, 'city-' || id %% 1000 city,
-        id::bigint %% 9973 cents, id %% 7 items, 'leave it at the door, please'::text note
-        from generate_series(0, %d - 1) id;
+      create table orders as select id, 'customer-' || id customer, 'city-' || id % 1000 city,
+        id::bigint % 9973 cents, id % 7 items, 'leave it at the door, please'::text note
+        from generate_series(0, COUNT - 1) id;
       alter table orders add primary key (id)
-      """;
+      """
+          .replace("COUNT", Integer.toString(Ledger.ORDERS));
 
   /** The outbox is new for each run, so that no dead rows of an earlier one slow it down. */
   private static final String OUTBOX =
@@ -155,7 +156,7 @@ final class Postgres implements AutoCloseable {
     program("pgbench", "--initialize", "--quiet", "--fillfactor=90", "--scale=" + branches)
         .runChecked();
     sql(TRANSFER);
-    sql(String.format(Locale.ROOT, ORDERS, Ledger.ORDERS));
+    sql(ORDERS);
     sql("vacuum analyze orders");
     sql("select sum(abalance) from pgbench_accounts where aid > 0");
     return sql("show server_version");
