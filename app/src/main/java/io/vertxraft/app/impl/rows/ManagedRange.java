@@ -6,7 +6,6 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -109,16 +108,6 @@ public class ManagedRange<K, V> implements StateRange<K, V> {
         .peek(row -> rows.state().budget().visit());
   }
 
-  private <T> Stream<T> decoding(
-      Table table, boolean readsValues, Function<Map.Entry<byte[], ?>, T> decode) {
-    long bytesPerRow = readsValues ? table.bytes() / Math.max(1, table.rows().size()) : 0;
-    return DecodingStream.of(
-        encoded(table),
-        decode,
-        bounds.of(order(table)).size(),
-        count -> rows.state().budget().expect(count, bytesPerRow));
-  }
-
   private V decodeValue(Map.Entry<byte[], ?> entry, Table table) {
     byte[] key = keyOf(entry);
     return rows.decodeValue(key, valueOf(entry, key, table));
@@ -150,18 +139,18 @@ public class ManagedRange<K, V> implements StateRange<K, V> {
   @Override
   public Stream<Map.Entry<K, V>> entries() {
     Table table = rows.table();
-    return decoding(table, true, entry -> decode(entry, table));
+    return DecodingStream.of(encoded(table), entry -> decode(entry, table));
   }
 
   @Override
   public Stream<K> keys() {
-    return decoding(rows.table(), false, entry -> rows.decodeKey(keyOf(entry)));
+    return DecodingStream.of(encoded(rows.table()), entry -> rows.decodeKey(keyOf(entry)));
   }
 
   @Override
   public Stream<V> values() {
     Table table = rows.table();
-    return decoding(table, true, entry -> decodeValue(entry, table));
+    return DecodingStream.of(encoded(table), entry -> decodeValue(entry, table));
   }
 
   @Override

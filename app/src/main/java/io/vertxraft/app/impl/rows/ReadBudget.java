@@ -64,14 +64,6 @@ public final class ReadBudget {
     spend(PER_DECODING + bytes.length);
   }
 
-  /** Ends a query that is about to decode more than it may, before that work is wasted. */
-  void expect(long rows, long bytesPerRow) {
-    long units = rows * (PER_VISIT + PER_DECODING + bytesPerRow);
-    if (units > left) {
-      spend(units);
-    }
-  }
-
   private void spend(long units) {
     if (isLimited) {
       left -= units;

@@ -127,24 +127,6 @@ class LongQueriesTest {
   }
 
   @Test
-  void aPageBeyondTheBudgetIsDecodedOnlyOnce() {
-    Future<Revised<Long>> page = read(rows -> rows.values().limit(900).mapToLong(Row::value).sum());
-
-    held.remove().run();
-
-    assertThat(page.result().value()).isEqualTo(900);
-    assertThat(DECODED).hasValue(900);
-  }
-
-  @Test
-  void aHighLimitOnFewRowsIsShort() {
-    Future<Revised<Long>> last =
-        read(rows -> rows.values().skip(ROWS - 3).limit(ROWS).mapToLong(Row::value).sum());
-
-    assertThat(last.result().value()).isEqualTo(3);
-  }
-
-  @Test
   void manyLookupsAreLongToo() {
     Future<Revised<Long>> count =
         read(rows -> LongStream.range(0, 2 * ROWS).filter(rows::containsKey).count());
