@@ -21,6 +21,9 @@ final class CatchUp {
   /** The last index in the state machine's own durable state at the start; or 0. */
   private long keptIndex;
 
+  /** Whether the state machine has work left for the end of the replay. */
+  private boolean isRehearsalPending;
+
   CatchUp(MemberState state) {
     this.state = state;
   }
@@ -55,6 +58,16 @@ final class CatchUp {
   /** See {@link RaftCore#stateIncludes}. */
   void stateIncludes(long index) {
     keptIndex = index;
+  }
+
+  /** See {@link RaftCore#rehearsalPending}. */
+  void rehearsalPending(boolean isPending) {
+    isRehearsalPending = isPending;
+  }
+
+  /** A witness has no state, and never rehearses. */
+  boolean awaitsRehearsal() {
+    return isRehearsalPending && !state.witnesses().isLocal();
   }
 
   long keptIndex() {

@@ -447,7 +447,9 @@ final class MemberState {
         | quiescence.features()
         | (witnesses.isLocal() ? HeartbeatReply.WITNESS | HeartbeatReply.NOT_SERVING : 0)
         | (isApplying ? HeartbeatReply.APPLYING : 0)
-        | (isRecovered() && !isLoading ? 0 : HeartbeatReply.RECOVERING);
+        | (isRecovered() && !isLoading && !catchUp.awaitsRehearsal()
+            ? 0
+            : HeartbeatReply.RECOVERING);
   }
 
   void vote(String candidate) {

@@ -352,6 +352,14 @@ public final class RaftCore {
     state.catchUp().stateIncludes(index);
   }
 
+  /**
+   * Reports whether the state machine has work left for the end of its replay, such as building
+   * indexes. Leaders regard the member as recovering until that is done.
+   */
+  public void rehearsalPending(boolean isPending) {
+    state.catchUp().rehearsalPending(isPending);
+  }
+
   /** Sets the newest versions that this member's state machine supports; leaders learn them. */
   public void versions(int application, int format) {
     state.eligibility().versions(application, format);

@@ -50,7 +50,7 @@ public record HeartbeatReply(
   /** The follower has not yet applied the entries before its newest committed configuration. */
   public static final int APPLYING = 1 << 11;
 
-  /** The follower has not yet replayed its log, or is loading a snapshot. */
+  /** The follower has not yet replayed its log and prepared its state, or is loading a snapshot. */
   public static final int RECOVERING = 1 << 12;
 
   /**

@@ -14,9 +14,10 @@ public interface ConvertingState {
   }
 
   /**
-   * Tries the pending conversions without changing the state. Called between batches on the state
-   * machine's context, once the member has caught up after its start. The member reports the end of
-   * its replay only afterwards, so a failure keeps the group from switching.
+   * Tries the pending conversions without changing the state, and builds what a replay does not
+   * maintain. Called between batches on the state machine's context, once the member has caught up
+   * after its start. The member reports the end of its replay only afterwards, so a failure keeps
+   * the group from switching.
    *
    * @param formatVersion the group's effective format version
    */

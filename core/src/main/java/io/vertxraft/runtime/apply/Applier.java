@@ -173,7 +173,7 @@ public final class Applier {
     this.core = parts.core();
     this.requestTurn = () -> parts.host().step(unchanged -> {});
     this.log = core.log();
-    this.unrehearsed = conversions;
+    unrehearsed(conversions);
     this.options = parts.options();
     this.probe = parts.probe();
     this.loader = loader;
@@ -642,7 +642,7 @@ public final class Applier {
     if (due == null || !core.isReplayedAt(givenIndex)) {
       return null;
     }
-    unrehearsed = null;
+    unrehearsed(null);
     return due;
   }
 
@@ -654,13 +654,18 @@ public final class Applier {
     return unrehearsed != null && core.isReplayedAt(appliedIndex) && !core.witnesses().isLocal();
   }
 
+  private void unrehearsed(ConvertingState conversions) {
+    unrehearsed = conversions;
+    core.rehearsalPending(conversions != null);
+  }
+
   private void rehearse() {
     busy = true;
     callStateMachine(List.of(), unrehearsed, none -> rehearsed());
   }
 
   private void rehearsed() {
-    unrehearsed = null;
+    unrehearsed(null);
     busy = false;
     requestTurn.run();
     runQueries();
