@@ -69,9 +69,13 @@ public final class JsonText {
 
   /** Appends JSON that is already encoded. */
   JsonText append(byte[] utf8) {
-    reserve(utf8.length);
-    System.arraycopy(utf8, 0, bytes, length, utf8.length);
-    length += utf8.length;
+    return append(utf8, 0, utf8.length);
+  }
+
+  private JsonText append(byte[] utf8, int from, int to) {
+    reserve(to - from);
+    System.arraycopy(utf8, from, bytes, length, to - from);
+    length += to - from;
     return this;
   }
 
@@ -86,30 +90,35 @@ public final class JsonText {
     reserve(value.length());
     append('"');
     int from = 0;
-    for (int at; (at = nextToEscape(value, from)) < value.length(); from = at + 1) {
-      char unit = value.charAt(at);
-      append(value.substring(from, at)).append('\\');
-      if (unit == '"' || unit == '\\') {
-        append(unit);
-      } else {
-        append('u').append(HexFormat.of().toHexDigits(unit));
+    for (int at = 0; at < value.length(); at++) {
+      // UTF-8 cannot hold half of a surrogate pair.
+      if (Character.isSurrogate(value.charAt(at)) && !isPaired(value, at)) {
+        appendEscaped(value.substring(from, at)).escape(value.charAt(at));
+        from = at + 1;
       }
     }
-    return append(value.substring(from)).append('"');
+    return appendEscaped(value.substring(from)).append('"');
   }
 
-  /** Finds a quote, a backslash, a control character, half of a surrogate pair, or the end. */
-  private static int nextToEscape(String value, int from) {
-    for (int at = from; at < value.length(); at++) {
-      char unit = value.charAt(at);
-      if (unit < ' '
-          || unit == '"'
-          || unit == '\\'
-          || (Character.isSurrogate(unit) && !isPaired(value, at))) {
-        return at;
+  private JsonText appendEscaped(String text) {
+    byte[] utf8 = text.getBytes(UTF_8);
+    int from = 0;
+    for (int at = 0; at < utf8.length; at++) {
+      int unit = utf8[at] & 0xff;
+      if (unit < ' ' || unit == '"' || unit == '\\') {
+        append(utf8, from, at).escape((char) unit);
+        from = at + 1;
       }
     }
-    return value.length();
+    return append(utf8, from, utf8.length);
+  }
+
+  private void escape(char unit) {
+    if (unit == '"' || unit == '\\') {
+      append('\\').append(unit);
+    } else {
+      append('\\').append('u').append(HexFormat.of().toHexDigits(unit));
+    }
   }
 
   private static boolean isPaired(String value, int at) {
