@@ -7,7 +7,6 @@ import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -51,7 +50,8 @@ public final class StartMember {
       app.apply(write).await();
       System.out.println(MARK + vertxAt + " " + modelAt + " " + System.currentTimeMillis());
     } catch (Throwable failure) {
-      System.getLogger(StartMember.class.getName()).log(Level.ERROR, "no write", failure);
+      Thread self = Thread.currentThread();
+      self.getUncaughtExceptionHandler().uncaughtException(self, failure);
     }
     Runtime.getRuntime().halt(0);
   }
