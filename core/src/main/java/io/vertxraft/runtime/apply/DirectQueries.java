@@ -1,11 +1,16 @@
 package io.vertxraft.runtime.apply;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.TurnBudget;
+import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.reads.EncodedQueries;
 import io.vertxraft.impl.state.PublishedState;
+import java.lang.System.Logger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -27,6 +32,10 @@ final class DirectQueries {
   /** A slow query extends the probation by one query for each such time that it has taken. */
   static final long NANOS_PER_EXTENSION = TimeUnit.MICROSECONDS.toNanos(50);
 
+  private static final long FOREVER = Long.MAX_VALUE;
+  private static final Logger LOG = Logs.of(DirectQueries.class);
+
+  private final RaftOptions options;
   private final Executor owner;
   private final LongSupplier nanoTime;
   private final PublishedState state;
@@ -34,7 +43,8 @@ final class DirectQueries {
   /** How many more short queries of each kind the state machine has to answer. */
   private final Map<String, AtomicLong> probations = new ConcurrentHashMap<>();
 
-  DirectQueries(Executor owner, LongSupplier nanoTime, PublishedState state) {
+  DirectQueries(RaftOptions options, Executor owner, LongSupplier nanoTime, PublishedState state) {
+    this.options = options;
     this.owner = owner;
     this.nanoTime = nanoTime;
     this.state = state;
@@ -47,7 +57,8 @@ final class DirectQueries {
    * @return null if the state machine must answer
    */
   Buffer answer(Object published, Buffer query, CallStages stages) {
-    AtomicLong probation = probationOf(published, query);
+    String kind = kindOf(published, query);
+    AtomicLong probation = kind == null ? null : probations.get(kind);
     if (probation == null || probation.get() > 0 || !TurnBudget.hasTime(owner)) {
       return null;
     }
@@ -57,7 +68,7 @@ final class DirectQueries {
     long nanos = nanoTime.getAsLong() - start;
     stages.handled();
     TurnBudget.spend(owner, nanos);
-    record(probation, reply != null, nanos);
+    record(kind, reply != null, nanos);
     return reply;
   }
 
@@ -68,26 +79,40 @@ final class DirectQueries {
 
   /** Passes a query to the state machine, on its context, and records whether it was short. */
   Future<Buffer> observe(Buffer query, Supplier<Future<Buffer>> stateMachine) {
-    AtomicLong probation = probationOf(state.published(), query);
+    String kind = kindOf(state.published(), query);
     long start = nanoTime.getAsLong();
     Future<Buffer> reply = stateMachine.get();
-    if (probation != null) {
-      record(probation, reply.succeeded(), nanoTime.getAsLong() - start);
+    if (kind != null && probations.containsKey(kind)) {
+      record(kind, reply.succeeded(), nanoTime.getAsLong() - start);
+    } else if (kind != null) {
+      // The first query loads classes, so its time says nothing.
+      probations.put(kind, new AtomicLong(PROBATION));
     }
     return reply;
   }
 
-  private AtomicLong probationOf(Object published, Buffer query) {
-    String kind = published instanceof EncodedQueries rows ? rows.kindOf(query) : null;
-    return kind == null ? null : probations.computeIfAbsent(kind, it -> new AtomicLong(PROBATION));
+  private static String kindOf(Object published, Buffer query) {
+    return published instanceof EncodedQueries rows ? rows.kindOf(query) : null;
   }
 
   /**
    * A pause of the process also makes a query slow. The extension is therefore proportional to the
-   * delay, and only a handler that keeps causing delays stays on the state machine's thread.
+   * delay, unless a repetition could cause an election.
    */
-  private static void record(AtomicLong probation, boolean isAnswered, long nanos) {
-    if (!isAnswered || nanos > TurnBudget.NANOS) {
+  private void record(String kind, boolean isAnswered, long nanos) {
+    AtomicLong probation = probations.get(kind);
+    long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+    if (millis >= options.getElectionTimeoutMs() / 2) {
+      if (probation.getAndSet(FOREVER) < FOREVER / 2) {
+        LOG.log(
+            Logger.Level.WARNING,
+            format(
+                "query '%s' of group '%s' took %d ms, which can cause an election: until a restart,"
+                    + " its remote calls run on the state machine's thread; let its handler compute"
+                    + " less",
+                kind, options.getGroupId(), millis));
+      }
+    } else if (!isAnswered || nanos > TurnBudget.NANOS) {
       probation.accumulateAndGet(PROBATION + nanos / NANOS_PER_EXTENSION, Math::max);
     } else if (probation.get() > 0) {
       probation.updateAndGet(left -> Math.max(0, left - 1));

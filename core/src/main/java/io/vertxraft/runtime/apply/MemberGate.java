@@ -62,7 +62,7 @@ public final class MemberGate implements ReadGate {
     this.calls = calls;
     this.reads = reads;
     this.applier = applier;
-    this.direct = new DirectQueries(scheduler, scheduler::nanoTime, state);
+    this.direct = new DirectQueries(parts.options(), scheduler, scheduler::nanoTime, state);
     applier.queries().include(direct);
   }
 

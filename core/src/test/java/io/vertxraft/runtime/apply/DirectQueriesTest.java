@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.TurnBudget;
 import io.vertxraft.impl.reads.EncodedQueries;
 import io.vertxraft.impl.state.PublishedState;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Which queries leave the state machine's thread. A query is the name of its kind. */
@@ -42,7 +44,9 @@ class DirectQueriesTest {
     }
   }
 
-  private final DirectQueries direct = new DirectQueries(Runnable::run, this::now, new Rows());
+  private final DirectQueries direct =
+      new DirectQueries(
+          new RaftOptions().setElectionTimeoutMs(1_000), Runnable::run, this::now, new Rows());
   private long now;
   private long handlerNanos = TurnBudget.NANOS;
   private boolean isLong;
@@ -77,9 +81,28 @@ class DirectQueriesTest {
 
   @Test
   void eachKindProvesShortOnTheStateMachinesThreadFirst() {
-    assertThat(readsUntilDirect(GET)).isEqualTo(PROBATION);
-    assertThat(readsUntilDirect(SCAN)).isEqualTo(PROBATION);
+    assertThat(readsUntilDirect(GET)).isEqualTo(1 + PROBATION);
+    assertThat(readsUntilDirect(SCAN)).isEqualTo(1 + PROBATION);
     assertThat(readsUntilDirect(GET)).isZero();
+  }
+
+  @Test
+  void aKindThatCouldCauseAnElectionNeverReturnsUnlessItWasItsFirstQuery() {
+    handlerNanos = TimeUnit.MILLISECONDS.toNanos(500);
+    read(GET);
+    read(SCAN);
+    read(SCAN);
+    handlerNanos = 0;
+    assertThat(readsUntilDirect(GET)).isEqualTo(PROBATION);
+
+    handlerNanos = TimeUnit.MILLISECONDS.toNanos(500);
+    assertThat(read(GET)).isTrue();
+    handlerNanos = 0;
+    attempts = 0;
+    readsUntilDirect(GET);
+    readsUntilDirect(SCAN);
+
+    assertThat(attempts).isZero();
   }
 
   @Test
