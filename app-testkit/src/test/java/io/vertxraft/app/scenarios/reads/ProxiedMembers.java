@@ -31,6 +31,10 @@ final class ProxiedMembers implements AutoCloseable {
   static final List<String> IDS = List.of("n1", "n2", "n3");
 
   private final List<Integer> ports = FreePorts.find(IDS.size());
+
+  /** Nothing listens here, because a member also dials the listed address if its proxy fails. */
+  private final List<Integer> listedPorts = FreePorts.find(IDS.size());
+
   private final List<Vertx> instances = new ArrayList<>();
   private final List<TcpProxy> proxies = new ArrayList<>();
   private final Map<String, RaftApp<?>> apps = new HashMap<>();
@@ -39,13 +43,16 @@ final class ProxiedMembers implements AutoCloseable {
   /** Starts members whose snapshots compact the whole log before them. */
   void start(RaftModel<?> model, Path directory) throws IOException {
     List<Future<?>> started = new ArrayList<>();
+    String listed = addresses(IDS, listedPorts);
     for (String id : IDS) {
+      JsonObject transport =
+          JsonObject.of("serveClients", true, "bindPort", ports.get(IDS.indexOf(id)));
       RaftAppOptions options =
           new RaftAppOptions(
-              JsonObject.of("nodeId", id, "members", addresses(IDS), "bootstrap", "auto")
+              JsonObject.of("nodeId", id, "members", listed, "bootstrap", "auto")
                   .put("data", directory.resolve(id).toString())
                   .put("snapshots", JsonObject.of("retainEntries", 0))
-                  .put("transport", JsonObject.of("serveClients", true)));
+                  .put("transport", transport));
       Map<String, PeerAddress> routes = routesFrom(id);
       options.getRaft().setPeerResolver(peer -> Future.succeededFuture(routes.get(peer)));
       // No two contexts share an event loop.
@@ -80,6 +87,10 @@ final class ProxiedMembers implements AutoCloseable {
 
   /** Returns the members' own addresses, in the form of the option {@code members}. */
   String addresses(List<String> ids) {
+    return addresses(ids, ports);
+  }
+
+  private static String addresses(List<String> ids, List<Integer> ports) {
     return ids.stream()
         .map(id -> id + "=127.0.0.1:" + ports.get(IDS.indexOf(id)))
         .collect(Collectors.joining(","));

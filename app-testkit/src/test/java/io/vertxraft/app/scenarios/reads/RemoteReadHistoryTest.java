@@ -100,14 +100,14 @@ class RemoteReadHistoryTest {
   void readsAreWholeAndLinearizable(int round, @TempDir Path directory) throws IOException {
     members.start(model, directory);
     for (String id : IDS) {
-      pinned.put(id, connect(id));
+      pinned.put(id, connect(List.of(id)));
     }
     pinned.get(members.leader()).apply(new Fill()).await();
     for (String id : IDS) {
       history.keepWriting(pinned.get(id));
-      keepReading(() -> connect(id), 1, history::released);
+      keepReading(() -> connect(List.of(id)), 1, history::released);
     }
-    Supplier<AppClient> following = () -> RaftApp.connect(vertx, model, members.addresses(IDS));
+    Supplier<AppClient> following = () -> connect(IDS);
     keepReading(following, 4, history::released);
     keepReading(following, 1, Future::succeededFuture);
 
@@ -227,9 +227,8 @@ class RemoteReadHistoryTest {
     return behind;
   }
 
-  private AppClient connect(String id) {
-    JsonObject channel =
-        JsonObject.of("members", members.addresses(List.of(id)), "discoverMembers", false);
+  private AppClient connect(List<String> ids) {
+    JsonObject channel = JsonObject.of("members", members.addresses(ids), "discoverMembers", false);
     return RaftApp.connect(
         vertx, model, new GrpcClientChannelOptions(channel), new SessionOptions());
   }
