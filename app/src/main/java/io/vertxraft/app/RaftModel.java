@@ -152,8 +152,8 @@ public interface RaftModel<S> {
    * consistency, and not through {@code StateMachine.query}. Use {@link AppClient#readBlocking} on
    * a thread without a Vert.x context. A remote client's query runs on the event loop of the
    * member, as long as the recent calls of its handler have been short. A handler that suddenly
-   * computes for longer than the election timeout can therefore cause an election, once on each
-   * member.
+   * computes for longer than the election timeout can therefore cause an election. The member then
+   * keeps that handler off its event loop until it restarts.
    *
    * @throws IllegalArgumentException unless the model is transactional or managed
    */

@@ -108,8 +108,8 @@ final class DirectQueries {
             Logger.Level.WARNING,
             format(
                 "query '%s' of group '%s' took %d ms, which can cause an election: until a restart,"
-                    + " its remote calls run on the state machine's thread; let its handler compute"
-                    + " less",
+                    + " its remote calls run on the state machine's thread; unless the process was"
+                    + " paused, let its handler compute less",
                 kind, options.getGroupId(), millis));
       }
     } else if (!isAnswered || nanos > TurnBudget.NANOS) {
