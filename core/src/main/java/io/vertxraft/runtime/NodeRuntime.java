@@ -355,18 +355,10 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   @Override
   public Future<ClientReply> serve(ClientRequest request) {
-    GroupMember running = member();
-    long group = running == null ? 0 : running.groupIdentity();
-    if (group != 0 && request.group() != 0 && group != request.group()) {
+    long group = groupIdentity();
+    if (request.group() != 0 && request.group() != group) {
       return CallerFutures.bind(
-          scheduler,
-          Future.succeededFuture(
-              ClientReply.refused(
-                      format(
-                          "the client has used another group '%s' (identity %s), this one has identity %s:"
-                              + " correct the client's list of members",
-                          options.getGroupId(), Origin.text(request.group()), Origin.text(group)))
-                  .ofGroup(group)));
+          scheduler, Future.succeededFuture(otherGroup(request.group(), group)));
     }
     CallStages stages = CallStages.begin(scheduler);
     return clientRequests
@@ -377,7 +369,28 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
                     (done.succeeded()
                             ? Replies.ok(leaderId(), done.result(), stages)
                             : Replies.failed(leaderId(), done.cause(), stages))
-                        .ofGroup(group)));
+                        .ofGroup(groupIdentity())));
+  }
+
+  /** A member without an identity refuses too, because it may be about to get another one. */
+  private ClientReply otherGroup(long wanted, long own) {
+    String text =
+        own == 0
+            ? format(
+                "the client has used group '%s' with identity %s, and %s does not know its own yet:"
+                    + " retry, or correct the client's list of members",
+                options.getGroupId(), Origin.text(wanted), options.getNodeId())
+            : format(
+                "the client has used another group '%s' (identity %s), this one has identity %s:"
+                    + " correct the client's list of members",
+                options.getGroupId(), Origin.text(wanted), Origin.text(own));
+    return ClientReply.refused(text).ofGroup(own);
+  }
+
+  /** Returns the group's identity, or 0 if it is unknown; may be called on any thread. */
+  private long groupIdentity() {
+    GroupMember running = member();
+    return running == null ? 0 : running.groupIdentity();
   }
 
   @Override
