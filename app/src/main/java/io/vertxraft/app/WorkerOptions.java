@@ -52,8 +52,9 @@ public final class WorkerOptions {
 
   /**
    * Returns the time after which an attempt has failed; 30 s by default. The worker is not
-   * interrupted, and a later result is ignored. New attempts wait while twice the concurrency is
-   * busy, but for at most ten timeouts, so give the worker's own calls a timeout too.
+   * interrupted, and its late success still ends a task that waits. While twice as many tasks as
+   * the concurrency have such attempts, others start one at a time, so give the worker's own calls
+   * a timeout too.
    */
   public long getTimeoutMs() {
     return timeoutMs;

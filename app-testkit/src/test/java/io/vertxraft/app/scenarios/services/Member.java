@@ -120,7 +120,9 @@ final class Member<S> {
     Member<T> next = new Member<>(release);
     Outcomes.require(next.machine.loadSnapshot(snapshot.reader()), "the snapshot cannot be loaded");
     next.index = index;
+    next.machine.servesAsLeader(false);
     next.advanceTo(timeMs);
+    next.machine.servesAsLeader(true);
     return next;
   }
 }

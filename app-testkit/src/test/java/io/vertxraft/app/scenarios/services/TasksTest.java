@@ -172,7 +172,7 @@ class TasksTest {
   }
 
   @Test
-  void anAttemptThatTimesOutFreesItsPlaceAndItsLateResultIsIgnored() {
+  void anAttemptThatTimesOutFreesItsPlaceAndItsLateSuccessEndsTheTask() {
     options.setConcurrency(1).setTimeoutMs(100);
     leader.apply(new Post("slow"));
     leader.apply(new Post("next"));
@@ -181,12 +181,16 @@ class TasksTest {
     assertThat(runs).hasSize(1);
 
     pass(1);
-    finish(0, new Sent("slow"));
     finish(1, null);
 
     assertThat(runs.get(1).task().value()).isEqualTo(new Send("next"));
     assertThat(leader.state().counts()).isEmpty();
     assertThat(waiting(leader)).singleElement().asString().contains("no result within 100 ms");
+
+    finish(0, new Sent("slow"));
+    pass(2_000);
+    assertThat(leader.state().counts()).isEqualTo(Map.of("slow", 1L));
+    assertThat(runs).hasSize(2);
   }
 
   @Test
@@ -221,14 +225,46 @@ class TasksTest {
     leader.machine.servesAsLeader(false);
     Member<Mail> next = attach("g", leader.then(Mail.MODEL));
     network = command -> submit(next, command);
-    loop.run();
+    pass(1_000);
 
     finish(0, new Sent("old"));
     finish(1, new Sent("new"));
     pass(10);
 
-    assertThat(runs).map(Run::task).containsExactly(runs.get(0).task(), runs.get(0).task());
+    assertThat(runs).map(run -> run.task().id()).hasSize(2).containsOnly(runs.get(0).task().id());
     assertThat(next.state().counts()).isEqualTo(Map.of("old", 1L));
+  }
+
+  @Test
+  void aTaskThatEndsEachLeadersProcessBacksOffAndDelaysNoOther() {
+    options.setConcurrency(1).setAttemptsMax(1);
+    leader.apply(new Post("poison"));
+    leader.apply(new Post("other"));
+    Member<Mail> last = leader;
+    List<String> done = new ArrayList<>();
+
+    for (int process = 0; process < 5; process++) {
+      Member<Mail> member = last.then(Mail.MODEL);
+      members.clear();
+      members.add(member);
+      TaskRunner own = new TaskRunner(loop);
+      own.attach("g", member.machine.tasks(), command -> submit(member, command));
+      TaskWorker<Send> worker =
+          task ->
+              task.value().text().equals("poison")
+                  ? record(task)
+                  : Future.succeededFuture(done.add(task.value().text())).mapEmpty();
+      own.add(new TaskHandler<>(member.model, Send.class, options, worker));
+      while (runs.size() == process && nowMs < 60_000) {
+        pass(1);
+      }
+      member.machine.servesAsLeader(false);
+      last = member;
+    }
+
+    assertThat(runs).map(run -> run.task().attempt()).containsExactly(2, 3, 4, 5, 6);
+    assertThat(runs.get(4).atMs() - runs.get(3).atMs()).isBetween(8_000L, 16_001L);
+    assertThat(done).containsExactly("other");
   }
 
   @Test
@@ -300,19 +336,33 @@ class TasksTest {
   }
 
   @Test
-  void workersThatOutlastTheirTimeoutHoldBackNewAttemptsButNotForEver() {
+  void workersThatOutlastTheirTimeoutSlowNewAttemptsDownButNeverStopThem() {
     options.setConcurrency(2).setTimeoutMs(100).setAttemptsMax(1);
     for (int i = 0; i < 10; i++) {
       leader.apply(new Post("a" + i));
     }
     start(this::record);
 
-    pass(1_000);
+    pass(199);
     assertThat(runs).hasSize(4);
-    finish(3, null);
-    assertThat(runs).hasSize(5);
+    pass(300);
+    assertThat(runs).as("one at a time").hasSize(7);
     pass(3_000);
     assertThat(runs).hasSize(10);
+  }
+
+  @Test
+  void asManyHungTasksAsTheConcurrencyDoNotSlowTheOthersDown() {
+    options.setConcurrency(2).setTimeoutMs(100).setBackoffMs(2).setAttemptsMax(3);
+    List.of("hung", "hung").forEach(text -> leader.apply(new Post(text)));
+    start(this::record);
+    pass(400);
+    assertThat(runs).hasSize(6);
+
+    List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
+    loop.run();
+
+    assertThat(runs).hasSize(8);
   }
 
   record Picky(String text) {
@@ -337,7 +387,7 @@ class TasksTest {
     List<Picky> seen = new ArrayList<>();
     TaskWorker<Picky> worker = task -> Future.succeededFuture(seen.add(task.value())).mapEmpty();
     runner.add(new TaskHandler<>(picky.model, Picky.class, options.setConcurrency(1), worker));
-    loop.run();
+    pass(1_000);
 
     assertThat(seen).containsExactly(new Picky("fine"));
     assertThat(waiting(picky)).singleElement().asString().contains("cannot be decoded");

@@ -12,9 +12,6 @@ import java.util.concurrent.TimeUnit;
 
 /** The verticle on whose event loop the workers of a member or host run. */
 final class Workers implements Deployable, TaskRunner.Loop {
-  /** How long a stop waits for the running attempts, as it does for a hook by default. */
-  private static final long DRAIN_MS = 8_000;
-
   private final TaskRunner runner = new TaskRunner(this);
   private final Promise<Void> undeployed = Promise.promise();
   private volatile Context context;
@@ -38,10 +35,11 @@ final class Workers implements Deployable, TaskRunner.Loop {
     return drain().andThen(done -> undeployed.complete());
   }
 
-  /** The next leader repeats an attempt that takes longer. */
+  /** Waits as long as a stop does for a hook. The next leader repeats a longer attempt. */
   synchronized Future<Void> drain() {
     if (drained == null) {
-      drained = runner.drain().timeout(DRAIN_MS, TimeUnit.MILLISECONDS).otherwiseEmpty();
+      long limitMs = StopSequence.of(context.owner()).limitMs(Phase.WITHDRAW);
+      drained = runner.drain().timeout(limitMs, TimeUnit.MILLISECONDS).otherwiseEmpty();
     }
     return drained;
   }

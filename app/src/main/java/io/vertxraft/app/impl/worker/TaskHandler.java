@@ -90,13 +90,21 @@ public final class TaskHandler<T> {
   public AttemptEnd report(
       TaskView.Entry task, Frame result, Throwable failure, LongUnaryOperator random) {
     int attempt = task.row().attempts() + 1;
-    long backoffMs = -1;
-    if (attempt < options.getAttemptsMax()) {
-      double doubled = Math.scalb((double) options.getBackoffMs(), attempt - 1);
-      long fullMs = (long) Math.min(doubled, (double) options.getBackoffMsMax());
-      backoffMs = fullMs - random.applyAsLong(fullMs / 2 + 1);
-    }
+    long backoffMs = attempt < options.getAttemptsMax() ? backoffMs(attempt, random) : -1;
     AttemptEnd end = new AttemptEnd(task.key(), attempt, backoffMs, null, result);
     return failure == null ? end : end.failed(failure.toString());
+  }
+
+  /** Returns the report of an attempt that may not have begun, and so is never the last one. */
+  AttemptEnd interruption(TaskView.Entry task, LongUnaryOperator random) {
+    int attempt = task.row().attempts() + 1;
+    String error = "the leader has changed while the task was due";
+    return new AttemptEnd(task.key(), attempt, backoffMs(attempt, random), error, null);
+  }
+
+  private long backoffMs(int attempt, LongUnaryOperator random) {
+    double doubled = Math.scalb((double) options.getBackoffMs(), attempt - 1);
+    long fullMs = (long) Math.min(doubled, (double) options.getBackoffMsMax());
+    return fullMs - random.applyAsLong(fullMs / 2 + 1);
   }
 }

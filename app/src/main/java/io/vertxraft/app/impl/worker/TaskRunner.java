@@ -16,6 +16,7 @@ import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.impl.context.WorkSpan;
 import io.vertxraft.impl.logging.Logs;
 import java.lang.System.Logger;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -30,9 +31,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * Runs the due tasks of the groups that a process leads. It records nothing before an attempt, so a
- * new leader simply starts what is still waiting. The groups take turns within the concurrency of
- * each tag. Its methods may be called on any thread; its state is confined to its {@link Loop}.
+ * Runs the due tasks of the groups that a process leads. It records nothing before an attempt. A
+ * new leader therefore counts the first due tasks as interrupted, so that one which ends its
+ * process backs off. The groups take turns within the concurrency of each tag. Its methods may be
+ * called on any thread; its state is confined to its {@link Loop}.
  */
 public final class TaskRunner {
   /** The thread, timers and randomness of a runner, which a simulation replaces. */
@@ -111,6 +113,10 @@ public final class TaskRunner {
     final TaskFeed feed;
     final Function<Buffer, Future<?>> submit;
     final Set<UUID> running = new HashSet<>();
+
+    /** By tag, the tasks that the previous leader may have been running. */
+    private final Map<String, Set<UUID>> interrupted = new HashMap<>();
+
     private final AtomicBoolean isChanged = new AtomicBoolean();
 
     Group(String id, TaskFeed feed, Function<Buffer, Future<?>> submit) {
@@ -132,10 +138,27 @@ public final class TaskRunner {
         led.add(this);
       } else {
         led.remove(this);
+        interrupted.clear();
       }
       for (Pool pool : pools.values()) {
         pool.turns.add(this);
         pool.fill();
+      }
+    }
+
+    void start(Pool pool, TaskView.Entry task) {
+      int concurrency = pool.handler.options().getConcurrency();
+      boolean isInterrupted =
+          interrupted
+              .computeIfAbsent(task.tag(), tag -> feed.inherited(tag, concurrency, running))
+              .remove(task.id());
+      pool.running++;
+      running.add(task.id());
+      Attempt attempt = new Attempt(pool, this, task);
+      if (isInterrupted) {
+        attempt.send(pool.handler.interruption(task, loop::random));
+      } else {
+        attempt.start();
       }
     }
   }
@@ -148,8 +171,8 @@ public final class TaskRunner {
 
     int running;
 
-    /** The attempts that have timed out, but whose worker may still be busy. */
-    int abandoned;
+    /** By task, the number of attempts that have timed out, but whose worker may still be busy. */
+    final Map<UUID, Integer> abandoned = new HashMap<>();
 
     private boolean isQuiet;
 
@@ -160,7 +183,7 @@ public final class TaskRunner {
     void fill() {
       // A receiver that is slower than the timeout would otherwise get ever more calls at once.
       int allowed = handler.options().getConcurrency();
-      int concurrency = allowed - Math.max(0, abandoned - allowed);
+      int concurrency = Math.max(1, allowed - Math.max(0, abandoned.size() - allowed));
       while (running < concurrency && !turns.isEmpty() && !isDraining) {
         int share = Math.max(1, (concurrency - running) / turns.size());
         Iterator<Group> first = turns.iterator();
@@ -173,7 +196,7 @@ public final class TaskRunner {
         if (due.size() == share) {
           turns.add(group);
         }
-        due.forEach(task -> new Attempt(this, group, task).start());
+        due.forEach(task -> group.start(this, task));
       }
     }
 
@@ -210,8 +233,6 @@ public final class TaskRunner {
     }
 
     void start() {
-      pool.running++;
-      group.running.add(task.id());
       Future<Frame> result = WorkSpan.isTraced() ? runInSpan() : pool.handler.run(task, group.id);
       cancelTimeout = loop.schedule(pool.handler.options().getTimeoutMs(), () -> timedOut(result));
       result.onComplete(done -> loop.execute(() -> ended(done.result(), done.cause())));
@@ -228,20 +249,27 @@ public final class TaskRunner {
       return span.around(() -> pool.handler.run(task, group.id));
     }
 
-    private void timedOut(Future<?> result) {
+    private void timedOut(Future<Frame> result) {
       long timeoutMs = pool.handler.options().getTimeoutMs();
       Promise<Void> over = Promise.promise();
       Runnable cancel = loop.schedule(ABANDONED_TIMEOUTS * timeoutMs, over::tryComplete);
       result.onComplete(late -> loop.execute(over::tryComplete));
-      pool.abandoned++;
+      result.onSuccess(late -> loop.execute(() -> reportLate(late)));
+      pool.abandoned.merge(task.id(), 1, Integer::sum);
       over.future()
           .onComplete(
               done -> {
                 cancel.run();
-                pool.abandoned--;
+                pool.abandoned.compute(task.id(), (id, count) -> count == 1 ? null : count - 1);
                 pool.fill();
               });
       ended(null, new TimeoutException(format("no result within %d ms (timeoutMs)", timeoutMs)));
+    }
+
+    /** The task is already due again, so it does not matter if this report is lost. */
+    private void reportLate(Frame result) {
+      AttemptEnd end = pool.handler.report(task, result, null, loop::random);
+      Future<?> unused = group.submit.apply(end.toFrame().toBuffer());
     }
 
     private void ended(Frame result, Throwable failure) {
@@ -261,7 +289,7 @@ public final class TaskRunner {
       send(end);
     }
 
-    private void send(AttemptEnd end) {
+    void send(AttemptEnd end) {
       group
           .submit
           .apply(end.toFrame().toBuffer())
