@@ -14,15 +14,15 @@ import java.time.Duration;
  * app.apply(Idempotent.of(request.getHeader("Idempotency-Key"), new Charge(account, cents)));
  * }</pre>
  *
- * <p>All callers of a group share its keys, so give those of different tenants a prefix, once you
- * have checked that the header is present.
+ * <p>All callers of a group share its keys, so give those of each tenant {@linkplain #of(String,
+ * String, Write) a scope}.
  *
  * <p>A call with the same key and another write is refused with {@link #KEY_REUSED}, for which
  * {@link HttpFailures} responds with 422. Writes are compared by their JSON, without the order of
- * maps and sets, and without components that are null, a primitive 0 or false, or an empty {@code
- * Optional}. So let the handler, not the caller, add the time or a new id. A release that adds a
- * component with another default, or changes a record that is a map's key, changes the write. An
- * application's codec must give equal bytes.
+ * maps and sets, and without components that are null, 0, false or empty. So let the handler, not
+ * the caller, add the time or a new id. A release that adds a component with another default, or
+ * changes a record that is a map's key, changes the write. An application's codec must give equal
+ * bytes.
  *
  * <p>A call that is rejected, or whose handler {@linkplain WriteHandler#FAILED fails}, leaves its
  * key as it was: an earlier call may have used it. Only a transactional model supports keys, and
@@ -57,6 +57,17 @@ public record Idempotent<R>(String key, Write<R> write, Duration retention) impl
   /** Returns a write whose key is retained for 24 hours. */
   public static <R> Idempotent<R> of(String key, Write<R> write) {
     return new Idempotent<>(key, write, Duration.ofHours(24));
+  }
+
+  /**
+   * Like {@link #of(String, Write)}, with a key that no other scope shares. A missing key fails the
+   * call, which it would not after a prefix had been added to it.
+   *
+   * @param scope such as a tenant; it counts towards the length of the key
+   */
+  public static <R> Idempotent<R> of(String scope, String key, Write<R> write) {
+    String prefix = requireNonNull(scope, "scope").length() + ":" + scope + "/";
+    return of(key == null || key.isEmpty() ? key : prefix + key, write);
   }
 
   /** Returns this write with another retention. */

@@ -3,6 +3,7 @@ package io.vertxraft.app.scenarios.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Idempotent;
@@ -23,6 +24,7 @@ import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -167,13 +170,12 @@ class IdempotencyKeysTest {
   }
 
   @Test
-  void aZeroThatIsDataDistinguishesWrites() {
+  void aZeroInAMapDistinguishesWrites() {
     TestModel<Till> test = TestModel.of(counting(Patch.class));
     test.apply(Idempotent.of("k", new Patch(null, Map.of("a", 1L), JsonObject.of("x", 1))));
 
     for (Patch other :
         List.of(
-            new Patch(0, Map.of("a", 1L), JsonObject.of("x", 1)),
             new Patch(null, Map.of("a", 1L, "b", 0L), JsonObject.of("x", 1)),
             new Patch(null, Map.of("a", 1L), JsonObject.of("x", 1, "y", false)))) {
       assertThatThrownBy(() -> test.apply(Idempotent.of("k", other)))
@@ -184,20 +186,58 @@ class IdempotencyKeysTest {
   record Edit(String nick, Set<String> tags) implements Write<Long> {}
 
   @Test
-  void anEmptyValueIsNotUnsetAndASetHasNoOrder() {
+  void anEmptyValueIsUnsetAndASetHasNoOrder() {
     TestModel<Till> test = TestModel.of(counting(Edit.class));
     test.apply(Idempotent.of("unset", new Edit(null, null)));
     test.apply(Idempotent.of("set", new Edit("?", new LinkedHashSet<>(List.of("a", "b")))));
     Set<String> reversed = new LinkedHashSet<>(List.of("b", "a"));
 
     assertThat(test.apply(Idempotent.of("set", new Edit("?", reversed)))).isEqualTo(2);
-    for (Idempotent<Long> other :
-        List.of(
-            Idempotent.of("unset", new Edit("", null)),
-            Idempotent.of("unset", new Edit(null, Set.of())),
-            Idempotent.of("set", new Edit("\ud83d", reversed)))) {
-      assertThatThrownBy(() -> test.apply(other)).satisfies(isRefusal(Idempotent.KEY_REUSED));
-    }
+    assertThat(test.apply(Idempotent.of("unset", new Edit("", Set.of())))).isOne();
+    assertThatThrownBy(() -> test.apply(Idempotent.of("set", new Edit("\ud83d", reversed))))
+        .satisfies(isRefusal(Idempotent.KEY_REUSED));
+  }
+
+  record Defaults(
+      Integer limit,
+      BigDecimal fee,
+      Boolean urgent,
+      byte[] data,
+      JsonObject document,
+      JsonArray more,
+      OptionalInt count,
+      Map<String, Long> counts)
+      implements Write<Long> {}
+
+  @Test
+  void whatAnEarlierReleaseIgnoresIsUnset() {
+    TestModel<Till> first = TestModel.of(counting(Patch.class));
+    first.apply(Idempotent.of("k", new Patch(null, null, null)));
+    Defaults same =
+        new Defaults(
+            0,
+            new BigDecimal("0.00"),
+            false,
+            new byte[0],
+            new JsonObject(),
+            new JsonArray(),
+            OptionalInt.empty(),
+            Map.of());
+
+    assertThat(first.upgradeTo(counting(Defaults.class)).apply(Idempotent.of("k", same))).isOne();
+  }
+
+  @Test
+  void scopesShareNoKeyAndAMissingKeyStaysMissing() {
+    Add add = new Add("request", 1);
+    till.apply(Idempotent.of("a/b", "c", add));
+
+    assertThat(till.apply(Idempotent.of("a", "b/c", add))).isEqualTo(2);
+    assertThat(till.apply(Idempotent.of("a/b", "c", add))).isOne();
+    assertThatThrownBy(() -> till.apply(Idempotent.of("a", null, add)))
+        .hasMessageContaining("is missing");
+    assertThatThrownBy(() -> till.apply(Idempotent.of("a", "", add)))
+        .hasMessageContaining("has 0 characters");
   }
 
   @Test

@@ -12,13 +12,18 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
-import com.fasterxml.jackson.databind.util.ClassUtil;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Array;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * Returns an ASCII text that is equal for equal writes, also of another release whose records have
@@ -57,11 +62,21 @@ final class WriteContent {
     }
   }
 
-  /** Omits what a row omits. Jackson's own inclusion also omits a boxed 0 and an empty text. */
+  /** Omits what {@link UnsetProperties} lets an earlier release ignore. */
   private static final class IfSet extends BeanPropertyWriter {
+    private static final Pattern ZERO = Pattern.compile("-?0(\\.0+)?");
     private static final List<Object> EMPTY =
         List.of(
-            Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty());
+            false,
+            '\0',
+            "",
+            Map.of(),
+            JsonObject.of(),
+            JsonArray.of(),
+            Optional.empty(),
+            OptionalInt.empty(),
+            OptionalLong.empty(),
+            OptionalDouble.empty());
 
     IfSet(BeanPropertyWriter always) {
       super(always);
@@ -71,13 +86,18 @@ final class WriteContent {
     public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
         throws Exception {
       Object value = get(bean);
-      boolean isUnset =
-          getType().isPrimitive()
-              ? value.equals(ClassUtil.defaultValue(getType().getRawClass()))
-              : value == null || EMPTY.contains(value);
-      if (!isUnset) {
+      if (value != null && !isUnset(value)) {
         super.serializeAsField(bean, out, provider);
       }
+    }
+
+    private static boolean isUnset(Object value) {
+      if (value instanceof Number) {
+        return ZERO.matcher(value.toString()).matches();
+      } else if (value instanceof Collection<?> elements) {
+        return elements.isEmpty();
+      }
+      return value.getClass().isArray() ? Array.getLength(value) == 0 : EMPTY.contains(value);
     }
   }
 }
