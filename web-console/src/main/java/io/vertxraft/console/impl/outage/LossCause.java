@@ -51,7 +51,10 @@ record LossCause(OutageCause cause, String text, long sinceMs, String culprit) {
     }
     if (!losses.isEmpty() && keptRunning(evidence, member, silence)) {
       return new LossCause(
-          OutageCause.CUT_OFF, "was isolated by a network partition", silentMs, member);
+          OutageCause.CUT_OFF,
+          "kept running, but was not heard (network partition or overload)",
+          silentMs,
+          member);
     }
     return losses.stream().anyMatch(EventCodes::isConnectionRefused)
         ? new LossCause(OutageCause.ENDED, "went down (connection refused)", silentMs, member)
