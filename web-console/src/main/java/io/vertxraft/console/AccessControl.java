@@ -25,7 +25,7 @@ import java.util.List;
  *
  * <p>A request is identified by the first of these that it has: the user header of a trusted proxy;
  * a token, sent as a bearer token or as the password of basic authentication; a client certificate
- * that the HTTP server has verified. Without a credentials file every caller is an admin.
+ * that the HTTP server has verified.
  *
  * <p>As an {@link AuthenticationProvider} it accepts token and username-password credentials, and
  * gives the user a role-based authorization for each {@link AccessRole#label()} that it has. As an
@@ -36,10 +36,14 @@ public interface AccessControl extends AuthenticationProvider, ActionAuthorizer 
    * Reads the credentials file and starts watching it for changes.
    *
    * @param options copied
-   * @return a future that fails if the options or the file are invalid
+   * @return a future that fails if the options name no file, or if they or the file are invalid
    */
   static Future<AccessControl> create(Vertx vertx, AccessControlOptions options) {
-    return FileAccessControl.create(vertx, new AccessControlOptions(options));
+    return options.getCredentialsFile() == null
+        ? Future.failedFuture(
+            new IllegalArgumentException(
+                "credentialsFile is not set: set it, or use no AccessControl to admit everyone"))
+        : FileAccessControl.create(vertx, new AccessControlOptions(options));
   }
 
   /** Returns whether there is a credentials file, and callers must therefore authenticate. */

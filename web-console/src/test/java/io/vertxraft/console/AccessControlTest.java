@@ -19,6 +19,7 @@ import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.sstore.LocalSessionStore;
 import io.vertxraft.LogRecord;
 import io.vertxraft.console.ConsoleServer.Answer;
+import io.vertxraft.console.impl.access.FileAccessControl;
 import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ class AccessControlTest {
 
   private void serve() {
     stop();
-    access = AccessControl.create(vertx, options).await();
+    access = FileAccessControl.create(vertx, new AccessControlOptions(options)).await();
     server =
         ConsoleServer.healthy(
             builder ->
@@ -218,10 +219,10 @@ class AccessControlTest {
     EventReader stream = server.stream(as(AccessRole.MONITOR, server.to(API + "stream")));
     stream.next();
 
-    Files.writeString(file, "mona token:misplaced-secret-0123456789 monitor");
+    Files.writeString(file, "mona token:misplaced-secret-0123456789 monitor\n" + CREDENTIALS);
     assertThatThrownBy(() -> access.reload().await()).hasMessageContaining("line 1: the role");
     assertThat(get(AccessRole.MONITOR, "text").body())
-        .contains("WARNING: the credentials in '" + file, "the previous ones stay in use")
+        .contains("WARNING: the credentials in '" + file, "only the valid lines count")
         .doesNotContain(SECRET);
     Files.delete(file);
     Await.until(() -> access.warnings().toString().contains("there is no file"));
@@ -232,6 +233,22 @@ class AccessControlTest {
     stream.awaitEnd();
     assertThat(get(AccessRole.MONITOR, "state").status()).isEqualTo(401);
     Await.until(() -> access.warnings().isEmpty());
+  }
+
+  @Test
+  void aMistakeInTheFileKeepsNoDeletedCredentialValid() throws IOException {
+    serve();
+
+    for (String content : List.of("", CREDENTIALS.replace("token:admin", "tokn:other"))) {
+      Files.writeString(file, content);
+      assertThatThrownBy(() -> access.reload().await()).hasMessageContaining("cannot be used");
+      assertThat(get(AccessRole.ADMIN, "state").status()).isEqualTo(401);
+      assertThat(get(AccessRole.READ, "state").status()).isEqualTo(content.isEmpty() ? 401 : 200);
+    }
+
+    Files.writeString(file, CREDENTIALS);
+    access.reload().await();
+    assertThat(get(AccessRole.ADMIN, "state").status()).isEqualTo(200);
   }
 
   @Test
@@ -354,10 +371,11 @@ class AccessControlTest {
         .hasMessageContaining("credentialsFile");
     assertThat(failure(new AccessControlOptions().setCredentialsFile(file + "x")))
         .contains("there is no file");
-    assertThat(failure(new AccessControlOptions().setProxyUserHeader("X-User")))
+    assertThat(failure(new AccessControlOptions())).contains("credentialsFile is not set");
+    assertThat(failure(new AccessControlOptions(options).setProxyUserHeader("X-User")))
         .contains("set trustedProxies");
     for (String proxy : List.of("proxy.example", "0.0.0.0/0", "10.0.0.0/33", "10.0.0.0/")) {
-      assertThat(failure(new AccessControlOptions().setTrustedProxies(List.of(proxy))))
+      assertThat(failure(new AccessControlOptions(options).setTrustedProxies(List.of(proxy))))
           .startsWith("trustedProxies has '" + proxy + "'");
     }
   }

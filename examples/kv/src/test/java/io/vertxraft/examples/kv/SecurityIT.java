@@ -95,7 +95,7 @@ class SecurityIT extends ProcessStory {
         .endsWith(" 403");
 
     Files.copy(certs.resolve("n2.crt"), certificate, REPLACE_EXISTING);
-    Files.writeString(credentials, "app token:" + TOKEN + " write");
+    Files.writeString(credentials, "bob token:secret write\n" + Files.readString(credentials));
     server.awaitOutput("line 1: the role must be");
     server.awaitOutput("the previous ones stay in use");
     server.await(

@@ -3,6 +3,7 @@ package io.vertxraft.server.impl.http;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.console.AccessControl;
+import io.vertxraft.console.impl.access.FileAccessControl;
 import io.vertxraft.server.impl.config.HttpOptions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,7 +28,8 @@ public final class HttpSecurity {
    */
   public static Future<HttpSecurity> open(Vertx vertx, HttpOptions options, Runnable reloadCheck) {
     return named(
-            options.kind().option("--credentials"), AccessControl.create(vertx, options.access()))
+            options.kind().option("--credentials"),
+            FileAccessControl.create(vertx, options.access()))
         .compose(
             access -> {
               if (options.tls() == null) {

@@ -53,7 +53,8 @@ final class HttpsCertificate {
         Stream.of(tls.certificate(), tls.key(), tls.clientAuthority())
             .filter(Objects::nonNull)
             .toList();
-    this.files = new WatchedFiles(vertx, "the key and certificates", paths, this::load);
+    this.files =
+        new WatchedFiles(vertx, "the key and certificates", WatchedFiles.KEPT, paths, this::load);
   }
 
   Future<Void> start(long intervalMs) {

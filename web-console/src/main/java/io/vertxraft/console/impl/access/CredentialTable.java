@@ -45,8 +45,7 @@ final class CredentialTable {
     CredentialTable table = new CredentialTable();
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
-      String line = COMMENT.matcher(lines.get(i)).replaceFirst("").strip();
-      String problem = line.isEmpty() ? null : table.add(line.split("\\s+", -1));
+      String problem = table.add(lines.get(i));
       if (problem != null) {
         throw new IllegalArgumentException(format("line %d: %s", i + 1, problem));
       }
@@ -58,7 +57,19 @@ final class CredentialTable {
     return table;
   }
 
+  /** Returns the credentials of a file that {@link #parse} refuses, without its invalid lines. */
+  static CredentialTable ofValidLines(String text) {
+    CredentialTable table = new CredentialTable();
+    text.replace("\ufeff", "").lines().forEach(table::add);
+    return table;
+  }
+
   /** Adds a line; returns what is wrong with it, or null. */
+  private String add(String line) {
+    String content = COMMENT.matcher(line).replaceFirst("").strip();
+    return content.isEmpty() ? null : add(content.split("\\s+", -1));
+  }
+
   private String add(String[] words) {
     if (words.length != 3) {
       return format("expected the 3 words NAME ROLE CREDENTIAL, but found %d", words.length);

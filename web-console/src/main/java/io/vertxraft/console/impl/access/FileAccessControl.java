@@ -73,10 +73,15 @@ public final class FileAccessControl implements AccessControl {
     this.file =
         path == null
             ? null
-            : new WatchedFiles(vertx, "the credentials", List.of(Path.of(path)), this::load);
+            : new WatchedFiles(
+                vertx,
+                "the credentials",
+                "only the valid lines count",
+                List.of(Path.of(path)),
+                this::load);
   }
 
-  /** See {@link AccessControl#create}. */
+  /** Like {@link AccessControl#create}, but without a file every caller is an admin. */
   public static Future<AccessControl> create(Vertx vertx, AccessControlOptions options) {
     FileAccessControl access;
     try {
@@ -89,8 +94,14 @@ public final class FileAccessControl implements AccessControl {
         : access.file.start(options.getReloadIntervalMs()).map(access);
   }
 
+  /** A mistake in the file must not keep a deleted credential valid. */
   private void load(List<Buffer> contents) {
-    table = CredentialTable.parse(OptionText.ofFile("the file", contents.get(0).getBytes()));
+    try {
+      table = CredentialTable.parse(OptionText.ofFile("the file", contents.get(0).getBytes()));
+    } catch (IllegalArgumentException e) {
+      table = CredentialTable.ofValidLines(contents.get(0).toString());
+      throw e;
+    }
   }
 
   @Override

@@ -27,10 +27,13 @@ import java.util.stream.Collectors;
 
 /**
  * Polls files with secrets and loads them when they change. A change counts once two polls have
- * read the same content, so a file that is being written is not loaded. If the content is unusable,
- * the previous one stays in use. Thread-safe.
+ * read the same content, so a file that is being written is not loaded. If a file cannot be read,
+ * the previous content stays in use. Thread-safe.
  */
 public final class WatchedFiles {
+  /** What holds while unusable content has changed nothing. */
+  public static final String KEPT = "the previous ones stay in use";
+
   private static final Logger LOG = Logs.of(WatchedFiles.class);
   private static final int FILE_BYTES_MAX = 1024 * 1024;
 
@@ -48,6 +51,7 @@ public final class WatchedFiles {
 
   private final Context context;
   private final String what;
+  private final String ifRefused;
   private final List<Path> files;
   private final Loader loader;
   private final Promise<Void> closed = Promise.promise();
@@ -66,10 +70,12 @@ public final class WatchedFiles {
    * Creates a watch, which does nothing until it is started.
    *
    * @param what the content, for messages, such as "the credentials"
+   * @param ifRefused what holds while the loader refuses the content, for messages
    */
-  public WatchedFiles(Vertx vertx, String what, List<Path> files, Loader loader) {
+  public WatchedFiles(Vertx vertx, String what, String ifRefused, List<Path> files, Loader loader) {
     this.context = Contexts.longLived(vertx);
     this.what = what;
+    this.ifRefused = ifRefused;
     this.files = List.copyOf(files);
     this.loader = loader;
   }
@@ -128,7 +134,7 @@ public final class WatchedFiles {
     boolean isSettled = atOnce || seen.equals(lastSeen);
     lastSeen = seen;
     if (isSettled && unreadable != null) {
-      throw unusable(unreadable);
+      throw unusable(unreadable, KEPT);
     }
     if (isSettled) {
       load(seen, contents);
@@ -151,24 +157,24 @@ public final class WatchedFiles {
   }
 
   private void load(String fingerprint, List<Buffer> contents) {
-    boolean isNew = !fingerprint.equals(inUse);
+    boolean isNew = !fingerprint.equals(inUse) || warning != null;
     try {
       if (isNew) {
         loader.load(contents);
       }
     } catch (Exception e) {
-      throw unusable(e);
+      throw unusable(e, ifRefused);
     }
-    if (inUse != null && (isNew || warning != null)) {
+    if (inUse != null && isNew) {
       LOG.log(Level.INFO, "reloaded {0} in {1}", what, names());
     }
     inUse = fingerprint;
     warning = null;
   }
 
-  private IllegalArgumentException unusable(Exception cause) {
+  private IllegalArgumentException unusable(Exception cause, String meanwhile) {
     String problem = format("%s in %s cannot be used: %s", what, names(), cause.getMessage());
-    String text = problem + "; the previous ones stay in use until this is corrected";
+    String text = format("%s; %s until this is corrected", problem, meanwhile);
     if (inUse != null && !text.equals(warning)) {
       warning = text;
       LOG.log(Level.WARNING, "{0}", text);
