@@ -43,6 +43,7 @@ final class RaftProperties {
 
   private static final String RAFT = "raft";
   private static final String COORDINATION = "coordination";
+  private static final Set<String> OF_MEMBER = Set.of("nodeid", "members", "data");
 
   /**
    * One value of a source.
@@ -61,8 +62,40 @@ final class RaftProperties {
 
   private RaftProperties() {}
 
-  static boolean isTemporary(Environment environment) {
-    return isOn(environment, TEMPORARY, false);
+  /**
+   * Returns whether all options are ignored. A test overrides the application's files in that way,
+   * but a line in such a file must not override a deployment.
+   *
+   * @throws RaftStartException if a member is configured with the same or a higher precedence
+   */
+  static boolean isTemporary(ConfigurableEnvironment environment) {
+    if (!isOn(environment, TEMPORARY, false)) {
+      return false;
+    }
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      Stream.of(
+              settings(source, RAFT),
+              settings(source, RAFT, COORDINATION),
+              settings(source, "vertx", RAFT))
+          .flatMap(List::stream)
+          .filter(
+              one -> OF_MEMBER.contains(OptionNames.plain(one.option())) && !one.text().isBlank())
+          .findFirst()
+          .ifPresent(
+              one -> {
+                throw new RaftStartException(
+                    format(
+                        "raft.temporary=true deletes the data at every stop, but %s configures a member in %s.",
+                        one.name(), source.getName()),
+                    "Remove raft.temporary. For a test or a training run, set it in a source of higher precedence, such as the command line.",
+                    null);
+              });
+      if (settings(source, RAFT).stream()
+          .anyMatch(one -> one.option().equalsIgnoreCase("temporary"))) {
+        break;
+      }
+    }
+    return true;
   }
 
   static boolean mapsTimeouts(Environment environment) {

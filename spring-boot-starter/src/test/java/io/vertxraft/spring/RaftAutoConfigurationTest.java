@@ -17,6 +17,7 @@ import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,16 +96,23 @@ class RaftAutoConfigurationTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Teller.class, OwnOptions.class})
-  void onePropertySelectsATemporaryMemberWhateverElseIsConfigured(Class<?> source) {
+  void onePropertySelectsATemporaryMemberWhateverTheFilesConfigure(
+      Class<?> source, @TempDir Path files) throws IOException {
+    String data = directory.toUri().toString();
+    Path file =
+        Files.write(
+            files.resolve("member.properties"),
+            List.of(
+                "raft.node-id=${POD_NAME}",
+                "raft.data=" + data,
+                "raft.coordination.node-id=${POD_NAME}",
+                "raft.coordination.data=" + data));
     ApplicationContext context =
         applications.start(
             source,
             "--raft.temporary=true",
             "--spring.profiles.active=prod",
-            "--raft.node-id=${POD_NAME}",
-            "--raft.data=" + directory,
-            "--raft.coordination.node-id=${POD_NAME}",
-            "--raft.coordination.data=" + directory);
+            "--spring.config.location=" + file.toUri());
 
     context.getBean(Coordination.class).whenReady().await();
     assertThat(deposit(context)).isEqualTo(5);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.coordination.CoordinationOptions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,22 @@ class RaftPropertiesTest {
     assertThat(options.getRaft().getMembers())
         .map(Object::toString)
         .containsExactlyInAnyOrder("N_1=a:1", "n-1=b:1");
+  }
+
+  @Test
+  void temporaryOverridesOnlyAMemberOfLowerPrecedence() {
+    properties(Map.of("raft.members[0]", "n1=a:1", "raft.data", "${UNDEFINED}"));
+    properties(Map.of("raft.temporary", "true", "raft.cluster-id", "shop"));
+    assertThat(RaftProperties.isTemporary(environment)).isTrue();
+
+    for (String name : List.of("RAFT_NODE_ID", "RAFT_COORDINATION_DATA", "VERTX_RAFT_MEMBERS")) {
+      variables(Map.of(name, "x"));
+      assertThatThrownBy(() -> RaftProperties.isTemporary(environment))
+          .hasMessageContaining(name + " configures a member");
+    }
+    variables(Map.of("RAFT_TEMPORARY", "true", "RAFT_DATA", "data"));
+    assertThatThrownBy(() -> RaftProperties.isTemporary(environment))
+        .hasMessageContaining("RAFT_DATA configures a member");
   }
 
   @Test
