@@ -22,9 +22,9 @@ public interface TaskWorker<T> {
    * WorkerOptions} say. The start of the exception's message is stored with the task.
    *
    * @return a registered write, or a null result for none. The write is applied in the transaction
-   *     that ends the task, so it takes effect once. If its handler fails, so does the attempt. If
-   *     its handler refuses it, the task fails without another attempt. If the state has no room
-   *     for it, it waits
+   *     that ends the task, so it takes effect once. If its handler fails, or the state has no room
+   *     for it, the attempt fails. If its handler refuses it, the task fails without another
+   *     attempt
    */
   Future<? extends Write<?>> run(Task<T> task) throws Exception;
 }

@@ -324,15 +324,24 @@ class TasksTest {
     loop.run();
 
     assertThat(leader.state().counts()).containsOnlyKeys("a");
-    assertThat(waiting(leader)).map(TaskRow::attempts).containsExactly(0, 1);
+    assertThat(waiting(leader)).map(TaskRow::attempts).containsExactly(1, 1);
     assertThat(waiting(leader).get(1).error()).as("a text that would grow the state").isEmpty();
     assertThatThrownBy(() -> leader.apply(new Post("d"))).isInstanceOf(Rejected.class);
 
-    pass(400);
-    leader.raiseLimit();
-    pass(200);
-    assertThat(leader.state().counts()).hasSize(2);
-    assertThat(runs).filteredOn(run -> run.task().value().text().equals("b")).hasSize(1);
+    pass(1_000);
+    assertThat(runs).hasSize(5);
+  }
+
+  @Test
+  void aResultThatDoesNotFitHoldsUpNoTaskThatWouldFreeTheState() {
+    options.setConcurrency(1);
+    List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
+    leader.fill();
+    start(this::record);
+
+    finish(0, new Sent("x".repeat(2_000)));
+
+    assertThat(runs).map(run -> run.task().value().text()).containsExactly("a", "b");
   }
 
   @Test

@@ -289,7 +289,7 @@ final class Evaluator<S> {
       return pending(outcome.effects().array());
     } else if (end.error() != null && StateSize.isFull(refusal)) {
       return evaluate(end.failed(""), at, bytesMax);
-    } else if (end.error() != null || StateSize.isFull(refusal)) {
+    } else if (end.error() != null) {
       return onlyReply(refusal.toReply(), at, bytesMax);
     }
     AttemptEnd failed =
