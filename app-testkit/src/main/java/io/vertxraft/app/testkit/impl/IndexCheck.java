@@ -63,11 +63,11 @@ public final class IndexCheck {
     addedNulls.removeAll(known);
   }
 
-  /** Omits the steps into collections and subtypes, which {@code Index.by} does not name. */
   private static Set<TypePath> components(Set<String> paths, Predicate<String> isWanted) {
     return paths.stream()
         .filter(isWanted)
-        .map(path -> TypePath.parse(path.replaceAll("\\[\\*]|\\([^)]*\\)", "")))
+        .map(TypePath::parse)
+        .map(TypePath::ofComponents)
         .collect(Collectors.toSet());
   }
 

@@ -213,6 +213,12 @@ class ExpiryTest {
 
   record InARow(StateMap<Long, Marked> rows) {}
 
+  sealed interface Login {}
+
+  record Web(Instant expiresAt) implements Login {}
+
+  record OfSealed(@Expires(by = "expiresAt") StateMap<Long, Login> rows) {}
+
   @Test
   void aDeclarationThatCannotWorkIsRefusedWithItsRemedy() {
     assertRefused(RaftModel.transactional(OfText.class), "a String: name an Instant");
@@ -222,6 +228,9 @@ class ExpiryTest {
     assertRefused(RaftModel.transactional(InARow.class), "annotate the StateMap");
     assertRefused(RaftModel.managed(Undecodable.class), "of a transactional model");
     assertRefused(MODEL.retire(Session.class, "expiresAt"), "name its replacement in @Expires");
+    assertRefused(
+        RaftModel.transactional(OfSealed.class).retire(Web.class, "expiresAt"),
+        "name its replacement");
   }
 
   private static void assertRefused(RaftModel<?> model, String message) {

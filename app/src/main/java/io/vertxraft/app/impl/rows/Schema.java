@@ -108,7 +108,9 @@ public final class Schema<S> {
   private void requireRead(IndexDefinition expiry) {
     String map = "." + expiry.map();
     String deadline = expiry.by().get(0);
-    if (retires(TypePath.parse(map + "[*]." + deadline)) && !retires(TypePath.parse(map))) {
+    TypePath path = TypePath.parse(map + "." + deadline);
+    if (retired.keySet().stream().map(TypePath::ofComponents).anyMatch(path::isWithin)
+        && !retires(TypePath.parse(map))) {
       throw new IllegalArgumentException(
           format(
               "%s expires by '%s', which this release retires: name its replacement in @Expires",

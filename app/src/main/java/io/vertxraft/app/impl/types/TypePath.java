@@ -45,6 +45,11 @@ public record TypePath(String text, String container, String owner)
     return parse(owner + "." + name);
   }
 
+  /** Omits the steps into collections and subtypes, which {@code Index.by} does not name. */
+  public TypePath ofComponents() {
+    return parse(text.replaceAll("\\[\\*]|\\([^)]*\\)", ""));
+  }
+
   /** Returns whether both are components of the same record. */
   public boolean isBeside(TypePath other) {
     return owner != null && owner.equals(other.owner);
