@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.MultiMap;
 import io.vertxraft.grpc.proto.Envelope;
+import io.vertxraft.impl.logging.RateLimitedLog;
 import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.Message;

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Context;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.logging.RateLimitedLog;
 import io.vertxraft.peer.Outgoing;
 import io.vertxraft.peer.PeerTransportOptions;
 import io.vertxraft.protocol.AppendEntries;

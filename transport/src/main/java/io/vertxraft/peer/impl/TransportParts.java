@@ -1,5 +1,6 @@
 package io.vertxraft.peer.impl;
 
+import io.vertxraft.impl.logging.RateLimitedLog;
 import io.vertxraft.peer.PeerTransportOptions;
 import java.lang.System.Logger;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
 import io.vertxraft.grpc.proto.Frame;
+import io.vertxraft.impl.logging.RateLimitedLog;
 import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.peer.Outgoing;
 import io.vertxraft.protocol.Heartbeat;

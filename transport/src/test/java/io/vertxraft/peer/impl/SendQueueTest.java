@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertxraft.impl.logging.RateLimitedLog;
 import io.vertxraft.peer.Outgoing;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;

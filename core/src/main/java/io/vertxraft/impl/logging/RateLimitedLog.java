@@ -1,4 +1,4 @@
-package io.vertxraft.peer.impl;
+package io.vertxraft.impl.logging;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -48,7 +48,7 @@ public final class RateLimitedLog {
    *
    * @return whether there was such a warning
    */
-  boolean over(String key) {
+  public boolean over(String key) {
     return lasts.remove(key) != null;
   }
 
