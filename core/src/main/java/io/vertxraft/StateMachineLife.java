@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.state.LibraryWrapper;
 import io.vertxraft.impl.state.Thrown;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
@@ -19,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * holds its old state, on top of which the log would be replayed. It is rejected unless it reports
  * a durable applied index.
  */
-final class StateMachineLife extends DelegatingStateMachine {
+final class StateMachineLife extends DelegatingStateMachine implements LibraryWrapper {
   /** Weak references to the instances in this process that have been used. */
   private static final Set<Key> USED = ConcurrentHashMap.newKeySet();
 

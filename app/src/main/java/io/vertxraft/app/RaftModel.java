@@ -153,7 +153,8 @@ public interface RaftModel<S> {
    * a thread without a Vert.x context. A remote client's query runs on the event loop of the
    * member, as long as the recent calls of its handler have been short. A handler that suddenly
    * computes for longer than the election timeout can therefore cause an election. The member then
-   * keeps that handler off its event loop until it restarts.
+   * keeps that handler off its event loop until it restarts. If a {@code DelegatingStateMachine}
+   * wraps the model's state machine, every remote query passes it, on the state machine's thread.
    *
    * @throws IllegalArgumentException unless the model is transactional or managed
    */

@@ -215,10 +215,11 @@ final class GroupMember {
   /** Another threading model suggests handlers that block. */
   private MemberGate newGate(StateMachine stateMachine) {
     PublishedState state = Wrapped.find(stateMachine, PublishedState.class);
+    boolean isWrapped = Wrapped.behindLibrary(stateMachine) != state;
     return state != null
             && state.publishes()
             && options.getStateMachineThreading() == ThreadingModel.EVENT_LOOP
-        ? new MemberGate(parts, state, health.stateMachine(), calls.reads(), applier)
+        ? new MemberGate(parts, state, isWrapped, health.stateMachine(), calls.reads(), applier)
         : null;
   }
 

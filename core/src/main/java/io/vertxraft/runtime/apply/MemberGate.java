@@ -36,6 +36,8 @@ public final class MemberGate implements ReadGate {
   private final StateMachineCalls calls;
   private final PendingReads reads;
   private final Applier applier;
+
+  /** Null if the queries of clients must pass a wrapper. */
   private final DirectQueries direct;
 
   /** Null while this member rejects reads. */
@@ -48,10 +50,15 @@ public final class MemberGate implements ReadGate {
 
   private boolean isClosed;
 
-  /** Creates a gate that confirms nothing before the first turn. */
+  /**
+   * Creates a gate that confirms nothing before the first turn.
+   *
+   * @param isWrapped whether the application has wrapped the state machine that publishes the state
+   */
   public MemberGate(
       MemberContext parts,
       PublishedState state,
+      boolean isWrapped,
       StateMachineCalls calls,
       PendingReads reads,
       Applier applier) {
@@ -62,7 +69,10 @@ public final class MemberGate implements ReadGate {
     this.calls = calls;
     this.reads = reads;
     this.applier = applier;
-    this.direct = new DirectQueries(parts.options(), scheduler, scheduler::nanoTime, state);
+    this.direct =
+        isWrapped
+            ? null
+            : new DirectQueries(parts.options(), scheduler, scheduler::nanoTime, state);
     applier.queries().include(direct);
   }
 
@@ -149,7 +159,7 @@ public final class MemberGate implements ReadGate {
     Object before = state.published();
     // The confirmation holds for the state of that moment, and not for a snapshot loaded since.
     Buffer reply =
-        isCurrent(consistency) && state.published() == before
+        direct != null && isCurrent(consistency) && state.published() == before
             ? direct.answer(before, query, stages)
             : null;
     parts.shared().traffic().read(reply == null ? 0 : 1);

@@ -38,7 +38,7 @@ final class WaitingQueries {
   private long added;
   private Watches watches;
 
-  /** Null unless the state machine publishes its state. */
+  /** Null unless queries may bypass the state machine. */
   private DirectQueries direct;
 
   WaitingQueries(
@@ -69,7 +69,7 @@ final class WaitingQueries {
     watches = newWatches;
   }
 
-  /** Offers the due queries of clients to {@code newDirect}; call before the first read. */
+  /** Offers the due queries of clients to {@code newDirect}, if any; call before the first read. */
   void include(DirectQueries newDirect) {
     direct = newDirect;
   }

@@ -2,6 +2,7 @@ package io.vertxraft.runtime.context;
 
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.LibraryWrapper;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
@@ -28,5 +29,14 @@ public final class Wrapped {
       layer = (StateMachine) DELEGATE.get(wrapper);
     }
     return type.isInstance(layer) ? type.cast(layer) : null;
+  }
+
+  /** Returns the outermost layer that is not a {@link LibraryWrapper}. */
+  public static Object behindLibrary(StateMachine stateMachine) {
+    Object layer = stateMachine;
+    while (layer instanceof LibraryWrapper && layer instanceof DelegatingStateMachine wrapper) {
+      layer = (StateMachine) DELEGATE.get(wrapper);
+    }
+    return layer;
   }
 }

@@ -6,11 +6,13 @@ import io.vertxraft.Command;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.impl.state.LibraryWrapper;
 import io.vertxraft.testkit.impl.run.SimNode;
 import java.util.List;
 
 /** Shows the oracles what a simulated member evaluates and applies. */
-public final class ObservedMember<S> extends DelegatingStateMachine implements EvaluatingState {
+public final class ObservedMember<S> extends DelegatingStateMachine
+    implements EvaluatingState, LibraryWrapper {
   private final ModelStateMachine<S> machine;
   private final ServiceOracles oracles;
   private SimNode node;

@@ -8,6 +8,7 @@ import io.vertxraft.CommandValidator;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.LibraryWrapper;
 import io.vertxraft.runtime.apply.ApplicationVersions;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
@@ -121,7 +122,7 @@ final class Deployment {
     return client == VERSIONED_CLIENT ? RAISED_VERSION : 0;
   }
 
-  private final class Deployed extends DelegatingStateMachine {
+  private final class Deployed extends DelegatingStateMachine implements LibraryWrapper {
     private final RaftScheduler scheduler;
     private final int ownVersion = version;
 

@@ -8,11 +8,13 @@ import io.vertxraft.Command;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.LibraryWrapper;
 import io.vertxraft.testkit.impl.sim.SimLoop;
 import java.util.List;
 
 /** Wraps an application's state machine and checks the application's invariant. */
-final class WatchedStateMachine<S extends StateMachine> extends DelegatingStateMachine {
+final class WatchedStateMachine<S extends StateMachine> extends DelegatingStateMachine
+    implements LibraryWrapper {
   private final S watched;
   private final Application<S> application;
   private final SimLoop loop;

@@ -8,6 +8,7 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.LibraryWrapper;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.testkit.sim.SimRandom;
 
@@ -15,7 +16,7 @@ import io.vertxraft.testkit.sim.SimRandom;
  * Slows down a state machine's snapshots. Files are written and read in chunks with pauses,
  * commands are applied during a save, and some saves never complete.
  */
-public final class PacedStateMachine extends DelegatingStateMachine {
+public final class PacedStateMachine extends DelegatingStateMachine implements LibraryWrapper {
   private final RaftScheduler scheduler;
   private final SimRandom random;
   private final long pauseNanosMean;

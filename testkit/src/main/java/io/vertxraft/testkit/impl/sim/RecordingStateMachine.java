@@ -8,6 +8,7 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.LibraryWrapper;
 import io.vertxraft.testkit.impl.ChainHash;
 import io.vertxraft.testkit.impl.oracle.SnapshotContent;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Objects;
  * and a running hash of all commands and replies. That hash differs as soon as two members reply
  * differently. It is stored in each snapshot and restored on load.
  */
-public final class RecordingStateMachine extends DelegatingStateMachine {
+public final class RecordingStateMachine extends DelegatingStateMachine implements LibraryWrapper {
   /** Files of the state machine itself are below this directory. */
   private static final String DIRECTORY = "application/";
 
