@@ -177,6 +177,16 @@ public interface Transport {
     }
 
     /**
+     * Returns the address that a member advertises, if it is connected at the given one. The two
+     * differ behind a NAT, for example. Thread-safe.
+     *
+     * @return null if unknown
+     */
+    default PeerAddress advertisedAt(PeerAddress address) {
+      return null;
+    }
+
+    /**
      * Returns the size limit for new entries, based on the known limits of the members. The
      * transport must still send larger entries that are already in a log.
      */

@@ -37,6 +37,8 @@
  *   <li>Without calling {@code Receiver.gone}: Failover after a crash takes an election timeout.
  *   <li>Without {@code Endpoint.foundAt} and {@code candidateAt}: The log does not record the new
  *       address that the options or the resolver give for a member.
+ *   <li>Without {@code Endpoint.advertisedAt}: A member stops using a peer's public name once the
+ *       log has replaced it by the peer's own address.
  *   <li>Without obeying {@code Receiver.mayDial}: A copy of a member can dial a member of the
  *       original that its options do not list.
  *   <li>Without {@code Endpoint.entryLimit}: Commands that are too large for the transport enter

@@ -717,6 +717,11 @@ public abstract class PeerTransport implements Transport, PortGuard {
     }
 
     @Override
+    public PeerAddress advertisedAt(PeerAddress address) {
+      return peers.advertisedAt(address, false);
+    }
+
+    @Override
     public EntryLimit entryLimit() {
       return peers.entryLimit(group);
     }

@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.context;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import io.vertxraft.Member;
 import io.vertxraft.spi.PeerAddress;
@@ -10,24 +11,33 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The addresses in the option {@code members}. Such an address counts until the log has recorded it
  * and then replaced it. So an edited option states a move, and one that has not been edited cannot
  * undo a move. The directory stores the state of each peer's option, with a hash of its address.
- * Confined to the node's context.
+ *
+ * <p>An option may be an <em>alias</em>, such as a public name, of the address that the peer
+ * advertises. A log that replaces the one by the other states no move. The directory stores that
+ * too, because the peer may be down when the log changes. Confined to the node's context.
  */
 public final class ListedAddresses {
   /** Stored for a member that the options do not list, so that listing it is an edit. */
   private static final long UNLISTED = 1;
+
+  /** Follows a node id in the key of the hash of an alias with the address that it stands for. */
+  private static final String ALIAS = "=alias";
 
   /**
    * How an option relates to the group's current membership.
    *
    * <pre>
    *   any      -> RECORDED  the log has the address
-   *   RECORDED -> RETIRED   the log has another
+   *   RECORDED -> RETIRED   the log has another, and the option is no alias of that
    *   UNKNOWN  -> RETIRED   the member answers at another address that the log has
+   *   RECORDED -> RETIRED   likewise, even if the option is an alias
    *   any      -> EDITED    the option has changed since its state was stored
    * </pre>
    */
@@ -47,8 +57,8 @@ public final class ListedAddresses {
   /**
    * Reads the options.
    *
-   * @param stored returns the number that was stored for a node id, or 0
-   * @param store stores the number of a node id durably, unless it is unchanged
+   * @param stored returns the number that was stored for a key, or 0
+   * @param store stores the number of a key durably, unless it is unchanged
    */
   public ListedAddresses(
       List<Member> members, ToLongFunction<String> stored, ObjLongConsumer<String> store) {
@@ -70,9 +80,27 @@ public final class ListedAddresses {
     return switch (state(option)) {
       case EDITED -> List.of(option, recorded);
       case UNKNOWN -> List.of(recorded, option);
-      case RECORDED -> isReported ? List.of(recorded) : List.of(recorded, option);
+      case RECORDED ->
+          isReported && !isAlias(option, recorded) ? List.of(recorded) : List.of(recorded, option);
       case RETIRED -> List.of(recorded);
     };
+  }
+
+  /**
+   * Records whether a member's option is an alias, if the member is connected there.
+   *
+   * @param advertisedAt returns what the member at an address advertises, or null
+   */
+  void observe(String id, UnaryOperator<PeerAddress> advertisedAt) {
+    PeerAddress option = listed.get(id);
+    PeerAddress advertised = option == null ? null : advertisedAt.apply(option);
+    if (advertised != null) {
+      store.accept(id + ALIAS, advertised.equals(option) ? 0 : hash(option, advertised));
+    }
+  }
+
+  private boolean isAlias(PeerAddress option, PeerAddress recorded) {
+    return stored.applyAsLong(option.nodeId() + ALIAS) == hash(option, recorded);
   }
 
   /**
@@ -87,10 +115,17 @@ public final class ListedAddresses {
       store.accept(id, UNLISTED);
     } else if (option.equals(recorded)) {
       store.accept(id, hash(option));
-    } else if (state(option) == State.RECORDED
-        || (state(option) == State.UNKNOWN && recorded.equals(found))) {
+    } else if (isReplaced(option, recorded, recorded.equals(found))) {
       store.accept(id, ~hash(option));
     }
+  }
+
+  private boolean isReplaced(PeerAddress option, PeerAddress recorded, boolean answersThere) {
+    return switch (state(option)) {
+      case RECORDED -> answersThere || !isAlias(option, recorded);
+      case UNKNOWN -> answersThere;
+      case EDITED, RETIRED -> false;
+    };
   }
 
   private State state(PeerAddress option) {
@@ -103,8 +138,9 @@ public final class ListedAddresses {
   }
 
   /** The version bits of the UUID keep it and its complement apart from the reserved numbers. */
-  private static long hash(PeerAddress address) {
-    byte[] text = (address.host() + ":" + address.port()).getBytes(UTF_8);
-    return UUID.nameUUIDFromBytes(text).getMostSignificantBits();
+  private static long hash(PeerAddress... addresses) {
+    String text =
+        Stream.of(addresses).map(each -> each.host() + ":" + each.port()).collect(joining(" "));
+    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getMostSignificantBits();
   }
 }

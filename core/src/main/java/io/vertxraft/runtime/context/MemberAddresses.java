@@ -294,6 +294,7 @@ public final class MemberAddresses {
     for (MembershipEntry.Member member : core.log().memberships().inForce().members()) {
       PeerAddress recorded = ConfirmedAddresses.of(member);
       PeerAddress found = endpoint.foundAt(member.id());
+      listed.observe(member.id(), endpoint::advertisedAt);
       // No request moves a leader, so one that is found elsewhere has yet to record that.
       boolean isOutdated =
           member.id().equals(core.leaderId()) && found != null && !found.equals(recorded);

@@ -186,6 +186,13 @@ public final class Peers {
    * @param orCandidate whether a process without a group identity counts as the peer
    */
   public PeerAddress foundAt(String peerId, boolean orCandidate) {
+    PeerAddress reached = reachedAt(peerId);
+    return reached != null && reached.equals(advertisedAt(reached, orCandidate)) ? reached : null;
+  }
+
+  /** Returns the address that a peer advertises if it is connected at the given one, or null. */
+  public PeerAddress advertisedAt(PeerAddress address, boolean orCandidate) {
+    String peerId = address.nodeId();
     if (parts.groups().isHostNode(peerId)) {
       // The host keeps this address, so that a move does not cost an entry in every group's log.
       return null;
@@ -198,11 +205,14 @@ public final class Peers {
     if (!orCandidate && parts.groups().hasIdentity() && !process.isConfirmed()) {
       return null;
     }
-    PeerLink link = links.get(peerId);
-    PeerAddress reached = link == null ? null : link.admission().address();
-    return admits(peerId, process) && Objects.equals(reached, process.advertised())
-        ? reached
+    return admits(peerId, process) && address.equals(reachedAt(peerId))
+        ? process.advertised()
         : null;
+  }
+
+  private PeerAddress reachedAt(String peerId) {
+    PeerLink link = links.get(peerId);
+    return link == null ? null : link.admission().address();
   }
 
   /** Returns the entry size limit that all members of a group accept. */

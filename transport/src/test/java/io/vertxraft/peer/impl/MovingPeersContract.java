@@ -227,6 +227,8 @@ public abstract class MovingPeersContract extends ContractTest {
       a.awaitStreams(b, "n2");
       assertThat(proxy.bytesToTarget()).isPositive();
       assertThat(a.endpoint.foundAt("n2")).as("an address that others may lack").isNull();
+      assertThat(a.endpoint.advertisedAt(new PeerAddress("n2", n2.host(), port))).isEqualTo(n2);
+      assertThat(a.endpoint.advertisedAt(n2)).isNull();
     }
   }
 

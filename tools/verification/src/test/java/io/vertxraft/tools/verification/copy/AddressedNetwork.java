@@ -35,6 +35,13 @@ final class AddressedNetwork {
   private final Observer observer;
   private final Map<String, Process> byHost = new HashMap<>();
   private final Set<String> partitioned = new HashSet<>();
+
+  /** The hosts to which further names lead, such as the public names of a NAT. */
+  private final Map<String, String> aliases = new HashMap<>();
+
+  /** For some hosts, the only names that they can reach. */
+  private final Map<String, Set<String>> horizons = new HashMap<>();
+
   private long processes;
 
   AddressedNetwork(Observer observer) {
@@ -59,6 +66,19 @@ final class AddressedNetwork {
     } else {
       partitioned.remove(host);
     }
+  }
+
+  /** Lets a host reach others only by further names, which map to their own. */
+  void splitHorizon(String host, Map<String, String> names) {
+    aliases.putAll(names);
+    horizons.put(host, names.keySet());
+  }
+
+  private Process listenerAt(String name, String fromHost) {
+    Set<String> horizon = horizons.get(fromHost);
+    return horizon == null || horizon.contains(name)
+        ? byHost.get(aliases.getOrDefault(name, name))
+        : null;
   }
 
   /** What a process knows of one node id. */
@@ -157,7 +177,7 @@ final class AddressedNetwork {
       }
       PeerAddress address = known.get(link.attempts++ % known.size());
       observer.dialled(host, address.host());
-      Process listener = byHost.get(address.host());
+      Process listener = listenerAt(address.host(), host);
       if (reaches(listener)) {
         listener.advertised.add(self);
         link.admission.answered(address, listener.number);
@@ -209,6 +229,13 @@ final class AddressedNetwork {
       Link link = link(member);
       boolean isThere = link.dialled != null && link.dialled.self.equals(link.admission.address());
       return isThere ? link.dialled.self : null;
+    }
+
+    @Override
+    public PeerAddress advertisedAt(PeerAddress address) {
+      Link link = link(address.nodeId());
+      boolean isThere = link.dialled != null && address.equals(link.admission.address());
+      return isThere && link.dialled.origin.groupId() != 0 ? link.dialled.self : null;
     }
 
     @Override

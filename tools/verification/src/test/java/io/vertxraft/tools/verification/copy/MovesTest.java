@@ -11,6 +11,7 @@ import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.tools.verification.copy.Sites.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -264,6 +265,65 @@ class MovesTest implements AddressedNetwork.Observer {
 
     assertThat(group.get(0).recordedHosts()).containsExactly("a-n1", "a-n2", "a-n3");
     sites.requireService(group);
+  }
+
+  /** Founds a group whose log has the public names by which alone n2 reaches its peers. */
+  private List<Node> foundAcrossNat() {
+    List<Node> group = Sites.FOUNDERS.stream().map(id -> sites.add("a", id)).toList();
+    Node remote = group.get(1);
+    remote.reachOnly(Map.of("public-n1", "a-n1", "public-n3", "a-n3"));
+    remote.options.setMembers(
+        List.of(
+            Sites.member("public", "n1"), Sites.member("a", "n2"), Sites.member("public", "n3")));
+    group.forEach(Node::start);
+    sites.run(1_000);
+    sites.await(remote.runtime.bootstrap());
+    sites.requireService(group);
+    assertThat(remote.recordedHosts()).containsExactly("public-n1", "a-n2", "public-n3");
+    sites.run(1_000);
+    return group;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberKeepsThePublicNamesWhenALeaderRecordsThePrivateOnes(boolean isAbsent) {
+    List<Node> group = foundAcrossNat();
+    Node remote = group.get(1);
+    if (isAbsent) {
+      remote.machine.kill();
+    }
+    lead(group.get(0));
+    sites.run(5_000);
+    assertThat(group.get(0).recordedHosts()).containsExactly("a-n1", "a-n2", "a-n3");
+
+    // It must also keep the name of a member that is down when it learns of the record.
+    group.get(2).machine.kill();
+    if (isAbsent) {
+      remote.start();
+    }
+    sites.requireService(List.of(remote));
+    sites.run(1_000);
+    group.get(0).machine.kill();
+    group.get(2).start();
+    restart(remote);
+
+    sites.requireService(group.subList(1, 3));
+  }
+
+  @Test
+  void aPublicNameNoLongerCountsAfterAStatedMove() {
+    List<Node> group = foundAcrossNat();
+    lead(group.get(0));
+    sites.run(5_000);
+    Node old = group.get(2);
+    old.machine.kill();
+
+    MembershipChange move = new MembershipChange().move("n3", "b-n3:" + Sites.PORT);
+    sites.await(group.get(0).runtime.changeMembership(move));
+    sites.run(1_000);
+    old.start();
+
+    assertIgnored(old);
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.vertxraft.testkit.impl.sim.SimWorld;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -163,6 +164,11 @@ final class Sites {
     /** Cuts the node off from all others, or connects it again. */
     void partition(boolean isCut) {
       network.partition(host, isCut);
+    }
+
+    /** Lets the node reach others only by further names, which map to their hosts. */
+    void reachOnly(Map<String, String> names) {
+      network.splitHorizon(host, names);
     }
 
     /** Changes the node's own address, and nothing else. */
