@@ -132,6 +132,39 @@ class EmbeddedVotersTest {
     assertThat(result(original.counter("c").get())).isZero();
   }
 
+  /** Returns the options of a stopped group that has the voter n1 and the learner n2. */
+  private CoordinationOptions voterAndLearner() {
+    CoordinationOptions group = group(1);
+    group.getTransport().setConnectTimeoutMs(500);
+    Coordination first = voter(group, "n1");
+    result(first.whenReady());
+    Member learner = new Member("n2", "127.0.0.1", FreePorts.next());
+    CoordinationOptions joining = new CoordinationOptions(group).addMember(learner);
+    joining.getRaft().setBootstrap(Bootstrap.NEVER);
+    Coordination second = voter(joining, "n2");
+    result(second.voter());
+    result(result(first.voter()).changeMembership(new MembershipChange().addLearner(learner)));
+    result(second.close());
+    result(first.close());
+    return group;
+  }
+
+  @Test
+  void theOnlyVoterJoinsWithoutItsLearnerButItsCopyDoesNot() {
+    CoordinationOptions group = voterAndLearner();
+    vertx.fileSystem().copyRecursiveBlocking(directory + "/n1", directory + "/copy", true);
+
+    Coordination original = voter(group.setJoinTimeoutMs(10_000), "n1");
+    result(original.whenReady());
+
+    CoordinationOptions copied = new CoordinationOptions(group).setJoinTimeoutMs(2_000);
+    copied.getRaft().setAddress("127.0.0.1:" + FreePorts.next());
+    Coordination copy =
+        Coordination.create(
+            vertx, copied.setVoterId("n1").setDirectory(directory.resolve("copy").toString()));
+    failure(copy.whenReady(), Reason.UNAVAILABLE);
+  }
+
   private static boolean isConnectedToAll(Coordination node) {
     return result(result(node.voter()).status()).getContacts().stream()
         .allMatch(peer -> peer.getTrouble() == null);

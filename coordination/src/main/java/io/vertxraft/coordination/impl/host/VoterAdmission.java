@@ -5,15 +5,21 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.Member;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.coordination.CoordinationOptions;
+import java.util.List;
 
 /**
  * Holds back a node's session until another voter has accepted its own. If they ignore it because
  * it is not at its address, the node may be a copy whose options name the original group. That
- * group would serve it like any other client. Confined to the client's context.
+ * group would serve it like any other client.
+ *
+ * <p>The only voter of a group must not depend on its learners. It is admitted without them if its
+ * options name no other address for its id, which a copy with an address of its own does. It first
+ * gives them the connect timeout to object. Confined to the client's context.
  */
 final class VoterAdmission {
   private static final long PAUSE_MS = 20;
@@ -22,6 +28,7 @@ final class VoterAdmission {
   private final CoordinationOptions options;
   private final long createdAtNanos = System.nanoTime();
   private final Promise<Void> admitted = Promise.promise();
+  private long startedAfterMs;
 
   /** Starts the join timeout. */
   VoterAdmission(Vertx vertx, CoordinationOptions options) {
@@ -30,10 +37,12 @@ final class VoterAdmission {
   }
 
   /**
-   * Completes when a started voter has heard a peer. Fails if a peer ignores it after three
-   * quarters of the join timeout, so that the join reports the cause instead of a timeout.
+   * Completes when a started voter has heard a peer, or needs none. Fails if a peer ignores it
+   * after three quarters of the join timeout, so that the join reports the cause instead of a
+   * timeout.
    */
   Future<Void> await(RaftNode voter) {
+    startedAfterMs = ageMs();
     check(voter);
     return admitted.future();
   }
@@ -52,13 +61,33 @@ final class VoterAdmission {
             .findFirst()
             .orElse(null);
     boolean isOverdue = ageMs() >= options.getJoinTimeoutMs() / 4 * 3;
-    if (isAccepted) {
+    boolean isUnanswered = ageMs() - startedAfterMs >= options.getTransport().getConnectTimeoutMs();
+    if (isAccepted || (refusal == null && (isUnanswered || isOverdue) && needsNoPeer(status))) {
       admitted.complete();
     } else if (isOverdue && refusal != null) {
       admitted.fail(new IllegalStateException(refusal.getText()));
     } else {
       vertx.setTimer(PAUSE_MS, timer -> check(voter));
     }
+  }
+
+  private boolean needsNoPeer(RaftStatus status) {
+    String id = options.getVoterId();
+    List<String> voters =
+        status.getMembers().stream()
+            .map(Member::getNodeId)
+            .filter(each -> !status.getLearners().contains(each))
+            .toList();
+    return voters.equals(List.of(id))
+        && options.getMembers().stream()
+            .filter(listed -> listed.getNodeId().equals(id))
+            .allMatch(this::isOwnAddress);
+  }
+
+  private boolean isOwnAddress(Member listed) {
+    String address = options.getRaft().getAddress();
+    Member own = address == null ? listed : Member.parse(listed.getNodeId() + "=" + address);
+    return own.getHost().equals(listed.getHost()) && own.getPort() == listed.getPort();
   }
 
   private long ageMs() {
