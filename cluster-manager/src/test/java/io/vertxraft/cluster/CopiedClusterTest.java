@@ -1,6 +1,7 @@
 package io.vertxraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.VertxOptions;
 import io.vertxraft.Bootstrap;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,7 @@ class CopiedClusterTest {
   @AfterEach
   void close() {
     nodes.forEach(node -> Outcomes.await(node.vertx.close()));
+    nodes.clear();
   }
 
   /** Starts a cluster of one node, at a new address. */
@@ -77,5 +80,31 @@ class CopiedClusterTest {
     Object value =
         Outcomes.await(copy.vertx.sharedData().getAsyncMap("m").compose(m -> m.get("k")));
     assertThat(value).isEqualTo("v");
+  }
+
+  @Test
+  void aNodeWithoutAVoterJoinsOnlyAfterTheNodesOfAnotherClusterIdHaveExpired() {
+    CoordinationOptions group = options("restored", 30_000);
+    CoordinationHost voter = CoordinationHost.create(group, false);
+    try {
+      Outcomes.await(voter.start());
+      CoordinationOptions client = new CoordinationOptions().setMembers(group.getMembers());
+      // It registers as it would have in the group that the backup is from.
+      CoordinationOptions original = new CoordinationOptions(client).setSessionTimeoutMs(3_000);
+      original.getRaft().setClusterId("original");
+      TestNode inherited = new TestNode(original, client, new VertxOptions());
+      nodes.add(inherited);
+      Outcomes.await(inherited.consume("orders").completion());
+
+      assertThatThrownBy(() -> start(new CoordinationOptions(client).setJoinTimeoutMs(3_000)))
+          .hasMessageContaining("nodes of another clusterId");
+
+      inherited.channel.partition(true);
+      assertThat(start(client).consumersOf("orders")).isEmpty();
+      inherited.channel.partition(false);
+    } finally {
+      close();
+      Outcomes.await(voter.close());
+    }
   }
 }

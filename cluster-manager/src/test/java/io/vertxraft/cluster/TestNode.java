@@ -22,18 +22,23 @@ final class TestNode {
   volatile CoordinationHost host;
 
   TestNode(CoordinationOptions options, VertxOptions vertxOptions) {
-    manager = new RaftClusterManager(() -> createHost(options));
+    this(options, options, vertxOptions);
+  }
+
+  /** Starts a node whose channel has other options. */
+  TestNode(CoordinationOptions options, CoordinationOptions ofChannel, VertxOptions vertxOptions) {
+    manager = new RaftClusterManager(() -> createHost(options, ofChannel));
     vertx =
         Outcomes.await(
             Vertx.builder().with(vertxOptions).withClusterManager(manager).buildClustered());
   }
 
-  private CoordinationHost createHost(CoordinationOptions options) {
+  private CoordinationHost createHost(CoordinationOptions options, CoordinationOptions ofChannel) {
     host =
         CoordinationHost.create(
             options,
             true,
-            own -> channel.around(GrpcClientChannel.create(own, Voter.channelOptions(options))));
+            own -> channel.around(GrpcClientChannel.create(own, Voter.channelOptions(ofChannel))));
     return host;
   }
 

@@ -251,6 +251,7 @@ public final class ClusterNode {
     Buffer encoded = Buffer.buffer();
     newInfo.writeToBuffer(encoded);
     VoterAddresses.of(host.options()).appendTo(encoded);
+    ClusterTag.of(host.options()).appendTo(encoded);
     run(promise, client -> withinJoinTimeout(own.setInfo(Bytes.of(encoded))));
   }
 

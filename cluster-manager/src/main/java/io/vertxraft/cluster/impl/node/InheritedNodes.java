@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps a node with a copied voter away from the nodes of the original cluster. The copied state
- * lists them, with their consumers and event bus addresses, until their sessions expire. A node
- * that stays listed for longer renews its session in this group, and so belongs to this cluster.
- * Confined to the client's context.
+ * Keeps a node of a copied or restored group away from the nodes of the original cluster. The
+ * copied state lists them, with their consumers and event bus addresses, until their sessions
+ * expire. A node that stays listed for longer renews its session in this group, and so belongs to
+ * this cluster, unless it has registered with another cluster id. Confined to the client's context.
  */
 final class InheritedNodes {
   private static final System.Logger LOG = Logs.of(InheritedNodes.class);
@@ -47,7 +47,9 @@ final class InheritedNodes {
             .filter(node -> node.info() != null)
             .map(node -> VoterAddresses.in(node.info()))
             .toList();
-    boolean isApart = VoterAddresses.of(host.options()).isApartFrom(listed);
+    boolean isApart =
+        VoterAddresses.of(host.options()).isApartFrom(listed)
+            || listsOtherClusterId(host, membership);
     // The nodes of an earlier release have not recorded their voters' addresses.
     return host.adopt(host.voter().compose(InheritedNodes::isRelocated))
         .compose(
@@ -55,6 +57,12 @@ final class InheritedNodes {
                 isApart || isRelocated
                     ? new InheritedNodes(host, membership).await()
                     : Future.succeededFuture());
+  }
+
+  private static boolean listsOtherClusterId(CoordinationHost host, Membership membership) {
+    ClusterTag own = ClusterTag.of(host.options());
+    return membership.all().stream()
+        .anyMatch(node -> node.info() != null && own.differsFrom(node.info()));
   }
 
   private static Future<Boolean> isRelocated(RaftNode voter) {
@@ -69,7 +77,7 @@ final class InheritedNodes {
     if (!inherited.isEmpty()) {
       LOG.log(
           System.Logger.Level.INFO,
-          "the voter may run on a copy of another cluster''s data, so this node waits up to {0} ms"
+          "the group may run on a copy of another cluster''s data, so this node waits up to {0} ms"
               + " for the sessions of the {1} listed nodes to expire",
           Long.toString(limitMs),
           inherited.size());
@@ -81,6 +89,11 @@ final class InheritedNodes {
   private void check(long remainingMs) {
     if (membership.all().stream().noneMatch(node -> inherited.contains(node.nodeId()))) {
       gone.complete();
+    } else if (remainingMs <= 0 && listsOtherClusterId(host, membership)) {
+      gone.fail(
+          new IllegalStateException(
+              "the restored group still lists nodes of another clusterId: start this node again"
+                  + " when their sessions have expired, or give it another clusterName"));
     } else if (remainingMs <= 0) {
       LOG.log(
           System.Logger.Level.WARNING,
