@@ -34,12 +34,17 @@ public final class RateLimitedLog {
    * @param text evaluated only if the warning is logged
    */
   public void warn(String key, Supplier<String> text) {
+    warn(key, text, null);
+  }
+
+  /** Like {@link #warn(String, Supplier)}, with the stack trace of a cause, which may be null. */
+  public void warn(String key, Supplier<String> text, Throwable cause) {
     boolean known = lasts.containsKey(key) || lasts.size() < KEYS_MAX;
     Last last = lasts.computeIfAbsent(known ? key : "", k -> new Last());
     long heldBack = last.admit(System.nanoTime());
     if (heldBack >= 0) {
       String suffix = heldBack == 0 ? "" : format(" (and %d more like this)", heldBack);
-      logger.log(Level.WARNING, () -> text.get() + suffix);
+      logger.log(Level.WARNING, () -> text.get() + suffix, cause);
     }
   }
 

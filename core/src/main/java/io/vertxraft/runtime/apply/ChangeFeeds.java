@@ -51,6 +51,7 @@ public final class ChangeFeeds {
   private Set<Wanted<?>> waiting = new LinkedHashSet<>();
   private MemberContext parts;
   private Supplier<SessionTable> sessions;
+  private WaitingQueries queries;
 
   /** Null until the first member is attached. */
   private Watches watches;
@@ -79,6 +80,7 @@ public final class ChangeFeeds {
       MemberContext newParts, Applier applier, Consumer<Throwable> newStorageFailed) {
     parts = newParts;
     sessions = applier::sessions;
+    queries = applier.queries();
     watches = new Watches(newParts, applier);
     storageFailed = newStorageFailed;
   }
@@ -537,14 +539,15 @@ public final class ChangeFeeds {
       return Future.failedFuture(Rejections.recovering(parts, "is still replaying its log"));
     }
     if (request.sequence() == FeedSource.STATE) {
-      return WaitingQueries.redacted(
-              "query", readableIndex(), reads.state(Consistency.LINEARIZABLE, request.body()))
+      return queries
+          .redacted("query", readableIndex(), reads.state(Consistency.LINEARIZABLE, request.body()))
           .map(state -> transfers.answer(nodeId, request, state));
     }
     Events events = new Events(request.body(), request.sequence(), request);
     fetch(events);
     int bytesMax = StateTransfers.chunkBytes(request);
-    return WaitingQueries.redacted("changes", readableIndex(), events.promise.future())
+    return queries
+        .redacted("changes", readableIndex(), events.promise.future())
         .compose(page -> orClosed(page, found -> FeedCodec.events(found, bytesMax)));
   }
 

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.logging.RateLimitedLog;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.spi.RaftScheduler;
@@ -30,6 +31,7 @@ final class WaitingQueries {
   private final RaftScheduler scheduler;
   private final CallContext stateMachineContext;
   private final StateMachine stateMachine;
+  private final RateLimitedLog failures = StateMachineFailures.newClientLog();
   private final PriorityQueue<Waiting> waiting =
       new PriorityQueue<>(
           Comparator.comparingLong(Waiting::index).thenComparingLong(Waiting::order));
@@ -165,16 +167,17 @@ final class WaitingQueries {
     result.onComplete(done -> scheduler.execute(timer::cancel));
   }
 
-  private static Future<Buffer> redacted(Read read, Future<Buffer> result) {
+  private Future<Buffer> redacted(Read read, Future<Buffer> result) {
     return !read.isOfClient || result.succeeded()
         ? result
         : redacted("query", read.stateIndex, result);
   }
 
-  /** Keeps the message of a state machine's exception from a client. */
-  static <T> Future<T> redacted(String method, long index, Future<T> result) {
+  /** Keeps the message of a state machine's exception from a client. Thread-safe. */
+  <T> Future<T> redacted(String method, long index, Future<T> result) {
     if (result.failed()) {
-      return Future.failedFuture(StateMachineFailures.redact(method, index, result.cause()));
+      return Future.failedFuture(
+          StateMachineFailures.redact(failures, method, index, result.cause()));
     }
     return result.succeeded() ? result : result.transform(done -> redacted(method, index, result));
   }

@@ -10,10 +10,16 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.impl.reads.EncodedQueries;
 import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.runtime.MemberGroup;
+import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,5 +88,31 @@ class ClientQueriesTest {
     start(new DelegatingStateMachine(new Rows()) {});
 
     assertThat(replies(consistency)).containsOnly("query");
+  }
+
+  @Test
+  void aRepeatedFailureIsLoggedOnce() {
+    Deque<RuntimeException> failures = new ArrayDeque<>();
+    for (int i = 1; i < READS; i++) {
+      failures.add(new NoSuchElementException("key " + i));
+    }
+    failures.add(new ArithmeticException("another fault"));
+    start(
+        new DelegatingStateMachine(new Rows()) {
+          @Override
+          public Future<Buffer> query(Buffer query) {
+            throw failures.remove();
+          }
+        });
+    List<String> logged = new ArrayList<>();
+    Logger logger = Logger.getLogger(StateMachineFailures.class.getName());
+    logger.setFilter(entry -> !logged.add(entry.getThrown().getMessage()));
+    try {
+      replies("local");
+    } finally {
+      logger.setFilter(null);
+    }
+
+    assertThat(logged).containsExactly("key 1", "another fault");
   }
 }
