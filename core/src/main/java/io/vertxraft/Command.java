@@ -219,7 +219,8 @@ public final class Command {
    * the leader's monotonic clock. It does not advance while the group has no working leader.
    *
    * <p>The leader writes it into session commands, commands of {@code applyAll} and wake-ups. A
-   * single command without a session has the time of the last such entry before it. Commands that
+   * single command without a session has a time that is at most 20 ms older than its append; such
+   * commands alone leave log time at 0 until the state machine asks for a wake-up. Commands that
    * are read from a change feed have time 0.
    */
   public long timeMs() {

@@ -267,6 +267,14 @@ public record Envelope(
     return entry;
   }
 
+  /** Returns an unsealed entry of the type {@code COMMAND} in an envelope without a session. */
+  public static byte[] wrap(byte[] plain) {
+    int bodyBytes = plain.length - EntryCodec.HEADER_BYTES;
+    byte[] entry = allocate(Kind.COMMAND, false, false, 0, 0, 0, bodyBytes);
+    System.arraycopy(plain, EntryCodec.HEADER_BYTES, entry, BODY_AT, bodyBytes);
+    return entry;
+  }
+
   /** Returns a copy of an unsealed command envelope whose body is effects, with a base. */
   public static byte[] evaluated(byte[] entry, long base) {
     byte[] copy = Arrays.copyOf(entry, entry.length + BASE_BYTES);

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A leader's log time. It continues from the last applied log time and advances with this member's
  * monotonic clock. Entries applied after the election, such as those replayed after a restart, may
- * move it forward. It never goes back, and never runs faster than the clock.
+ * move it forward. It goes back only when it is restarted, and never runs faster than the clock.
  *
  * <p>A leader reads it at least once per heartbeat interval. A longer gap between two readings is a
  * pause of the process, during which no keep-alive could arrive, so only part of it counts.

@@ -18,6 +18,11 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The next leader continues from the last time in the log. Ticks therefore also record progress
  * during a long wait, so that a leader change does not restart it.
+ *
+ * <p>A plain command sees the newest time in the log. Invariant: at its append, the leader's clock
+ * is less than {@link #TICK_GAP_MS} ahead of that time, so no timer that it starts is early by
+ * more. If the time is {@linkplain #isStale stale}, the leader stamps the command or {@linkplain
+ * #rewind rewinds} the clock.
  */
 public final class LogTime {
   private static final long TICK_GAP_MS = 20;
@@ -42,6 +47,10 @@ public final class LogTime {
   private long tickIndex;
 
   private long tickMs = -TICK_GAP_MS;
+
+  /** The last log time that this member has stamped in its current role, or -1. */
+  private long stampedMs = -1;
+
   private RaftScheduler.Timer timer;
   private long timerMs;
   private Runnable onWakeUp = () -> {};
@@ -73,6 +82,7 @@ public final class LogTime {
     clock.restart(applied.logTimeMs(), runningNanos());
     tickIndex = 0;
     tickMs = -TICK_GAP_MS;
+    stampedMs = -1;
     stop();
   }
 
@@ -87,6 +97,38 @@ public final class LogTime {
         applied.logTimeMs(),
         runningNanos(),
         serves() ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+  }
+
+  /** Writes the log time into an envelope that this leader is about to append. */
+  void stamp(byte[] entry, long nowMs) {
+    Envelope.stamp(entry, nowMs);
+    stampedMs = nowMs;
+  }
+
+  /** Returns whether the newest time in the log is too old for a plain command. */
+  boolean isStale(long nowMs) {
+    return nowMs - newestMs() >= TICK_GAP_MS;
+  }
+
+  /** Returns whether the log has a time, or a wake-up or a session waits for one. */
+  boolean isInUse() {
+    return stampedMs >= 0
+        || applied.logTimeMs() > 0
+        || applied.wakeAtMs() != Long.MAX_VALUE
+        || applied.sessions() > 0;
+  }
+
+  /**
+   * Sets the clock back to the newest time in the log, and returns that time. This can only delay a
+   * timer, such as one of a command that is not applied yet.
+   */
+  long rewind() {
+    clock.restart(newestMs(), runningNanos());
+    return newestMs();
+  }
+
+  private long newestMs() {
+    return Math.max(stampedMs, applied.logTimeMs());
   }
 
   /** Adds a leader's log time to its status, so that a console can show when timers are due. */
@@ -132,7 +174,7 @@ public final class LogTime {
         onWakeUp.run();
       }
       byte[] tick = Envelope.tick(wakesUp);
-      Envelope.stamp(tick, now);
+      stamp(tick, now);
       tickMs = now;
       parts.host().step(raft -> tickIndex = raft.propose(List.of(tick)));
     } else if ((dueMs - now <= options.getHeartbeatIntervalMs() || core.quiescence().isQuiescent())

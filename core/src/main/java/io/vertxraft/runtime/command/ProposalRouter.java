@@ -333,12 +333,19 @@ public final class ProposalRouter {
         proposals.fail(proposal, refusal);
         continue;
       }
+      if (time.isStale(timeMs) && !isQueued && EntryCodec.typeOf(entry) == EntryType.COMMAND) {
+        if (time.isInUse() && fitsEnvelope(entry)) {
+          entry = Envelope.wrap(entry);
+        } else {
+          timeMs = time.rewind();
+        }
+      }
       if (EntryCodec.typeOf(entry) == EntryType.ENVELOPE) {
         if (!admission.admits(entry)) {
           proposals.fail(proposal, Rejections.outOfOrder());
           continue;
         }
-        Envelope.stamp(entry, timeMs);
+        time.stamp(entry, timeMs);
       }
       if (isQueued) {
         evaluations.add(proposal, entry);
@@ -355,6 +362,11 @@ public final class ProposalRouter {
       host.step(raft -> proposals.appended(taken, raft.propose(commands), raft.term()));
       window.appended(taken);
     }
+  }
+
+  private boolean fitsEnvelope(byte[] plain) {
+    int entryBytes = plain.length + Envelope.HEADER_BYTES + EntryCodec.FLAGS_BYTES;
+    return EntrySizeCheck.refusal(entryBytes, endpoint) == null;
   }
 
   /** See {@link ForwardRequest#callTimeoutMs}. */

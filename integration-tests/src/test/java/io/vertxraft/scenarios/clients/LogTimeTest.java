@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Log time, wake-ups and session expiry, in virtual time. */
 class LogTimeTest {
@@ -145,13 +148,78 @@ class LogTimeTest {
     assertThat(lastIndex()).isEqualTo(before);
   }
 
+  /** Sends plain commands until a condition holds, and awaits none of them. */
+  private void streamUntil(BooleanSupplier condition) {
+    for (int i = 0; i < 5_000 && !condition.getAsBoolean(); i++) {
+      group.node("n1").apply(Buffer.buffer());
+      group.run(2);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, false", "n1, true", "n2, false", "n2, true"})
+  void aTimerThatAPlainCommandStartsAfterAnIdlePeriodIsOnTime(String via, boolean logHasTime) {
+    start(false);
+    if (logHasTime) {
+      timed("");
+    }
+    group.run(5_000);
+    long begun = realMs();
+    group.apply(via, "3000");
+    group.until(this::hasRung);
+    assertThat(realMs() - begun).isBetween(2_980L, 3_100L);
+  }
+
   @Test
-  void aPlainCommandHasTheLatestTimeInTheLog() {
+  void aStampInTheBatchOfAPlainCommandDoesNotEndItsTimer() {
+    start(false);
+    group.run(5_000);
+    long begun = realMs();
+    group.node("n1").apply(Buffer.buffer("3000"));
+    timed("");
+    group.until(this::hasRung);
+    assertThat(realMs() - begun).isBetween(2_980L, 3_100L);
+  }
+
+  @Test
+  void aTimerIsOnTimeInAStreamOfPlainCommands() {
+    start(false);
+    long begun = realMs() + 4_000;
+    streamUntil(() -> realMs() >= begun);
+    group.node("n1").apply(Buffer.buffer("3000"));
+    streamUntil(this::hasRung);
+    assertThat(realMs() - begun).isBetween(2_980L, 3_100L);
+  }
+
+  @Test
+  void aSessionExpiresInAStreamOfPlainCommands() {
+    start(true);
+    group.await(group.node("n3").session(new SessionOptions().setKeptMs(4_000)));
+    group.crash("n3");
+    long crashed = realMs();
+    streamUntil(() -> !alarms.get("n2").endedSessions.isEmpty());
+    assertThat(realMs() - crashed).isBetween(3_900L, 4_300L);
+  }
+
+  @Test
+  void aPlainCommandSeesTheTimeWithoutAnAdditionalEntry() {
     start(false);
     long stamped = timed("");
+    long before = lastIndex();
     group.run(2_000);
-    assertThat(group.apply("n1", "")).isEqualTo(Long.toString(stamped));
-    assertThat(timed("")).isGreaterThanOrEqualTo(stamped + 2_000);
+    assertThat(Long.parseLong(group.apply("n1", "")) - stamped).isBetween(2_000L, 2_100L);
+    assertThat(lastIndex()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void plainCommandsAloneWriteNoTimeIntoTheLog() {
+    start(false);
+    long before = lastIndex();
+    for (String via : ApplicationGroup.IDS) {
+      group.run(2_000);
+      assertThat(group.apply(via, "")).isEqualTo("0");
+    }
+    assertThat(lastIndex()).isEqualTo(before + 3);
   }
 
   @Test
