@@ -206,6 +206,7 @@ class IdempotencyKeysTest {
       JsonObject document,
       JsonArray more,
       OptionalInt count,
+      Optional<Integer> bonus,
       Map<String, Long> counts)
       implements Write<Long> {}
 
@@ -216,12 +217,13 @@ class IdempotencyKeysTest {
     Defaults same =
         new Defaults(
             0,
-            new BigDecimal("0.00"),
+            new BigDecimal("0.00000000"),
             false,
             new byte[0],
             new JsonObject(),
             new JsonArray(),
             OptionalInt.empty(),
+            Optional.of(0),
             Map.of());
 
     assertThat(first.upgradeTo(counting(Defaults.class)).apply(Idempotent.of("k", same))).isOne();

@@ -16,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Array;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /**
  * Returns an ASCII text that is equal for equal writes, also of another release whose records have
@@ -64,7 +64,6 @@ final class WriteContent {
 
   /** Omits what {@link UnsetProperties} lets an earlier release ignore. */
   private static final class IfSet extends BeanPropertyWriter {
-    private static final Pattern ZERO = Pattern.compile("-?0(\\.0+)?");
     private static final List<Object> EMPTY =
         List.of(
             false,
@@ -73,10 +72,12 @@ final class WriteContent {
             Map.of(),
             JsonObject.of(),
             JsonArray.of(),
-            Optional.empty(),
             OptionalInt.empty(),
             OptionalLong.empty(),
-            OptionalDouble.empty());
+            OptionalDouble.empty(),
+            OptionalInt.of(0),
+            OptionalLong.of(0),
+            OptionalDouble.of(0));
 
     IfSet(BeanPropertyWriter always) {
       super(always);
@@ -92,8 +93,10 @@ final class WriteContent {
     }
 
     private static boolean isUnset(Object value) {
-      if (value instanceof Number) {
-        return ZERO.matcher(value.toString()).matches();
+      if (value instanceof Number number) {
+        return number instanceof BigDecimal exact ? exact.signum() == 0 : number.doubleValue() == 0;
+      } else if (value instanceof Optional<?> optional) {
+        return optional.map(IfSet::isUnset).orElse(true);
       } else if (value instanceof Collection<?> elements) {
         return elements.isEmpty();
       }
