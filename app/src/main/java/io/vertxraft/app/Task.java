@@ -8,8 +8,8 @@ import java.util.UUID;
  * @param id the same in each attempt, also after a failover or a restore, and unique among all
  *     groups. Pass it to the receiver as an idempotency key
  * @param value what the handler has {@linkplain WriteContext#enqueue enqueued}
- * @param attempt 1 plus the number of recorded failures. A change of leader counts as one for the
- *     tasks that may have been running. An operator's retry starts again at 1
+ * @param attempt 1 plus the number of recorded failures. An attempt that a failover interrupts is
+ *     repeated with the same number, and an operator's retry starts again at 1
  * @param groupId the group that has the task
  * @param <T> the type of the value
  */

@@ -10,6 +10,10 @@ import io.vertx.core.Future;
  * deduplicate by {@link Task#id()}. Tasks start in the order in which they become due, and end in
  * any order.
  *
+ * <p>A task can end its process, for example by exhausting the heap. After a change of leader, the
+ * tasks that may have been running therefore wait for up to a second, and four times as long at
+ * each repetition. A task fails at the sixth in a row.
+ *
  * <p>It is called on an event loop, and must not block. Run blocking code with {@code
  * vertx.executeBlocking(callable, false)}.
  *

@@ -52,9 +52,9 @@ public final class WorkerOptions {
 
   /**
    * Returns the time after which an attempt has failed; 30 s by default. The worker is not
-   * interrupted, and its late success still ends a task that waits. While twice as many tasks as
-   * the concurrency have such attempts, others start one at a time, so give the worker's own calls
-   * a timeout too.
+   * interrupted, and the retry waits for it, for at most ten timeouts. A late success ends a task
+   * that still waits. While twice the concurrency is busy, new attempts start one at a time, so
+   * give the worker's own calls a timeout too.
    */
   public long getTimeoutMs() {
     return timeoutMs;

@@ -236,14 +236,14 @@ class TasksTest {
   }
 
   @Test
-  void aTaskThatEndsEachLeadersProcessBacksOffAndDelaysNoOther() {
+  void aTaskThatEndsEachLeadersProcessBacksOffUntilItFailsAndDelaysNoOther() {
     options.setConcurrency(1).setAttemptsMax(1);
     leader.apply(new Post("poison"));
     leader.apply(new Post("other"));
     Member<Mail> last = leader;
     List<String> done = new ArrayList<>();
 
-    for (int process = 0; process < 5; process++) {
+    for (int process = 0; process < 6; process++) {
       Member<Mail> member = last.then(Mail.MODEL);
       members.clear();
       members.add(member);
@@ -255,15 +255,16 @@ class TasksTest {
                   ? record(task)
                   : Future.succeededFuture(done.add(task.value().text())).mapEmpty();
       own.add(new TaskHandler<>(member.model, Send.class, options, worker));
-      while (runs.size() == process && nowMs < 60_000) {
-        pass(1);
+      while (runs.size() == process && failed(member).isEmpty()) {
+        pass(100);
       }
       member.machine.servesAsLeader(false);
       last = member;
     }
 
-    assertThat(runs).map(run -> run.task().attempt()).containsExactly(2, 3, 4, 5, 6);
-    assertThat(runs.get(4).atMs() - runs.get(3).atMs()).isBetween(8_000L, 16_001L);
+    assertThat(runs).map(run -> run.task().attempt()).containsExactly(1, 1, 1, 1, 1);
+    assertThat(runs.get(4).atMs() - runs.get(3).atMs()).isBetween(128_000L, 256_100L);
+    assertThat(failed(last)).map(TaskRow::error).singleElement().asString().contains("6 in a row");
     assertThat(done).containsExactly("other");
   }
 
@@ -366,12 +367,16 @@ class TasksTest {
     List.of("hung", "hung").forEach(text -> leader.apply(new Post(text)));
     start(this::record);
     pass(400);
-    assertThat(runs).hasSize(6);
+    assertThat(runs).as("no retry beside the hung attempt").hasSize(2);
 
     List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
     loop.run();
+    assertThat(runs).hasSize(4);
+    finish(2, null);
+    finish(3, null);
 
-    assertThat(runs).hasSize(8);
+    pass(700);
+    assertThat(runs).as("the hung ones again, after ten timeouts").hasSize(6);
   }
 
   record Picky(String text) {

@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.model;
 
+import io.vertxraft.app.impl.service.TaskRow;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.util.List;
 
@@ -8,6 +9,7 @@ import java.util.List;
  * it needs no session.
  *
  * @param key that of the task's row
+ * @param attempt its number; or that of an interruption by a change of leader, negated
  * @param backoffMs the wait if the attempt has failed, or its result fails; negative for the last
  * @param error null if the worker has succeeded
  * @param result the write that the worker has returned, or null
@@ -29,6 +31,11 @@ public record AttemptEnd(String key, int attempt, long backoffMs, String error, 
         (Long) head.get(2),
         head.size() > 3 ? (String) head.get(3) : null,
         frame.inner());
+  }
+
+  /** Returns whether the row has recorded all earlier failures, and not this one. */
+  boolean follows(TaskRow row) {
+    return attempt < 0 ? -attempt == row.interruptions() + 1 : attempt == row.attempts() + 1;
   }
 
   /** Returns this attempt as a failure. */

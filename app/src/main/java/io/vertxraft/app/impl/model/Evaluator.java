@@ -272,7 +272,7 @@ final class Evaluator<S> {
   private Buffer evaluate(AttemptEnd end, Moment at, int bytesMax) {
     tag = end.result() == null ? AttemptEnd.TAG : end.result().tag();
     TaskRow row = tasks.waiting(end.key());
-    if (row == null || (end.error() != null && end.attempt() != row.attempts() + 1)) {
+    if (row == null || (end.error() != null && !end.follows(row))) {
       return onlyReply(NO_REPLY, at, bytesMax);
     }
     EffectsWriter out = new EffectsWriter(tag, bytesMax, at.entryBytesMax());
@@ -294,8 +294,11 @@ final class Evaluator<S> {
     }
     AttemptEnd failed =
         end.failed(format("its result was refused: %s: %s", refusal.kind(), refusal.getMessage()));
-    if (isFinal(refusal) && !applied.isProbed()) {
-      String text = format("the task %s has failed, because %s was refused", end.key(), subject());
+    if ((isFinal(refusal) || StateSize.isFull(refusal)) && !applied.isProbed()) {
+      String text =
+          format(
+              "an attempt of the task %s has failed, because %s was refused with %s",
+              end.key(), subject(), refusal.kind());
       applied.failures().log(AttemptEnd.TAG + tag, text, null, at.timeMs());
     }
     return evaluate(isFinal(refusal) ? failed.last() : failed, at, bytesMax);
@@ -304,7 +307,12 @@ final class Evaluator<S> {
   private Buffer conclude(
       AttemptEnd end, TaskRow row, Moment at, HandlerCall call, EffectsWriter out) {
     if (end.error() != null) {
-      tasks.fail(end.key(), row, end.error(), at.timeMs(), end.backoffMs(), out);
+      long dueMs = at.timeMs() + Math.max(0, end.backoffMs());
+      TaskRow next =
+          end.attempt() < 0
+              ? row.interrupted(dueMs, end.error())
+              : row.with(end.attempt(), dueMs, end.error());
+      tasks.fail(end.key(), row, next, end.backoffMs() < 0, out);
     } else {
       tasks.end(end.key(), row, out);
     }

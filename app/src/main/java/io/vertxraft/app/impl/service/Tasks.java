@@ -105,16 +105,10 @@ public final class Tasks {
     queue.put(inQueue(key, row), null, effects);
   }
 
-  /**
-   * Records a failed attempt of a waiting task.
-   *
-   * @param backoffMs negative if it was the last
-   */
-  public void fail(
-      String key, TaskRow row, String error, long timeMs, long backoffMs, RowChanges effects) {
+  /** Replaces the row of a waiting task after a failure. */
+  public void fail(String key, TaskRow row, TaskRow next, boolean isLast, RowChanges effects) {
     end(key, row, effects);
-    TaskRow next = row.with(row.attempts() + 1, timeMs + Math.max(0, backoffMs), error);
-    if (backoffMs < 0) {
+    if (isLast) {
       failed.put(key, next.toBytes(), effects);
     } else {
       putWaiting(key, next, next.toBytes(), effects);

@@ -23,6 +23,9 @@ import java.util.function.LongUnaryOperator;
  * @param <T> the type of the tasks' values
  */
 public final class TaskHandler<T> {
+  /** A task fails at so many interruptions in a row. */
+  private static final int INTERRUPTIONS_MAX = 6;
+
   private final Model<?> model;
   private final Class<T> type;
   private final Registered<?> registered;
@@ -95,16 +98,23 @@ public final class TaskHandler<T> {
     return failure == null ? end : end.failed(failure.toString());
   }
 
-  /** Returns the report of an attempt that may not have begun, and so is never the last one. */
+  /**
+   * Returns the report that a leader has left a task due. It may not have begun, so this uses none
+   * of its attempts. It may also have ended that leader's process, so the wait grows quickly.
+   */
   AttemptEnd interruption(TaskView.Entry task, LongUnaryOperator random) {
-    int attempt = task.row().attempts() + 1;
-    String error = "the leader has changed while the task was due";
-    return new AttemptEnd(task.key(), attempt, backoffMs(attempt, random), error, null);
+    int number = task.row().interruptions() + 1;
+    long waitMs = number < INTERRUPTIONS_MAX ? jittered(1_000L << (2 * (number - 1)), random) : -1;
+    String error = format("the leader has changed while the task was due (%d in a row)", number);
+    return new AttemptEnd(task.key(), -number, waitMs, error, null);
   }
 
   private long backoffMs(int attempt, LongUnaryOperator random) {
     double doubled = Math.scalb((double) options.getBackoffMs(), attempt - 1);
-    long fullMs = (long) Math.min(doubled, (double) options.getBackoffMsMax());
+    return jittered((long) Math.min(doubled, (double) options.getBackoffMsMax()), random);
+  }
+
+  private static long jittered(long fullMs, LongUnaryOperator random) {
     return fullMs - random.applyAsLong(fullMs / 2 + 1);
   }
 }

@@ -171,8 +171,8 @@ public final class TaskRunner {
 
     int running;
 
-    /** By task, the number of attempts that have timed out, but whose worker may still be busy. */
-    final Map<UUID, Integer> abandoned = new HashMap<>();
+    /** The attempts that have timed out, but whose worker may still be busy. */
+    int abandoned;
 
     private boolean isQuiet;
 
@@ -183,7 +183,7 @@ public final class TaskRunner {
     void fill() {
       // A receiver that is slower than the timeout would otherwise get ever more calls at once.
       int allowed = handler.options().getConcurrency();
-      int concurrency = Math.max(1, allowed - Math.max(0, abandoned.size() - allowed));
+      int concurrency = Math.max(1, allowed - Math.max(0, abandoned - allowed));
       while (running < concurrency && !turns.isEmpty() && !isDraining) {
         int share = Math.max(1, (concurrency - running) / turns.size());
         Iterator<Group> first = turns.iterator();
@@ -224,6 +224,9 @@ public final class TaskRunner {
     /** Null once the worker has ended or timed out. */
     private Runnable cancelTimeout;
 
+    /** Completes when a worker that has timed out is no longer busy with the task. */
+    private Future<Void> idle = Future.succeededFuture();
+
     private WorkSpan span = WorkSpan.NONE;
 
     Attempt(Pool pool, Group group, TaskView.Entry task) {
@@ -253,23 +256,26 @@ public final class TaskRunner {
       long timeoutMs = pool.handler.options().getTimeoutMs();
       Promise<Void> over = Promise.promise();
       Runnable cancel = loop.schedule(ABANDONED_TIMEOUTS * timeoutMs, over::tryComplete);
-      result.onComplete(late -> loop.execute(over::tryComplete));
-      result.onSuccess(late -> loop.execute(() -> reportLate(late)));
-      pool.abandoned.merge(task.id(), 1, Integer::sum);
-      over.future()
-          .onComplete(
-              done -> {
-                cancel.run();
-                pool.abandoned.compute(task.id(), (id, count) -> count == 1 ? null : count - 1);
-                pool.fill();
-              });
+      Runnable returned = () -> loop.execute(over::tryComplete);
+      result.onComplete(
+          late -> loop.execute(() -> reportLate(late).onComplete(sent -> returned.run())),
+          failure -> returned.run());
+      pool.abandoned++;
+      idle =
+          over.future()
+              .andThen(
+                  done -> {
+                    cancel.run();
+                    pool.abandoned--;
+                    pool.fill();
+                  });
       ended(null, new TimeoutException(format("no result within %d ms (timeoutMs)", timeoutMs)));
     }
 
-    /** The task is already due again, so it does not matter if this report is lost. */
-    private void reportLate(Frame result) {
+    /** If this report is lost, the task runs again, as after any timeout. */
+    private Future<?> reportLate(Frame result) {
       AttemptEnd end = pool.handler.report(task, result, null, loop::random);
-      Future<?> unused = group.submit.apply(end.toFrame().toBuffer());
+      return group.submit.apply(end.toFrame().toBuffer());
     }
 
     private void ended(Frame result, Throwable failure) {
@@ -318,8 +324,11 @@ public final class TaskRunner {
     }
 
     private void forget() {
-      group.running.remove(task.id());
-      group.changed();
+      idle.onComplete(
+          now -> {
+            group.running.remove(task.id());
+            group.changed();
+          });
     }
 
     private void release() {
