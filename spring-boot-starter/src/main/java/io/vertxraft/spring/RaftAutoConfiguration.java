@@ -98,10 +98,17 @@ public final class RaftAutoConfiguration {
       RaftLifecycle lifecycle,
       ConfigurableEnvironment environment) {
     VertxConfiguration.requireNetty();
+    boolean isTemporary = RaftProperties.isTemporary(environment);
+    if (isTemporary
+        && RaftProperties.isTemporaryByFile(environment)
+        && configured.getIfAvailable() != null) {
+      throw new RaftStartException(
+          "raft.temporary=true in a file deletes the data at every stop, but a RaftAppOptions bean configures a member.",
+          "Remove raft.temporary from the file. Set it in the test's properties or on the command line.",
+          null);
+    }
     RaftAppOptions options =
-        RaftProperties.isTemporary(environment)
-            ? new RaftAppOptions().setTemporary(true)
-            : configured.getIfAvailable();
+        isTemporary ? new RaftAppOptions().setTemporary(true) : configured.getIfAvailable();
     if (options == null) {
       throw new RaftStartException(
           "No Raft option is set.",

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
@@ -43,7 +44,7 @@ final class RaftProperties {
 
   private static final String RAFT = "raft";
   private static final String COORDINATION = "coordination";
-  private static final Set<String> OF_MEMBER = Set.of("nodeid", "members", "data");
+  private static final Set<String> OF_MEMBER = Set.of("nodeid", "members", "data", "config");
 
   /**
    * One value of a source.
@@ -90,12 +91,26 @@ final class RaftProperties {
                     "Remove raft.temporary. For a test or a training run, set it in a source of higher precedence, such as the command line.",
                     null);
               });
-      if (settings(source, RAFT).stream()
-          .anyMatch(one -> one.option().equalsIgnoreCase("temporary"))) {
+      if (setsTemporary(source)) {
         break;
       }
     }
     return true;
+  }
+
+  /**
+   * Returns whether the switch comes from a configuration file, which every deployment may have.
+   */
+  static boolean isTemporaryByFile(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
+        .filter(RaftProperties::setsTemporary)
+        .limit(1)
+        .anyMatch(OriginTrackedMapPropertySource.class::isInstance);
+  }
+
+  private static boolean setsTemporary(PropertySource<?> source) {
+    return settings(source, RAFT).stream()
+        .anyMatch(one -> one.option().equalsIgnoreCase("temporary"));
   }
 
   static boolean mapsTimeouts(Environment environment) {

@@ -120,6 +120,18 @@ class RaftAutoConfigurationTest {
   }
 
   @Test
+  void aFileCannotMakeTheMemberOfAnOptionsBeanTemporary() throws IOException {
+    Path file = Files.writeString(directory.resolve("local.properties"), "raft.temporary=true");
+
+    assertThat(
+            catchThrowable(
+                () ->
+                    applications.start(
+                        OwnOptions.class, "--spring.config.location=" + file.toUri())))
+        .hasStackTraceContaining("a RaftAppOptions bean configures a member");
+  }
+
+  @Test
   void dataDirectoriesMayBeUrls() {
     Path data = directory.resolve("my data");
     Path voter = directory.resolve("my voter");

@@ -114,7 +114,8 @@ class RaftPropertiesTest {
     properties(Map.of("raft.temporary", "true", "raft.cluster-id", "shop"));
     assertThat(RaftProperties.isTemporary(environment)).isTrue();
 
-    for (String name : List.of("RAFT_NODE_ID", "RAFT_COORDINATION_DATA", "VERTX_RAFT_MEMBERS")) {
+    for (String name :
+        List.of("RAFT_NODE_ID", "RAFT_CONFIG", "RAFT_COORDINATION_DATA", "VERTX_RAFT_MEMBERS")) {
       variables(Map.of(name, "x"));
       assertThatThrownBy(() -> RaftProperties.isTemporary(environment))
           .hasMessageContaining(name + " configures a member");
