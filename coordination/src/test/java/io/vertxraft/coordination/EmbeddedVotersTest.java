@@ -4,6 +4,7 @@ import static io.vertxraft.coordination.Outcomes.failure;
 import static io.vertxraft.coordination.Outcomes.result;
 import static io.vertxraft.tools.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -162,7 +163,7 @@ class EmbeddedVotersTest {
     Coordination copy =
         Coordination.create(
             vertx, copied.setVoterId("n1").setDirectory(directory.resolve("copy").toString()));
-    failure(copy.whenReady(), Reason.UNAVAILABLE);
+    assertThatThrownBy(() -> result(copy.whenReady())).hasStackTraceContaining("may be a copy");
   }
 
   private static boolean isConnectedToAll(Coordination node) {

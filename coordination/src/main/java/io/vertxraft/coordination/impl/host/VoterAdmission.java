@@ -1,5 +1,6 @@
 package io.vertxraft.coordination.impl.host;
 
+import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.vertx.core.Future;
@@ -62,26 +63,35 @@ final class VoterAdmission {
             .orElse(null);
     boolean isOverdue = ageMs() >= options.getJoinTimeoutMs() / 4 * 3;
     boolean isUnanswered = ageMs() - startedAfterMs >= options.getTransport().getConnectTimeoutMs();
-    if (isAccepted || (refusal == null && (isUnanswered || isOverdue) && needsNoPeer(status))) {
+    boolean isAlone = refusal == null && (isUnanswered || isOverdue) && isOnlyVoter(status);
+    if (isAccepted || (isAlone && isListedAtOwnAddress())) {
       admitted.complete();
     } else if (isOverdue && refusal != null) {
       admitted.fail(new IllegalStateException(refusal.getText()));
+    } else if (isOverdue && isAlone) {
+      admitted.fail(
+          new IllegalStateException(
+              format(
+                  "no learner answers the only voter, which may be a copy, because members does not list it at its address %s: correct members, or start a learner",
+                  options.getRaft().getAddress())));
     } else {
       vertx.setTimer(PAUSE_MS, timer -> check(voter));
     }
   }
 
-  private boolean needsNoPeer(RaftStatus status) {
-    String id = options.getVoterId();
+  private boolean isOnlyVoter(RaftStatus status) {
     List<String> voters =
         status.getMembers().stream()
             .map(Member::getNodeId)
             .filter(each -> !status.getLearners().contains(each))
             .toList();
-    return voters.equals(List.of(id))
-        && options.getMembers().stream()
-            .filter(listed -> listed.getNodeId().equals(id))
-            .allMatch(this::isOwnAddress);
+    return voters.equals(List.of(options.getVoterId()));
+  }
+
+  private boolean isListedAtOwnAddress() {
+    return options.getMembers().stream()
+        .filter(listed -> listed.getNodeId().equals(options.getVoterId()))
+        .allMatch(this::isOwnAddress);
   }
 
   private boolean isOwnAddress(Member listed) {
