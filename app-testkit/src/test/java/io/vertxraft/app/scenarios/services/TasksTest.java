@@ -236,6 +236,23 @@ class TasksTest {
   }
 
   @Test
+  void theFailureOfADeposedLeaderDoesNotDiscardTheResultOfTheNext() {
+    options.setAttemptsMax(1);
+    leader.apply(new Post("a"));
+    start(this::record);
+    leader.machine.servesAsLeader(false);
+    Member<Mail> next = attach("g", leader.then(Mail.MODEL));
+    network = command -> submit(next, command);
+    pass(1_000);
+
+    runs.get(0).result().fail("down");
+    loop.run();
+    finish(1, new Sent("new"));
+
+    assertThat(next.state().counts()).isEqualTo(Map.of("new", 1L));
+  }
+
+  @Test
   void aTaskThatEndsEachLeadersProcessBacksOffUntilItFailsAndDelaysNoOther() {
     options.setConcurrency(1).setAttemptsMax(1);
     leader.apply(new Post("poison"));

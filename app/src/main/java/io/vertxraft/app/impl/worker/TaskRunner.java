@@ -292,7 +292,12 @@ public final class TaskRunner {
       if (failure != null) {
         pool.log(task, end, failure);
       }
-      send(end);
+      if (failure == null || group.feed.leads()) {
+        send(end);
+      } else {
+        // As the last attempt, it would fail the task while the next leader runs it.
+        sent(end, failure);
+      }
     }
 
     void send(AttemptEnd end) {
