@@ -57,6 +57,17 @@ public final class CoordinationAutoConfiguration {
     }
   }
 
+  private static CoordinationOptions temporary(ConfigurableEnvironment environment) {
+    RaftProperties.requireNoOverride(
+        environment,
+        () ->
+            RaftStartException.during(READING, CoordinationOptions::load)
+                .filter(found -> found.getMode() != CoordinationMode.DEVELOPMENT)
+                .isPresent(),
+        "a file or variable of coordination");
+    return new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT);
+  }
+
   private static CoordinationOptions options(ConfigurableEnvironment environment) {
     JsonObject json = RaftProperties.coordination(environment);
     return json.isEmpty()
@@ -98,7 +109,7 @@ public final class CoordinationAutoConfiguration {
       VertxConfiguration.requireNetty();
       CoordinationOptions options =
           RaftProperties.isTemporary(environment)
-              ? new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT)
+              ? temporary(environment)
               : RaftStartException.during(READING, () -> options(environment));
       return RaftStartException.during(
           "Starting coordination", () -> Coordination.create(vertx, options));

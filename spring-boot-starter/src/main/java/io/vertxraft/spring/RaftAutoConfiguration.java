@@ -99,13 +99,11 @@ public final class RaftAutoConfiguration {
       ConfigurableEnvironment environment) {
     VertxConfiguration.requireNetty();
     boolean isTemporary = RaftProperties.isTemporary(environment);
-    if (isTemporary
-        && RaftProperties.isTemporaryByFile(environment)
-        && configured.getIfAvailable() != null) {
-      throw new RaftStartException(
-          "raft.temporary=true in a file deletes the data at every stop, but a RaftAppOptions bean configures a member.",
-          "Remove raft.temporary from the file. Set it in the test's properties or on the command line.",
-          null);
+    if (isTemporary) {
+      RaftProperties.requireNoOverride(
+          environment,
+          () -> configured.stream().anyMatch(own -> !own.isTemporary()),
+          "a RaftAppOptions bean");
     }
     RaftAppOptions options =
         isTemporary ? new RaftAppOptions().setTemporary(true) : configured.getIfAvailable();

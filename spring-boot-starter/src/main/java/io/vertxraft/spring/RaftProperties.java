@@ -18,16 +18,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 
@@ -44,7 +45,8 @@ final class RaftProperties {
 
   private static final String RAFT = "raft";
   private static final String COORDINATION = "coordination";
-  private static final Set<String> OF_MEMBER = Set.of("nodeid", "members", "data", "config");
+  private static final Set<String> OF_MEMBER =
+      Set.of("nodeid", "members", "data", "config", "clusterconfig");
 
   /**
    * One value of a source.
@@ -84,12 +86,7 @@ final class RaftProperties {
           .findFirst()
           .ifPresent(
               one -> {
-                throw new RaftStartException(
-                    format(
-                        "raft.temporary=true deletes the data at every stop, but %s configures a member in %s.",
-                        one.name(), source.getName()),
-                    "Remove raft.temporary. For a test or a training run, set it in a source of higher precedence, such as the command line.",
-                    null);
+                throw overrides(format("in %s, %s", source.getName(), one.name()));
               });
       if (setsTemporary(source)) {
         break;
@@ -99,13 +96,34 @@ final class RaftProperties {
   }
 
   /**
-   * Returns whether the switch comes from a configuration file, which every deployment may have.
+   * Refuses a switch that ranks below the environment variables, as all files do, if it overrides
+   * options that are no properties.
+   *
+   * @param origin names those options
    */
-  static boolean isTemporaryByFile(ConfigurableEnvironment environment) {
-    return environment.getPropertySources().stream()
-        .filter(RaftProperties::setsTemporary)
-        .limit(1)
-        .anyMatch(OriginTrackedMapPropertySource.class::isInstance);
+  static void requireNoOverride(
+      ConfigurableEnvironment environment, BooleanSupplier isConfigured, String origin) {
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (setsTemporary(source)) {
+        return;
+      } else if (source
+          .getName()
+          .equals(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
+        break;
+      }
+    }
+    if (isConfigured.getAsBoolean()) {
+      throw overrides(origin);
+    }
+  }
+
+  private static RaftStartException overrides(String origin) {
+    return new RaftStartException(
+        format(
+            "raft.temporary=true deletes the data at every stop, but %s configures a member.",
+            origin),
+        "Remove raft.temporary. For a test or a training run, set it in @SpringBootTest(properties) or on the command line.",
+        null);
   }
 
   private static boolean setsTemporary(PropertySource<?> source) {

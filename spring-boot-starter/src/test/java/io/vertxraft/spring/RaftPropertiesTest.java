@@ -115,7 +115,12 @@ class RaftPropertiesTest {
     assertThat(RaftProperties.isTemporary(environment)).isTrue();
 
     for (String name :
-        List.of("RAFT_NODE_ID", "RAFT_CONFIG", "RAFT_COORDINATION_DATA", "VERTX_RAFT_MEMBERS")) {
+        List.of(
+            "RAFT_NODE_ID",
+            "RAFT_CONFIG",
+            "VERTX_RAFT_CLUSTER_CONFIG",
+            "RAFT_COORDINATION_DATA",
+            "VERTX_RAFT_MEMBERS")) {
       variables(Map.of(name, "x"));
       assertThatThrownBy(() -> RaftProperties.isTemporary(environment))
           .hasMessageContaining(name + " configures a member");
@@ -123,6 +128,20 @@ class RaftPropertiesTest {
     variables(Map.of("RAFT_TEMPORARY", "true", "RAFT_DATA", "data"));
     assertThatThrownBy(() -> RaftProperties.isTemporary(environment))
         .hasMessageContaining("RAFT_DATA configures a member");
+  }
+
+  @Test
+  void temporaryOverridesOtherOptionsOnlyFromAboveTheFiles() {
+    variables(Map.of());
+    environment
+        .getPropertySources()
+        .addLast(new MapPropertySource("any file", Map.of("raft.temporary", "true")));
+    RaftProperties.requireNoOverride(environment, () -> false, "a bean");
+    assertThatThrownBy(() -> RaftProperties.requireNoOverride(environment, () -> true, "a bean"))
+        .hasMessageContaining("a bean configures a member");
+
+    variables(Map.of("RAFT_TEMPORARY", "true"));
+    RaftProperties.requireNoOverride(environment, () -> true, "a bean");
   }
 
   @Test
