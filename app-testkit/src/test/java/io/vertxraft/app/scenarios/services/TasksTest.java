@@ -194,6 +194,18 @@ class TasksTest {
   }
 
   @Test
+  void aLateResultThatIsRefusedFailsTheTask() {
+    options.setTimeoutMs(100);
+    leader.apply(new Post("slow"));
+    start(this::record);
+    pass(100);
+
+    finish(0, new Sent(Mail.REFUSED));
+
+    assertThat(failed(leader)).singleElement().asString().contains("its result was refused");
+  }
+
+  @Test
   void aLostReportIsRepeatedInsteadOfTheAttemptAndTakesEffectOnce() {
     leader.apply(new Post("a"));
     leader.apply(new Post("b"));

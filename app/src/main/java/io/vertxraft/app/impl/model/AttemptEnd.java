@@ -5,8 +5,8 @@ import io.vertxraft.impl.rows.KeyBytes;
 import java.util.List;
 
 /**
- * The command with which a worker reports an attempt of a task. Applying it again has no effect, so
- * it needs no session.
+ * The command with which a worker reports an attempt of a task. Applying it again at most counts
+ * another failure of its result, so it needs no session.
  *
  * @param key that of the task's row
  * @param attempt its number; or that of an interruption by a change of leader, negated
@@ -36,6 +36,11 @@ public record AttemptEnd(String key, int attempt, long backoffMs, String error, 
   /** Returns whether the row has recorded all earlier failures, and not this one. */
   boolean follows(TaskRow row) {
     return attempt < 0 ? -attempt == row.interruptions() + 1 : attempt == row.attempts() + 1;
+  }
+
+  /** Returns this report as that of the row's next attempt. */
+  AttemptEnd following(TaskRow row) {
+    return new AttemptEnd(key, row.attempts() + 1, backoffMs, error, result);
   }
 
   /** Returns this attempt as a failure. */

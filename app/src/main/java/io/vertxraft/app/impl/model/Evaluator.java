@@ -292,8 +292,10 @@ final class Evaluator<S> {
     } else if (end.error() != null) {
       return onlyReply(refusal.toReply(), at, bytesMax);
     }
+    // A result may arrive after the timeout of its attempt has been recorded.
     AttemptEnd failed =
-        end.failed(format("its result was refused: %s: %s", refusal.kind(), refusal.getMessage()));
+        end.following(row)
+            .failed(format("its result was refused: %s: %s", refusal.kind(), refusal.getMessage()));
     if ((isFinal(refusal) || StateSize.isFull(refusal)) && !applied.isProbed()) {
       String text =
           format(
