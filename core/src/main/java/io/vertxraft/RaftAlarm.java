@@ -66,8 +66,8 @@ public class RaftAlarm {
   public static final String SNAPSHOT_FAILING = "SNAPSHOT_FAILING";
 
   /**
-   * The JSON of a model's write or query omits a field that is not {@code transient}, so the
-   * handler does not receive its value.
+   * The JSON of a model's write or query omits a field that is not {@code transient}, so calls that
+   * set it fail.
    */
   public static final String DATA_NOT_SAVED = "DATA_NOT_SAVED";
 

@@ -101,13 +101,13 @@ public final class TestModel<S> {
    */
   public <R> R apply(Write<R> write) {
     Registered<S> registered = model.writeOf(write);
+    requireComplete(registered, KeyedWrite.withoutKey(write));
     Frame frame = Frame.of(registered, write);
     int needed =
         model.at(version) == model && !KeyedWrite.isIn(frame)
             ? registered.since()
             : model.versionFor(frame);
     requireVersion(registered, needed);
-    requireComplete(registered, KeyedWrite.withoutKey(write));
     return Replies.decode(registered, execute(frame, sessionId));
   }
 

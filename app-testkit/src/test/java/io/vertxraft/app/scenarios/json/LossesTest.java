@@ -11,6 +11,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Data that the JSON of a write omits fails a test, and raises an alarm in a group, which keeps
+ * Data that the JSON of a write omits fails the call, and raises an alarm in a group, which keeps
  * running.
  */
 class LossesTest {
@@ -81,6 +82,33 @@ class LossesTest {
     assertThat(alarmOf(member).getText()).startsWith("User.hash is not saved");
     assertThat(RaftAlarm.isCritical(RaftAlarm.DATA_NOT_SAVED)).isFalse();
     member.apply(new Import(new User())).await();
+  }
+
+  private static User withHash() {
+    User user = new User();
+    user.hash = "9f86d0";
+    return user;
+  }
+
+  @Test
+  void aMemberRefusesACallThatWouldLoseAValue() {
+    assertThatThrownBy(() -> cluster.leader().apply(new Import(withHash())).await())
+        .hasMessageContaining("write 'import' loses data in its JSON: User.hash")
+        .hasMessageNotContaining("9f86d0");
+  }
+
+  @Test
+  void aHandlerCannotEnqueueATaskThatWouldLoseAValue() {
+    record Empty(StateMap<Long, Long> rows) {}
+    record Invite() implements Write<Void> {}
+    record Welcome(User user) {}
+    RaftModel<Empty> model =
+        RaftModel.transactional(Empty.class)
+            .task("welcome", Welcome.class)
+            .writeVoid("invite", Invite.class, (s, w, ctx) -> ctx.enqueue(new Welcome(withHash())));
+
+    assertThatThrownBy(() -> TestModel.of(model).apply(new Invite()))
+        .hasStackTraceContaining("task 'welcome' loses data in its JSON: User.hash");
   }
 
   @Test

@@ -114,6 +114,11 @@ public final class Losses {
         .anyMatch(method -> SERIALIZATION_METHODS.contains(method.getName()));
   }
 
+  /** Returns whether some field is omitted whatever the value. */
+  public boolean isCertain() {
+    return !certain.isEmpty();
+  }
+
   /** Names the fields, with the remedies; returns null if there are none. */
   public String text() {
     return certain.isEmpty() ? null : String.join("; ", certain.stream().limit(NAMED_MAX).toList());

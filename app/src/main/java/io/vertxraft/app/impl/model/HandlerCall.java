@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.model;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.impl.format.ModelCapability;
@@ -182,7 +183,8 @@ final class HandlerCall implements WriteContext {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.TASK, task);
     boolean isJson = registered.encoding().stored() != null;
-    TaskRow row = TaskRow.of(registered.encode(task, at.formatVersion()), isJson, timeMs);
+    Buffer payload = registered.complete(task, registered.encode(task, at.formatVersion()));
+    TaskRow row = TaskRow.of(payload, isJson, timeMs);
     UUID id = Tasks.newId(moment, replica.revisions().nextTimer());
     // The record of a failure repeats the row, and must fit into an entry too.
     new Tasks(replica.managed())

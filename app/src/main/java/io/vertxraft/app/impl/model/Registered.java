@@ -8,6 +8,7 @@ import io.vertxraft.CodecException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.Losses;
 import io.vertxraft.app.impl.json.WriteLimits;
 import io.vertxraft.impl.process.OutOfMemory;
 import java.util.Locale;
@@ -83,14 +84,30 @@ public record Registered<S>(
   Buffer encodeCall(Object value, int bytesMax) {
     Codec<Object> codec =
         kind == Kind.WRITE ? encoding.limited().apply(bytesMax) : encoding.codec();
+    Buffer bytes;
     try {
-      return Objects.requireNonNull(codec.encode(value), "the codec returned null");
+      bytes = Objects.requireNonNull(codec.encode(value), "the codec returned null");
     } catch (WriteLimits.TooLarge e) {
       throw e;
     } catch (Exception e) {
       OutOfMemory.rethrowFrom(e);
       throw new UnencodableCall(problem("encoded", e), e);
     }
+    return complete(value, bytes);
+  }
+
+  /**
+   * Returns the encoding of a value. Only a class that hides a field is decoded for this check.
+   *
+   * @throws UnencodableCall if the value of such a field would be lost
+   */
+  Buffer complete(Object value, Buffer bytes) {
+    Losses losses = encoding.losses();
+    String lost = losses.isCertain() ? losses.in(value, () -> decode(bytes)) : null;
+    if (lost != null) {
+      throw new UnencodableCall(format("%s loses data in its JSON: %s", this, lost), null);
+    }
+    return bytes;
   }
 
   /**
