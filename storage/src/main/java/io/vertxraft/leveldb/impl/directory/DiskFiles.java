@@ -97,7 +97,8 @@ public final class DiskFiles implements FileCalls {
 
   @Override
   public void delete(Path path) throws IOException {
-    Files.delete(path);
+    // Windows refuses to delete a directory while DirectoryUsage lists it on another thread.
+    Renames.patiently(() -> Files.delete(path));
   }
 
   @Override

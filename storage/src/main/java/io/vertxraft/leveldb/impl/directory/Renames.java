@@ -26,8 +26,13 @@ public final class Renames {
 
   /** Renames a file or directory atomically, and replaces an existing file. Blocks. */
   public static void atomically(Path from, Path to) throws IOException {
+    patiently(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+  }
+
+  /** Runs an operation that removes a name, and retries it on Windows. Blocks. */
+  static void patiently(Rename operation) throws IOException {
     retry(
-        () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE),
+        operation,
         DataDirectory.isWindows() ? WINDOWS_ATTEMPTS : 1,
         () -> LockSupport.parkNanos(PAUSE_NANOS));
   }
