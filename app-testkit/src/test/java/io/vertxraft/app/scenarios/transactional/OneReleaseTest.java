@@ -56,7 +56,7 @@ class OneReleaseTest {
               Leader.frameOf(model, unset),
               Leader.frameOf(model, set),
               Leader.frameOf(earlier, unset),
-              Leader.frameOf(isRefusedBy007 ? model : earlier, set))) {
+              isRefusedBy007 ? Leader.frameOf(model, set) : unchecked(earlier, set))) {
         Opaque opaque = new Opaque(frame.tag(), frame.payload().toString());
 
         assertThat(with.apply(frame).toString())
@@ -69,6 +69,12 @@ class OneReleaseTest {
       }
     }
     assertThat(with.dropped()).isNull();
+  }
+
+  /** Returns a frame that may omit a hidden component, which a caller of this release refuses. */
+  private static Frame unchecked(RaftModel<State> model, Shape shape) {
+    Registered<State> write = Model.of(model).writeOf(shape);
+    return new Frame(write.since(), write.tag(), write.encode(shape), null);
   }
 
   /** A further property would fail the call once the row has a value of a later release. */
