@@ -110,7 +110,7 @@ class OneReleaseKotlinTest {
     val without = Leader(Model.of(reference))
 
     for ((set, unset) in shapes("ada", "note").zip(shapes("grace", null))) {
-      val writes = listOf(set, unset, set).map { frameOf(model, it) } + frameOf(earlier, unset)
+      val writes = listOf(set, unset, set).map { frameOf(model, it) } + unchecked(earlier, unset)
       for (frame in writes) {
         val opaque = Opaque(frame.tag(), frame.payload().toString())
         val write = Model.of(model).tagged(Kind.WRITE, frame.tag())
@@ -139,6 +139,12 @@ class OneReleaseKotlinTest {
 
   private fun frameOf(caller: RaftModel<State>, write: Write<*>) =
     Frame.of(Model.of(caller).registered(Kind.WRITE, write), write)
+
+  /** The frame may omit a hidden property, which a caller of this release refuses. */
+  private fun unchecked(caller: RaftModel<State>, shape: Shape): Frame {
+    val write = Model.of(caller).registered(Kind.WRITE, shape)
+    return Frame(write.since(), write.tag(), write.encode(shape), null)
+  }
 
   private fun saving(empty: RaftModel<State>) =
     shapes("ada", null).fold(empty) { model, sample ->
