@@ -46,9 +46,7 @@ public final class CoordinationAutoConfiguration {
     }
   }
 
-  /**
-   * Invalid options count too, because a temporary node ignores them and any other reports them.
-   */
+  /** Invalid options count too, so that the creation of the bean can report them. */
   private static boolean isConfigured(ConfigurableEnvironment environment) {
     try {
       return RaftProperties.hasCoordination(environment) || CoordinationOptions.load().isPresent();
@@ -63,6 +61,7 @@ public final class CoordinationAutoConfiguration {
         () ->
             RaftStartException.during(READING, CoordinationOptions::load)
                 .filter(found -> found.getMode() != CoordinationMode.DEVELOPMENT)
+                .filter(found -> !found.getMembers().isEmpty())
                 .isPresent(),
         "a file or variable of coordination");
     return new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT);

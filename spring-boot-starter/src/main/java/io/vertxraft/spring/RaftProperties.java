@@ -122,7 +122,7 @@ final class RaftProperties {
         format(
             "raft.temporary=true deletes the data at every stop, but %s configures a member.",
             origin),
-        "Remove raft.temporary. For a test or a training run, set it in @SpringBootTest(properties) or on the command line.",
+        "Remove raft.temporary. For a test or a training run, set it in @SpringBootTest(properties), or pass the argument --raft.temporary=true.",
         null);
   }
 

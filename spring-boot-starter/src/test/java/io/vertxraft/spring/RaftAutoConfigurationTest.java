@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.spring.Applications.Accounts;
 import io.vertxraft.spring.Applications.Bank;
 import io.vertxraft.spring.Applications.Deposit;
@@ -17,6 +19,8 @@ import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,6 +133,26 @@ class RaftAutoConfigurationTest {
                     applications.start(
                         OwnOptions.class, "--spring.config.location=" + file.toUri())))
         .hasStackTraceContaining("a RaftAppOptions bean configures a member");
+  }
+
+  @Test
+  void aFileMakesCoordinationTemporaryUnlessItsOwnFileNamesMembers() throws IOException {
+    Path own = directory.resolve(CoordinationOptions.CONFIG_RESOURCE);
+    Thread thread = Thread.currentThread();
+    ClassLoader original = thread.getContextClassLoader();
+    try (URLClassLoader loader =
+        new URLClassLoader(new URL[] {directory.toUri().toURL()}, original)) {
+      thread.setContextClassLoader(loader);
+
+      Files.writeString(own, JsonObject.of("members", "n1=127.0.0.1:7101").encode());
+      assertThat(catchThrowable(() -> applications.start(Teller.class)))
+          .hasStackTraceContaining("a file or variable of coordination configures a member");
+
+      Files.writeString(own, JsonObject.of("clusterName", "shop").encode());
+      applications.start(Teller.class).getBean(Coordination.class).whenReady().await();
+    } finally {
+      thread.setContextClassLoader(original);
+    }
   }
 
   @Test
