@@ -24,6 +24,7 @@ import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.time.Duration;
 import java.util.AbstractCollection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
@@ -109,6 +111,39 @@ class LossesTest {
 
     assertThatThrownBy(() -> TestModel.of(model).apply(new Invite()))
         .hasStackTraceContaining("task 'welcome' loses data in its JSON: User.hash");
+  }
+
+  @Test
+  void aHandlerCannotScheduleAWriteThatWouldLoseAValue() {
+    record Empty(StateMap<Long, Long> rows) {}
+    record Later() implements Write<Long> {}
+    RaftModel<Empty> model =
+        RaftModel.transactional(Empty.class)
+            .writeVoid("import", Import.class, (s, w, ctx) -> {})
+            .write(
+                "later",
+                Later.class,
+                (s, w, ctx) -> ctx.schedule(Duration.ofSeconds(1), new Import(withHash())));
+
+    assertThatThrownBy(() -> TestModel.of(model).apply(new Later()))
+        .hasStackTraceContaining("write 'import' loses data in its JSON: User.hash");
+  }
+
+  static final class Ticket {
+    UUID id = UUID.randomUUID();
+
+    @JsonIgnore
+    public UUID getId() {
+      return id;
+    }
+  }
+
+  @Test
+  void aHiddenFieldWithARandomInitialValueIsALoss() {
+    record Open(Ticket ticket) implements Write<Void> {}
+
+    assertThatThrownBy(() -> TestModel.of(taking(Open.class)).apply(new Open(new Ticket())))
+        .hasMessageContaining("Ticket.id is not saved");
   }
 
   @Test

@@ -125,21 +125,18 @@ public final class Losses {
   }
 
   /**
-   * Names a field whose content a value loses on its way to the handler, or returns null. It passes
-   * over a field that differs between any two copies.
+   * Names a field whose content a value loses on its way to the handler, or returns null.
    *
-   * @param copies returns a new copy of the value, from its JSON
+   * @param copy returns a copy of the value, from its JSON
    */
-  public String in(Object value, Supplier<Object> copies) {
+  public String in(Object value, Supplier<Object> copy) {
     if (omitted.isEmpty()) {
       return null;
     }
     Map<Field, Set<String>> sent = contentOf(value);
-    Map<Field, Set<String>> received = contentOf(copies.get());
-    Map<Field, Set<String>> again = contentOf(copies.get());
+    Map<Field, Set<String>> received = contentOf(copy.get());
     return omitted.keySet().stream()
         .filter(field -> !sent.get(field).equals(received.get(field)))
-        .filter(field -> received.get(field).equals(again.get(field)))
         .map(omitted::get)
         .findFirst()
         .orElse(null);

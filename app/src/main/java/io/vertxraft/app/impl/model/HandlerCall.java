@@ -146,10 +146,10 @@ final class HandlerCall implements WriteContext {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.WRITE, write);
     // The same container may be sorted on one member, and not on another that has loaded it.
-    byte[] payload =
-        registered
-            .encode(write, ModelCapability.SORTED_INPUTS.withheldFrom(at.formatVersion()))
-            .getBytes();
+    Buffer encoded =
+        registered.encode(write, ModelCapability.SORTED_INPUTS.withheldFrom(at.formatVersion()));
+    // A managed handler also runs in replay and on earlier releases, which must get its result.
+    byte[] payload = (effects == null ? encoded : registered.complete(write, encoded)).getBytes();
     // A timer that reschedules itself without a delay would never let the member continue.
     long delayMs =
         delay.isNegative()
