@@ -67,7 +67,7 @@ public class RaftAlarm {
 
   /**
    * The JSON of a model's write or query omits a field that is not {@code transient}, so calls that
-   * set it fail.
+   * would lose its value fail.
    */
   public static final String DATA_NOT_SAVED = "DATA_NOT_SAVED";
 

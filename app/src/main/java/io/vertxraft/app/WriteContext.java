@@ -64,6 +64,8 @@ public interface WriteContext {
    * @param write a registered write; it is encoded at once
    * @return the timer's id, which is positive and never reused
    * @throws IllegalArgumentException if the write is not registered
+   * @throws io.vertxraft.CodecException if it cannot be encoded, or in a transactional model would
+   *     lose the value of a hidden field
    */
   long schedule(Duration delay, Write<?> write);
 
@@ -82,6 +84,8 @@ public interface WriteContext {
    *     take a third of {@code commandBytesMax}
    * @return its {@link Task#id()}
    * @throws IllegalArgumentException if the class is not registered
+   * @throws io.vertxraft.CodecException if it cannot be encoded, or would lose the value of a
+   *     hidden field
    */
   default UUID enqueue(Object task) {
     throw new UnsupportedOperationException("this context does not support tasks");
