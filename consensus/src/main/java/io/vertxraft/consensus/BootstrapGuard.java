@@ -129,7 +129,7 @@ public final class BootstrapGuard {
     state
         .becomeFollower(permit.term(), null, "a bootstrap was requested", now)
         .onQuorumReachable(now);
-    state.stepped(Probe.Step.TICK);
+    state.stepped(Probe.Step.INTRODUCED);
   }
 
   /**

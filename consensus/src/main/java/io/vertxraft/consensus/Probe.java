@@ -61,7 +61,7 @@ public interface Probe {
     COMPACTED,
     /** Another member's snapshot was installed. */
     INSTALLED,
-    /** A peer has answered the startup handshake. */
+    /** A handshake or a bootstrap permit has arrived, either of which may raise the term. */
     INTRODUCED
   }
 }

@@ -47,7 +47,7 @@ public sealed interface TraceEvent {
     APPLIED,
     /** Entries were read back from disk. */
     LOADED,
-    /** A peer answered this member's startup handshake. */
+    /** A handshake or a bootstrap permit arrived, either of which may raise the term. */
     INTRODUCED
   }
 
