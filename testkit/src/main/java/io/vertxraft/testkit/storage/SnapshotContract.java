@@ -262,8 +262,7 @@ public abstract class SnapshotContract extends SnapshotFixture {
     append(saved, "state", content(1, 100));
     complete(received, someFiles(5), 5_000);
     append(saved, "state", content(2, 100));
-    publish(received);
-    publish(saved);
+    on(context(), () -> Future.all(received.publish(), saved.publish()));
     assertThat(contents(snapshots, 50)).isEqualTo(someFiles(5));
     assertThat(contents(snapshots, 42))
         .isEqualTo(Map.of("state", content(1, 100).appendBuffer(content(2, 100))));

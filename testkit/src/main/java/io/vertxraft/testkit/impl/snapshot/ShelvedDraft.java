@@ -81,15 +81,9 @@ final class ShelvedDraft implements SnapshotDraft {
   public Future<SnapshotManifest> publish() {
     return inOrder(
         () -> {
-          settleEarlier();
+          owner.settleFailedRenames();
           return shelf.get(lastIndex) == null ? publishNow() : keepPublished();
         });
-  }
-
-  private void settleEarlier() {
-    if (shelf.isUnsure()) {
-      shelf.settle(medium.keepsUnsure());
-    }
   }
 
   /** There is such a snapshot already. */
@@ -105,7 +99,7 @@ final class ShelvedDraft implements SnapshotDraft {
         .carryOut(Step.SYNC_FILES, directory.bytes(), new Sync())
         .compose(done -> step(Step.SYNC_MANIFEST, manifestBytes(), () -> {}))
         .compose(done -> step(Step.RENAME, 0, () -> shelf.rename(directory)))
-        .compose(done -> step(Step.SYNC_DIRECTORY, 0, this::settle))
+        .compose(done -> owner.syncDirectory(() -> step(Step.SYNC_DIRECTORY, 0, this::settle)))
         .compose(done -> verify(directory))
         .onSuccess(done -> shelf.verified())
         .onFailure(e -> withdraw());

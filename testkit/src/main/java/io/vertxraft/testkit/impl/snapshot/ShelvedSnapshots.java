@@ -22,6 +22,7 @@ public final class ShelvedSnapshots implements SnapshotStorage {
   private final SnapshotMedium medium;
   private final TreeMap<Long, Integer> readers = new TreeMap<>();
   private final Set<Long> doomed = new TreeSet<>();
+  private int directorySyncs;
 
   /** The snapshots of a group that has just been opened. */
   public ShelvedSnapshots(SnapshotShelf shelf, SnapshotMedium medium) {
@@ -117,6 +118,19 @@ public final class ShelvedSnapshots implements SnapshotStorage {
           doomed.add(lastIndex);
           return readers.containsKey(lastIndex) ? Future.succeededFuture() : remove(lastIndex);
         });
+  }
+
+  /** Runs the fsync that makes a rename durable. */
+  Future<Void> syncDirectory(Supplier<Future<Void>> sync) {
+    directorySyncs++;
+    return sync.get().andThen(done -> directorySyncs--);
+  }
+
+  /** Keeps or loses the renames whose fsync has failed, unless another fsync will cover them. */
+  void settleFailedRenames() {
+    if (shelf.isUnsure() && directorySyncs == 0) {
+      shelf.settle(medium.keepsUnsure());
+    }
   }
 
   /** Cancels the pending deletion of a snapshot that is published again. */

@@ -11,17 +11,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * One group's snapshots on a disk: the published ones, leftover drafts, and possibly one whose
- * rename is not durable yet. Confined to one thread.
+ * One group's snapshots on a disk: the published ones, leftover drafts, and those whose rename is
+ * not durable yet. Confined to one thread.
  */
 public final class SnapshotShelf {
   /** A shelf that is always empty. */
   public static final SnapshotShelf EMPTY = new SnapshotShelf();
 
   private final TreeMap<Long, SnapshotDirectory> published = new TreeMap<>();
+  private final List<SnapshotDirectory> renamed = new ArrayList<>();
   private SnapshotDirectory saving;
   private SnapshotDirectory receiving;
-  private SnapshotDirectory renamed;
   private long version;
   private boolean damaged;
 
@@ -69,7 +69,8 @@ public final class SnapshotShelf {
 
   /** Returns the size of all snapshots and drafts. */
   public long bytes() {
-    return Stream.concat(published.values().stream(), Stream.of(saving, receiving, renamed))
+    return Stream.of(published.values().stream(), renamed.stream(), Stream.of(saving, receiving))
+        .flatMap(directories -> directories)
         .filter(Objects::nonNull)
         .distinct()
         .mapToLong(SnapshotDirectory::bytes)
@@ -147,26 +148,28 @@ public final class SnapshotShelf {
   /** A complete draft gets its name, which is not durable yet. */
   void rename(SnapshotDirectory draft) {
     drop(draft);
-    renamed = draft;
+    renamed.add(draft);
   }
 
   /** Returns whether there is a rename that may or may not be durable. */
   public boolean isUnsure() {
-    return renamed != null;
+    return !renamed.isEmpty();
   }
 
-  /** Decides whether the pending rename is durable or lost. */
+  /** Decides whether the pending renames are durable or lost. */
   public void settle(boolean kept) {
-    if (renamed != null && kept) {
-      // Replaces a snapshot with an unreadable manifest, which would otherwise block its index
-      // permanently.
-      published.merge(
-          renamed.manifest().lastIndex(), renamed, (old, now) -> old.isReadable() ? old : now);
-      version++;
-    } else if (renamed != null && renamed.isReceived() && receiving == null) {
-      receiving = renamed;
+    for (SnapshotDirectory draft : renamed) {
+      if (kept) {
+        // Replaces a snapshot with an unreadable manifest, which would otherwise block its index
+        // permanently.
+        published.merge(
+            draft.manifest().lastIndex(), draft, (old, now) -> old.isReadable() ? old : now);
+        version++;
+      } else if (draft.isReceived() && receiving == null) {
+        receiving = draft;
+      }
     }
-    renamed = null;
+    renamed.clear();
   }
 
   /** Removes a draft. */
