@@ -197,7 +197,10 @@ final class RollbackRun {
     }
   }
 
-  /** Restarts all members, and returns whether they serve. If not, they must report a conflict. */
+  /**
+   * Restarts all members, and returns whether they serve. If not, they must report a conflict, or
+   * have no log left of a group that one of them knows to exist.
+   */
   private boolean servesAgain() {
     cluster.network().healAll();
     cluster.nodes().forEach(this::kill);
@@ -208,7 +211,8 @@ final class RollbackRun {
     if (hasConflict) {
       loop.reached(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED);
     }
-    if (isStrict() ? !serves || hasConflict : !serves && !hasConflict) {
+    boolean isLost = cluster.nodes().stream().anyMatch(cluster::waitsForLostBootstrap);
+    if (isStrict() ? !serves || hasConflict : !serves && !hasConflict && !isLost) {
       throw cluster.violation(serves ? "I32" : "L2", "after the restart of all: " + describe());
     }
     return serves;
