@@ -268,6 +268,28 @@ public abstract class SnapshotContract extends SnapshotFixture {
         .isEqualTo(Map.of("state", content(1, 100).appendBuffer(content(2, 100))));
   }
 
+  /** Of two drafts that are published at once with one index, one becomes the snapshot of both. */
+  @Test
+  protected void concurrentPublicationsOfOneIndexYieldOneSnapshot() throws Exception {
+    SnapshotStorage snapshots = snapshots("a");
+    SnapshotDraft saved = save(snapshots, head(42));
+    SnapshotDraft received = receive(snapshots, head(42).withFiles(files(someFiles(5))));
+    for (Map.Entry<String, Buffer> file : someFiles(1).entrySet()) {
+      append(saved, file.getKey(), file.getValue());
+    }
+    complete(received, someFiles(5), 5_000);
+
+    List<SnapshotManifest> published =
+        on(context(), () -> Future.all(received.publish(), saved.publish())).list();
+
+    assertThat(listed(snapshots)).containsExactly(42L);
+    Map<String, Buffer> contents = contents(snapshots, 42);
+    assertThat(contents).isIn(someFiles(1), someFiles(5));
+    for (SnapshotManifest manifest : published) {
+      assertThat(manifest.files()).containsExactlyInAnyOrderElementsOf(files(contents));
+    }
+  }
+
   /** A snapshot failure affects neither later calls nor the log. */
   @Test
   protected void afterTroubleTheNextCallStartsAfreshAndTheLogIsNotConcerned() throws Exception {

@@ -28,6 +28,7 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
   private final Path target;
   private SnapshotManifest manifest;
   private Verification verification;
+  private boolean reserved;
   private boolean renamed;
   private boolean held;
 
@@ -75,10 +76,14 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
     }
   }
 
-  /** Frees the target name, or drops the draft if that snapshot is already published. */
+  /**
+   * Frees the target name, or drops the draft if that snapshot is already published. Waits for
+   * another publication of the index, whose directory is not registered until it is verified.
+   */
   private boolean claimName() throws IOException {
     long index = manifest.lastIndex();
-    if (group.registry().isLeaving(index)) {
+    reserved = group.registry().reserve(index);
+    if (!reserved) {
       return false;
     }
     SnapshotManifest published = group.registry().revive(index);
@@ -114,8 +119,16 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
     if (renamed) {
       group.registry().put(published, verification.quickChecksums());
     }
+    unreserve();
     content.published();
     result(published);
+  }
+
+  private void unreserve() {
+    if (reserved) {
+      reserved = false;
+      group.registry().unreserve(manifest.lastIndex());
+    }
   }
 
   private void release() {
@@ -125,6 +138,8 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
 
   @Override
   public void failed(Throwable cause) throws IOException {
+    // No other task runs before this method returns.
+    unreserve();
     if (verification != null) {
       verification.close();
     }

@@ -2,9 +2,11 @@ package io.vertxraft.leveldb.impl.snapshot;
 
 import io.vertxraft.spi.SnapshotManifest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -26,6 +28,7 @@ final class PublishedSnapshots {
   }
 
   private final NavigableMap<Long, Entry> entries = new TreeMap<Long, Entry>().descendingMap();
+  private final Set<Long> reserved = new HashSet<>();
   private final LongConsumer newestBytes;
 
   PublishedSnapshots(LongConsumer newestBytes) {
@@ -115,10 +118,18 @@ final class PublishedSnapshots {
     return entry.leaving;
   }
 
-  /** Returns whether the directory of a snapshot is being removed. */
-  synchronized boolean isLeaving(long lastIndex) {
+  /**
+   * Reserves an index for one publication. Returns false while another one has it, or while its
+   * directory is being removed.
+   */
+  synchronized boolean reserve(long lastIndex) {
     Entry entry = entries.get(lastIndex);
-    return entry != null && entry.leaving;
+    return (entry == null || !entry.leaving) && reserved.add(lastIndex);
+  }
+
+  /** Ends a reservation. */
+  synchronized void unreserve(long lastIndex) {
+    reserved.remove(lastIndex);
   }
 
   /** Forgets a snapshot whose directory has been renamed, or could not be. */

@@ -11,6 +11,7 @@ import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.testkit.impl.snapshot.SnapshotMedium.Step;
 import io.vertxraft.testkit.impl.snapshot.SnapshotMedium.Work;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** A draft whose calls are executed sequentially. */
@@ -23,6 +24,9 @@ final class ShelvedDraft implements SnapshotDraft {
   private Future<Void> last = Future.succeededFuture();
   private Throwable failure;
   private boolean ended;
+
+  /** The snapshot that has this draft's name: its own, or one that was renamed first; or null. */
+  private SnapshotDirectory named;
 
   ShelvedDraft(
       ShelvedSnapshots owner,
@@ -100,7 +104,7 @@ final class ShelvedDraft implements SnapshotDraft {
         .compose(done -> step(Step.SYNC_MANIFEST, manifestBytes(), () -> {}))
         .compose(done -> step(Step.RENAME, 0, () -> shelf.rename(directory)))
         .compose(done -> owner.syncDirectory(() -> step(Step.SYNC_DIRECTORY, 0, this::settle)))
-        .compose(done -> verify(directory))
+        .compose(done -> verify(named))
         .onSuccess(done -> shelf.verified())
         .onFailure(e -> withdraw());
   }
@@ -130,12 +134,13 @@ final class ShelvedDraft implements SnapshotDraft {
 
   private void settle() {
     shelf.settle(true);
+    named = Objects.requireNonNullElse(shelf.get(lastIndex), directory);
     ended = true;
   }
 
   /** Withdraws a snapshot that turns out to be corrupt right after its publication. */
   private void withdraw() {
-    if (ended) {
+    if (named == directory) {
       shelf.remove(lastIndex);
     }
   }
