@@ -298,7 +298,9 @@ public record SimulationPlan(
 
   private static boolean isSpecified(Fault fault) {
     return switch (fault.kind()) {
-      case TAKE_SNAPSHOT, REPAIR_REPLICA, LOSE_DISK, MISDIRECT, CHANGE_WITH_DISTANT_MEMBER -> false;
+      // These take snapshots.
+      case TAKE_SNAPSHOT, PART_MEMBERS, REPAIR_REPLICA -> false;
+      case LOSE_DISK, MISDIRECT, CHANGE_WITH_DISTANT_MEMBER -> false;
       default -> !isAboutDirectories(fault) && !fault.kind().isOperation();
     };
   }
