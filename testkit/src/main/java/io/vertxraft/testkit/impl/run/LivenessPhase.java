@@ -199,10 +199,19 @@ final class LivenessPhase {
     List<SimNode> founders = cluster.nodes().subList(0, plan.members());
     boolean mayBootstrap =
         founders.stream().anyMatch(node -> node.options().getBootstrap() == Bootstrap.AUTO)
-            && founders.stream().noneMatch(cluster::waitsForLostBootstrap);
+            && founders.stream().noneMatch(this::waitsForLostBootstrap);
     return (cluster.ledger().lastIndex() > 0 || mayBootstrap)
         && run.history()
             .isCountingQuorum(node -> !fragile.contains(node.nodeId()) || !node.hasLostEntries());
+  }
+
+  /**
+   * A node that has heard of a bootstrap waits for it, even if its only log has been lost since.
+   */
+  private boolean waitsForLostBootstrap(SimNode node) {
+    return node.isRunning()
+        && node.runtime().core().bootstrap().knowsOfGroup()
+        && cluster.nodes().stream().allMatch(n -> n.log().lastIndex() == 0 || n.hasLostEntries());
   }
 
   private boolean areBack(MembershipTraffic members) {

@@ -211,11 +211,16 @@ final class RollbackRun {
     if (hasConflict) {
       loop.reached(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED);
     }
-    boolean isLost = cluster.nodes().stream().anyMatch(cluster::waitsForLostBootstrap);
-    if (isStrict() ? !serves || hasConflict : !serves && !hasConflict && !isLost) {
+    if (isStrict() ? !serves || hasConflict : !serves && !hasConflict && !isGroupLost()) {
       throw cluster.violation(serves ? "I32" : "L2", "after the restart of all: " + describe());
     }
     return serves;
+  }
+
+  private boolean isGroupLost() {
+    return cluster.nodes().stream().allMatch(node -> node.log().lastIndex() == 0)
+        && cluster.nodes().stream()
+            .anyMatch(node -> node.isRunning() && node.runtime().core().bootstrap().knowsOfGroup());
   }
 
   private static boolean hasConflict(SimNode node) {

@@ -132,13 +132,6 @@ public final class SimCluster {
     return this;
   }
 
-  /** Returns whether a node has heard of its group, and waits for it although every log is lost. */
-  boolean waitsForLostBootstrap(SimNode node) {
-    return node.isRunning()
-        && node.runtime().core().bootstrap().knowsOfGroup()
-        && nodes.stream().allMatch(n -> n.log().lastIndex() == 0 || n.hasLostEntries());
-  }
-
   private void acknowledged(long index, long payloadHash) {
     acknowledgedIndex = Math.max(acknowledgedIndex, index);
     oracles.acknowledged(index, payloadHash);
