@@ -26,11 +26,14 @@ final class ClientLink implements ClientChannel {
   private static final double LOSS = 0.005;
   private static final double LONG_DELAY = 0.01;
 
+  private record CommandId(long session, long sequence) {}
+
   private final Run run;
   private final SimScheduler scheduler;
   private final SimRandom random;
   private final List<SimNode> seeds;
   private final Map<Long, Long> renewedNanos = new HashMap<>();
+  private final Map<CommandId, Long> firstSentNanos = new HashMap<>();
   private List<SimNode> known;
 
   /** The voter that gets the requests for any voter, until it fails to serve one. */
@@ -53,7 +56,7 @@ final class ClientLink implements ClientChannel {
     repliesCutUntil = Math.max(repliesCutUntil, replies ? untilNanos : 0);
   }
 
-  /** Returns when the last answered request of a session was sent. */
+  /** Returns when the last answered request of a session was first sent. */
   long renewedNanos(long session) {
     return renewedNanos.getOrDefault(session, 0L);
   }
@@ -66,7 +69,7 @@ final class ClientLink implements ClientChannel {
   public Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs) {
     SimNode to =
         known.stream().filter(node -> node.nodeId().equals(nodeId)).findAny().orElse(preferred);
-    long sentNanos = run.now();
+    long sentNanos = firstSentNanos(request);
     Promise<ClientReply> answer = Promise.promise();
     RaftScheduler.Timer timer =
         scheduler.schedule(
@@ -87,6 +90,16 @@ final class ClientLink implements ClientChannel {
                 observe(request, done.result(), sentNanos);
               }
             });
+  }
+
+  /** A retry that gets the reply of an earlier attempt does not renew the session again. */
+  private long firstSentNanos(ClientRequest request) {
+    return switch (request.kind()) {
+      case COMMAND, COMMANDS ->
+          firstSentNanos.computeIfAbsent(
+              new CommandId(request.sessionId(), request.sequence()), id -> run.now());
+      default -> run.now();
+    };
   }
 
   private void deliver(SimNode to, ClientRequest request, Promise<ClientReply> answer) {
