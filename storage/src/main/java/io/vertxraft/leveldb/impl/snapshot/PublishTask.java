@@ -82,11 +82,12 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
    */
   private boolean claimName() throws IOException {
     long index = manifest.lastIndex();
-    reserved = group.registry().reserve(index);
-    if (!reserved) {
+    PublishedSnapshots.Reservation reservation = group.registry().reserve(index);
+    if (reservation == null) {
       return false;
     }
-    SnapshotManifest published = group.registry().revive(index);
+    reserved = true;
+    SnapshotManifest published = reservation.pinned();
     if (published != null) {
       held = true;
       skipRest();

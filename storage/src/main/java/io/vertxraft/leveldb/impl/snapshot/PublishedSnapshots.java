@@ -15,6 +15,13 @@ import java.util.function.LongConsumer;
  * snapshot thread.
  */
 final class PublishedSnapshots {
+  /**
+   * The right to publish one index.
+   *
+   * @param pinned the snapshot that already has the index, or null
+   */
+  record Reservation(SnapshotManifest pinned) {}
+
   private static final class Entry {
     final SnapshotManifest manifest;
     Map<String, Long> quickChecksums = Map.of();
@@ -82,20 +89,6 @@ final class PublishedSnapshots {
     return entry.manifest;
   }
 
-  /**
-   * Pins a snapshot and cancels its deferred deletion. Returns null if it is absent or being
-   * removed.
-   */
-  synchronized SnapshotManifest revive(long lastIndex) {
-    Entry entry = entries.get(lastIndex);
-    if (entry == null || entry.leaving) {
-      return null;
-    }
-    entry.unwanted = false;
-    entry.holders++;
-    return entry.manifest;
-  }
-
   /** Unpins a snapshot. Returns true if it must be deleted now. */
   synchronized boolean release(long lastIndex) {
     Entry entry = entries.get(lastIndex);
@@ -119,12 +112,19 @@ final class PublishedSnapshots {
   }
 
   /**
-   * Reserves an index for one publication. Returns false while another one has it, or while its
-   * directory is being removed.
+   * Reserves an index for one publication. If it has a snapshot, pins that and cancels its deferred
+   * deletion. Returns null while another publication has the index, or while its directory is being
+   * removed.
    */
-  synchronized boolean reserve(long lastIndex) {
+  synchronized Reservation reserve(long lastIndex) {
     Entry entry = entries.get(lastIndex);
-    return (entry == null || !entry.leaving) && reserved.add(lastIndex);
+    if ((entry != null && entry.leaving) || !reserved.add(lastIndex)) {
+      return null;
+    }
+    if (entry != null) {
+      entry.unwanted = false;
+    }
+    return new Reservation(hold(lastIndex));
   }
 
   /** Ends a reservation. */
