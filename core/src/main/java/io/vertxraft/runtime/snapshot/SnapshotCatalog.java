@@ -155,7 +155,8 @@ final class SnapshotCatalog {
 
   /**
    * Deletes the snapshots that exceed the retention count, are unreadable, precede a repair, or are
-   * not continued by the log. The newest usable one is always kept.
+   * not continued by the log. The newest usable one is always kept, and so is an unreadable one
+   * that is being published again.
    *
    * @param firstIndex the first index of the log
    */
@@ -168,7 +169,9 @@ final class SnapshotCatalog {
       }
     }
     if (!readable.isEmpty()) {
-      unreadable.forEach(lastIndex -> deletions.add(delete(lastIndex)));
+      unreadable.stream()
+          .filter(lastIndex -> !publishing.contains(lastIndex))
+          .forEach(lastIndex -> deletions.add(delete(lastIndex)));
       storage.list().stream()
           .filter(manifest -> manifest.lastIndex() < repairedIndex)
           .forEach(manifest -> deletions.add(delete(manifest.lastIndex())));
