@@ -12,7 +12,7 @@
 
   <artifactId>vertx-raft-checks</artifactId>
   <name>vertx-raft source checks</name>
-  <description>Rules for the architecture, file sizes, wording and links of the whole repository</description>
+  <description>Rules for the architecture, wording and links of the whole repository</description>
 
   <properties>
     <!-- Not published, and not API. -->
