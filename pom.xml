@@ -87,7 +87,7 @@
 
     <!-- The recorded APIs of earlier releases, as seen from a top-level module. -->
     <compatibility.directory>${project.basedir}/../tools/compatibility/baselines</compatibility.directory>
-    <compatibility.release>9e478fd5</compatibility.release>
+    <compatibility.release>ff426169</compatibility.release>
 
     <!-- False in a module that compiles generated sources along with its own: those warn. -->
     <compile.failOnWarning>true</compile.failOnWarning>

@@ -30,7 +30,7 @@ class BridgeMigrationTest {
   @TempDir Path directory;
 
   static Stream<Arguments> migrations() {
-    return EarlierRelease.sinceHosts().stream()
+    return EarlierRelease.withJsonState().stream()
         .flatMap(release -> Stream.of(Route.values()).map(route -> Arguments.of(release, route)));
   }
 

@@ -28,7 +28,8 @@ class EarlierCustomStateTest {
     "COMMIT_9BDDCFF8, 0",
     "COMMIT_4886CF37, 1",
     "COMMIT_FF52EA22, 2",
-    "COMMIT_9E478FD5, 4"
+    "COMMIT_9E478FD5, 4",
+    "COMMIT_FF426169, 4"
   })
   void state_timers_events_and_sessions_continue(EarlierRelease release, int formatVersion)
       throws Exception {

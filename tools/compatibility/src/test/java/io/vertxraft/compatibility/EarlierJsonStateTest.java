@@ -21,7 +21,7 @@ class EarlierJsonStateTest {
   @TempDir Path directory;
 
   static Stream<Arguments> migrations() {
-    return EarlierRelease.selectedSinceHosts().stream()
+    return EarlierRelease.selected(EarlierRelease.withJsonState()).stream()
         .flatMap(release -> Stream.of(Route.values()).map(route -> Arguments.of(release, route)));
   }
 

@@ -18,7 +18,8 @@ enum EarlierRelease {
   COMMIT_3E66B3A4,
   COMMIT_829E7460,
   COMMIT_48659092,
-  COMMIT_9E478FD5;
+  COMMIT_9E478FD5,
+  COMMIT_FF426169;
 
   /** Whether the slow tests run all their cases, as with the profile {@code checks}. */
   static final boolean ALL = Boolean.getBoolean("compatibility.all");
@@ -46,6 +47,16 @@ enum EarlierRelease {
   /** Returns the releases whose baselines have a transactional state and a rebalance. */
   static List<EarlierRelease> sinceTransactions() {
     return List.of(values()).subList(COMMIT_829E7460.ordinal(), values().length);
+  }
+
+  /** Returns the releases whose baselines have idempotency keys, tasks and an expiry. */
+  static List<EarlierRelease> sinceServices() {
+    return List.of(values()).subList(COMMIT_FF426169.ordinal(), values().length);
+  }
+
+  /** Returns the releases whose baselines have a JSON state. */
+  static List<EarlierRelease> withJsonState() {
+    return List.of(values()).subList(COMMIT_9BDDCFF8.ordinal(), COMMIT_FF426169.ordinal());
   }
 
   /** Returns the releases for a slow test: the newest, or {@link #ALL}. */

@@ -43,12 +43,31 @@ record Http(int port) {
         });
   }
 
-  Answer call(String method, String path, String body) throws IOException, InterruptedException {
+  /** Repeats a POST to the console's API until it succeeds. */
+  JsonObject operate(String operation, JsonObject body) {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .timeout(Duration.ofMinutes(1))
-            .method(method, BodyPublishers.ofString(body))
+        request("POST", "/raft/api/v1/" + operation, body.encode())
+            .headers("Content-Type", "application/json", "X-Raft-Console", "1")
             .build();
+    return Calls.retried(
+        () -> {
+          Answer answer = send(request);
+          assertThat(answer.status()).as("%s: %s", operation, answer.body()).isEqualTo(200);
+          return answer.json();
+        });
+  }
+
+  Answer call(String method, String path, String body) throws IOException, InterruptedException {
+    return send(request(method, path, body).build());
+  }
+
+  private HttpRequest.Builder request(String method, String path, String body) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+        .timeout(Duration.ofMinutes(1))
+        .method(method, BodyPublishers.ofString(body));
+  }
+
+  private static Answer send(HttpRequest request) throws IOException, InterruptedException {
     HttpResponse<byte[]> response = CLIENT.send(request, BodyHandlers.ofByteArray());
     return new Answer(response.statusCode(), response.headers(), Buffer.buffer(response.body()));
   }

@@ -48,6 +48,7 @@ public final class Recorder {
 
     recorder.recordCluster(StockApps::new);
     recorder.recordCluster(ParcelApps::new);
+    recorder.recordCluster(InvitationApps::new);
     recorder.recordCluster(Coordinators::new);
     ShipmentRecorder.record(Vertx.vertx(), recorder.baseline);
     recorder.recordBundle();
