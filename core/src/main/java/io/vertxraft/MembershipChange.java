@@ -70,10 +70,6 @@ public class MembershipChange {
   public JsonObject toJson() {
     JsonObject json = new JsonObject();
     MembershipChangeConverter.toJson(this, json);
-    if (moved.isEmpty()) {
-      // A leader of 0.0.9 would report the key as a misspelling of "removed".
-      json.remove("moved");
-    }
     return json;
   }
 

@@ -199,7 +199,6 @@ final class OutboundCall implements CallLife.Call {
       Ending ending =
           switch (response.status()) {
             case UNAVAILABLE -> Ending.BROKEN;
-            case ALREADY_EXISTS -> Ending.DUPLICATE;
             case UNIMPLEMENTED -> dialogue.whenUnknown();
             default -> Ending.REFUSED;
           };

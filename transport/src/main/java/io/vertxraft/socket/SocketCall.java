@@ -143,11 +143,7 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
     if (status != null) {
       // A peer that is not ready yet answers UNAVAILABLE, which counts as a transient failure.
       Dialer.Ending ending =
-          switch (status) {
-            case "UNAVAILABLE" -> Dialer.Ending.BROKEN;
-            case "ALREADY_EXISTS" -> Dialer.Ending.DUPLICATE;
-            default -> Dialer.Ending.REFUSED;
-          };
+          status.equals("UNAVAILABLE") ? Dialer.Ending.BROKEN : Dialer.Ending.REFUSED;
       life.end(format("it refused: %s, %s", status, answer.get(Greeting.MESSAGE)), ending);
       return;
     }

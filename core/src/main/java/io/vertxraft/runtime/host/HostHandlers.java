@@ -25,7 +25,6 @@ final class HostHandlers {
     calls.handle(HostProtocol.FILL, groups.founders()::fill);
     calls.handle(HostProtocol.START, groups.founders()::start);
     calls.handle(HostProtocol.ELECT, groups.founders()::elect);
-    calls.handle(HostProtocol.COORDINATE, groups.creation()::coordinate);
 
     calls.handleFrom(HostProtocol.INVENTORY, groups.inventory()::answer);
     calls.handle(HostProtocol.LOCATE, router::describe);
@@ -40,7 +39,6 @@ final class HostHandlers {
     calls.handle(HostProtocol.APPLY, lifecycle.registry().server()::serve);
     calls.handle(HostProtocol.ROSTER, news -> parts.cluster().adopt(news.roster()));
     calls.handle(HostProtocol.SURVEY, groups.founding()::accept);
-    calls.handle(HostProtocol.SUPPORTS_RECONCILIATION, none -> Future.succeededFuture());
     calls.handle(HostProtocol.CHECK, none -> groups.founding().check());
 
     calls.handle(HostProtocol.BEGIN, node.duties()::begin);

@@ -222,9 +222,7 @@ final class MembershipAnswers {
   Buffer answer(JsonObject question) {
     JsonObject answer =
         switch (question.getString(MembershipRequests.ASK)) {
-          case MembershipRequests.CHANGE,
-              MembershipRequests.CHANGE_WITH_WITNESS,
-              MembershipRequests.MOVE ->
+          case MembershipRequests.CHANGE, MembershipRequests.MOVE ->
               begin(new MembershipChange(question.getJsonObject(MembershipRequests.CHANGE)));
           case MembershipRequests.CANCEL -> cancel();
           default -> core.isLeader() ? describe().toJson() : null;

@@ -40,13 +40,7 @@ import java.util.function.Supplier;
 public final class MembershipRequests {
   static final String ASK = "ask";
   static final String CHANGE = "change";
-
-  /** The name under which 0.0.9 requests a change that has a witness. */
-  static final String CHANGE_WITH_WITNESS = "changeWithWitness";
-
-  /** A leader of 0.0.9 would ignore the move in a change. It answers this with no verdict. */
   static final String MOVE = "move";
-
   static final String CANCEL = "cancel";
   static final String DESCRIBE = "describe";
 
@@ -188,7 +182,6 @@ public final class MembershipRequests {
     call.asking = true;
     String kind = call.change.getMoved().isEmpty() ? CHANGE : MOVE;
     JsonObject question = new JsonObject().put(ASK, kind).put(CHANGE, call.change.toJson());
-    String leader = core.leaderId();
     long versionBefore = outcomes.newest().version();
     ask(question)
         .onComplete(
@@ -199,33 +192,14 @@ public final class MembershipRequests {
                 later(call, done.cause().getMessage());
               } else if (done.result() == null) {
                 later(call, "no leader is known");
-              } else if (done.result().containsKey("verdict")) {
-                answered(call, done.result());
               } else {
-                cannotMove(call, leader);
+                answered(call, done.result());
               }
             });
   }
 
-  /** An earlier attempt may have reached another leader, which supports moves. */
-  private void cannotMove(Waiting call, String leader) {
-    String why =
-        format(
-            "the leader %s runs a release that cannot move members: upgrade it, or transfer the"
-                + " leadership",
-            leader);
-    look(call);
-    end(
-        call,
-        call.mayHaveBegun || call.report != null
-            ? unknown(why)
-            : rejected(Rejected.Reason.MEMBERSHIP_REFUSED, why));
-  }
-
   private void answered(Waiting call, JsonObject answer) {
-    // A leader of 0.0.9 reports an ended change as refused, with this field.
-    boolean ended = answer.getBoolean("ended", false);
-    switch (ended ? Verdict.ENDED : Verdict.valueOf(answer.getString("verdict"))) {
+    switch (Verdict.valueOf(answer.getString("verdict"))) {
       case BEGUN -> {
         call.report = new MembershipReport(answer.getJsonObject("report"));
         if (call.change.isDryRun()) {

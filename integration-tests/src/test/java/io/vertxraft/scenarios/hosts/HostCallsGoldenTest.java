@@ -14,7 +14,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.GroupFilter;
-import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException;
@@ -22,7 +21,6 @@ import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.host.HostBackups;
-import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.tools.harness.Baselines;
@@ -48,19 +46,10 @@ class HostCallsGoldenTest {
    * The previous release requires these fields, but did not transmit them while it was recorded.
    */
   private static final List<String> UNRECORDED =
-      List.of(
-          "registry.apply request body.ops[].drained: boolean",
-          "registry.apply request body.ops[].replaces: boolean");
+      List.of("registry.apply request body.ops[].drained: boolean");
 
-  /** The messages that only clusters without a registry and releases before 0.0.9 have needed. */
-  private static final List<String> REMOVED =
-      List.of(
-          "group.create.confirm ",
-          "operation.retire ",
-          "registry.format.1 ",
-          "operation.begin reply body.kind = DECOMMISSION",
-          "operation.begin reply body.kind = REBALANCE",
-          "operation.report reply body.kind = DECOMMISSION");
+  /** The previous release answers these requests, but only its predecessors have sent them. */
+  private static final List<String> REMOVED = List.of("group.create ", "registry.format.2 ");
 
   /** The source of the next baseline. */
   private static final Path OBSERVED = Path.of("target/host-calls.txt");
@@ -226,7 +215,6 @@ class HostCallsGoldenTest {
         "the nodes learn of each other");
     hosts.run(500);
     RaftHost caller = hosts.api("n4");
-    repeatACreationLikeThePreviousRelease();
     hosts.await(caller.destroyGroup("e"));
     hosts.await(caller.finalizeUpgrade());
     createAndFail(caller);
@@ -236,20 +224,6 @@ class HostCallsGoldenTest {
     reportAStalledDrain(caller);
     loseANode(caller);
     useTheRegistry(caller);
-  }
-
-  private void repeatACreationLikeThePreviousRelease() {
-    GroupOptions options = on("n1", "n2");
-    List<Member> founders = hosts.host("n1").options().getNodes().subList(0, 2);
-    JsonObject overrides = JsonObject.of("watchesMax", 3);
-    JsonObject request =
-        JsonObject.of("group", "e", "token", 1, "early", false, "options", options.toJson())
-            .put("charter", GroupCharter.of(0, founders, overrides).toJson());
-    hosts.await(call("n4", "n1", "group.create", request));
-
-    request.put("group", "new").put("options", options.setOverrides(overrides).toJson());
-    assertRejected(
-        hosts, call("n4", "n1", "group.create", request), Reason.VERSION_UNSUPPORTED, "finalize");
   }
 
   private void useTheRegistry(RaftHost caller) {
@@ -271,7 +245,6 @@ class HostCallsGoldenTest {
 
   /** These calls need a roster with all its fields. */
   private void reconcile() {
-    hosts.await(call("n4", "n1", "registry.format.2", new JsonObject()));
     hosts.await(call("n4", "n1", "heap.collect", new JsonObject()));
     hosts.await(call("n4", "n1", "replica.snapshot", JsonObject.of("group", "l", "identity", 0)));
     hosts.await(hosts.api("n4").createGroup("l", on("n1")));
@@ -368,7 +341,7 @@ class HostCallsGoldenTest {
     heal.run();
     hosts.await(caller.undrain("n2"));
 
-    // The previous release sends these until its upgrade is finalized.
+    // Only the registry begins these, so a node must not take them for a drain.
     for (String kind : List.of("DECOMMISSION", "REBALANCE")) {
       JsonObject report = hosts.await(call("n4", "n2", "operation.report", duty(kind)));
       assertThat(report.containsKey("kind")).isFalse();

@@ -211,12 +211,8 @@ class NodeMovesTest {
   }
 
   @Test
-  void aHostThatKnowsNoMovesDoesNotFailOneButASilentHostDoes() {
+  void aSilentHostFailsAMove() {
     stop("n3");
-    parts("n2")
-        .calls()
-        .handle(
-            HostProtocol.ADDRESSES, id -> Future.failedFuture(new IllegalStateException("old")));
     hosts.await(move("n1", "n3", "b:3"));
 
     hosts.traffic().drop(sent -> sent.to().equals("n2") && sent.mentions("former"));

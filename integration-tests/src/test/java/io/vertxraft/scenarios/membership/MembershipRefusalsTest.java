@@ -1,7 +1,6 @@
 package io.vertxraft.scenarios.membership;
 
 import static io.vertxraft.impl.text.Text.format;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -13,7 +12,6 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.testkit.impl.run.Internals;
 import io.vertxraft.testkit.impl.run.SimCluster;
 import io.vertxraft.testkit.impl.run.SimNode;
@@ -268,32 +266,5 @@ class MembershipRefusalsTest {
     done(needed.runtime().changeMembership(new MembershipChange().move(dead.nodeId(), "[::1]:7")));
     assertThat(Internals.memberships(needed).inForce().member(dead.nodeId()).address())
         .isEqualTo("[::1]:7");
-  }
-
-  @Test
-  void onlyAMoveHasTheKeyThatAnEarlierLeaderDoesNotKnow() {
-    assertThat(new MembershipChange().remove("n1").toJson().fieldNames()).doesNotContain("moved");
-  }
-
-  /** A leader of 0.0.9 treats the request like any other whose name it does not know. */
-  @Test
-  void aLeaderThatKnowsNoMovesRefusesOne() {
-    cluster
-        .network()
-        .onSend(
-            (from, to, message) -> {
-              if (message instanceof ForwardRequest request) {
-                byte[] renamed =
-                    new String(request.command(), UTF_8)
-                        .replace("\"move\"", "\"what\"")
-                        .getBytes(UTF_8);
-                System.arraycopy(renamed, 0, request.command(), 0, renamed.length);
-              }
-            });
-
-    refused(
-        follower().runtime().changeMembership(new MembershipChange().move("n3", "new:1")),
-        Reason.MEMBERSHIP_REFUSED,
-        "runs a release that cannot move members: upgrade it");
   }
 }

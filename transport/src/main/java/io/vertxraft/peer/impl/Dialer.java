@@ -52,9 +52,7 @@ public interface Dialer {
     /** The peer declined the requested protocol. */
     OTHER_PROTOCOL,
     /** The peer accepted the connection but did not answer the upgrade request. */
-    SILENT,
-    /** A peer of 0.0.9 refused, because another process with this node's id still answers. */
-    DUPLICATE;
+    SILENT;
 
     /**
      * Returns whether the failure may be transient, so that a retry can succeed without

@@ -36,7 +36,7 @@ final class OlderPeers {
     if (reply instanceof IntroductionReply introduction && !introduction.history().isKnown()) {
       return 2;
     }
-    // Level 0 alone shows nothing: 0.0.9 states none when it answers a deposed leader.
+    // Level 0 alone shows nothing: a member states none when it answers a deposed leader.
     if (reply instanceof HeartbeatReply heartbeat
         && (heartbeat.features() & LEVEL_2_FEATURE) != 0) {
       return Math.max(2, heartbeat.protocolLevel());
@@ -60,7 +60,7 @@ final class OlderPeers {
   private static String describe(String peerId, int level) {
     return format(
         "'%s' runs a release of vertx-raft with protocol level %d or lower, but level %d is required:"
-            + " upgrade it to 0.0.9 first",
+            + " upgrade it to 0.0.10 first",
         peerId, level, PROTOCOL_LEVEL);
   }
 }

@@ -404,9 +404,7 @@ public final class PeerStream {
 
           @Override
           public void ended(String reason, Dialer.Ending ending) {
-            if (ending == Dialer.Ending.DUPLICATE) {
-              refusal = format("'%s' does not accept this process: %s", peer.nodeId(), reason);
-            } else if (!connected) {
+            if (!connected) {
               refusal = null;
             }
             PeerStream.this.ended(reason, ending);
@@ -542,7 +540,7 @@ public final class PeerStream {
     } else if (kind == StreamKind.CONTROL && lost.isGone(peer, ending)) {
       parts.groups().gone(peer.nodeId());
     }
-    if (ending == Dialer.Ending.REFUSED || ending == Dialer.Ending.DUPLICATE) {
+    if (ending == Dialer.Ending.REFUSED) {
       backoff.refused();
     }
     boolean reopened = !closed && kind.onDemand() && ending.mayPass();

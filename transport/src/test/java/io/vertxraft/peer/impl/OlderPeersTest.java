@@ -48,7 +48,7 @@ class OlderPeersTest {
   private static String refusal(int level) {
     return "'n2' runs a release of vertx-raft with protocol level "
         + level
-        + " or lower, but level 4 is required: upgrade it to 0.0.9 first";
+        + " or lower, but level 4 is required: upgrade it to 0.0.10 first";
   }
 
   private static HeartbeatReply heartbeatReply(int features, int level) {

@@ -118,7 +118,7 @@ public final class NodeDuties {
   public Future<DrainReport> begin(Duty duty) {
     requireOpen();
     if (duty.kind() != Kind.DRAIN) {
-      // A host of 0.0.9 sends the other operations here until the upgrade is finalized.
+      // Only the registry begins the other operations.
       return Future.failedFuture(LifecycleErrors.notFinalized());
     }
     if (duty.isDryRun()) {

@@ -16,7 +16,6 @@ import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
-import io.vertxraft.runtime.host.wire.CreationMessages.Coordinate;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -150,11 +149,6 @@ public final class GroupCreation {
                     .recover(cause -> retryOrFail(request, cause)))
         .<Void>mapEmpty()
         .recover(cause -> Future.failedFuture(outcome(request, cause)));
-  }
-
-  /** Answers a host of 0.0.9 without a registry, which repeats its creations through a founder. */
-  public Future<Void> coordinate(Coordinate request) {
-    return requireExisting(request.groupId(), request.options(), request.isEarly());
   }
 
   private Future<Void> requireExisting(String groupId, GroupOptions options, boolean isEarly) {

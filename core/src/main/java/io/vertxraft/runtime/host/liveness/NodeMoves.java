@@ -32,8 +32,7 @@ public final class NodeMoves {
     String id = target.getNodeId();
     List<Future<List<NodeMove>>> reports = new ArrayList<>();
     for (String peer : peersThatAreUp()) {
-      // A host of 0.0.9 does not know this call. One that is silent fails the next.
-      reports.add(calls.call(peer, HostProtocol.ADDRESSES, id).otherwise(List.of()));
+      reports.add(calls.call(peer, HostProtocol.ADDRESSES, id));
     }
     return Future.all(reports)
         .compose(

@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.host.wire;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.GroupOptions;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
 
@@ -58,29 +57,6 @@ public final class CreationMessages {
 
     JsonObject toJson() {
       return group.toJson().put("leader", leaderId);
-    }
-  }
-
-  /**
-   * The request by which a host of 0.0.9 creates a group in a cluster without a registry.
-   *
-   * @param isEarly whether the caller can still wait for silent nodes
-   */
-  public record Coordinate(String groupId, boolean isEarly, GroupOptions options) {
-
-    static Coordinate fromJson(JsonObject json) {
-      // The constructor would reject the fields of later releases as misspelled.
-      JsonObject known = new GroupOptions().toJson();
-      known.getMap().replaceAll(json.getJsonObject("options")::getValue);
-      return new Coordinate(
-          json.getString("group"), json.getBoolean("early"), new GroupOptions(known));
-    }
-
-    JsonObject toJson() {
-      return new JsonObject()
-          .put("group", groupId)
-          .put("early", isEarly)
-          .put("options", options.toJson());
     }
   }
 }

@@ -12,7 +12,6 @@ import io.vertxraft.runtime.host.wire.BackupMessages.Ids;
 import io.vertxraft.runtime.host.wire.BackupMessages.IdsAfter;
 import io.vertxraft.runtime.host.wire.BackupMessages.OpenBackup;
 import io.vertxraft.runtime.host.wire.BackupMessages.OpenedBackup;
-import io.vertxraft.runtime.host.wire.CreationMessages.Coordinate;
 import io.vertxraft.runtime.host.wire.CreationMessages.Elect;
 import io.vertxraft.runtime.host.wire.CreationMessages.Prepare;
 import io.vertxraft.runtime.host.wire.CreationMessages.Prepared;
@@ -64,10 +63,6 @@ public final class HostProtocol {
 
   public static final HostCall<Elect, Void> ELECT =
       new HostCall<>("group.create.elect", new Codec<>(Elect::toJson, Elect::fromJson), Codec.DONE);
-
-  public static final HostCall<Coordinate, Void> COORDINATE =
-      new HostCall<>(
-          "group.create", new Codec<>(Coordinate::toJson, Coordinate::fromJson), Codec.DONE);
 
   // --- replicas ----------------------------------------------------------------------------------
 
@@ -126,10 +121,6 @@ public final class HostProtocol {
           "registry.survey",
           RosterNews.CODEC,
           new Codec<>(SurveyAnswer::toJson, SurveyAnswer::fromJson));
-
-  /** A host of 0.0.9 asks all nodes before it finalizes the registry's format version 2. */
-  public static final HostCall<Void, Void> SUPPORTS_RECONCILIATION =
-      new HostCall<>("registry.format.2", Codec.EMPTY, Codec.DONE);
 
   /** Asks the first node to build the registry if that is due. */
   public static final HostCall<Void, Void> CHECK =

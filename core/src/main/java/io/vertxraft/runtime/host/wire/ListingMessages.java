@@ -24,7 +24,7 @@ public final class ListingMessages {
    * A host's node list.
    *
    * @param nodes those that are up, each in the form of {@link io.vertxraft.Member#parse}
-   * @param moves the stated addresses, which a host of 0.0.9 ignores
+   * @param moves the stated addresses
    */
   public record LiveNodes(List<String> nodes, List<NodeMove> moves) {
 

@@ -78,17 +78,12 @@ public final class MemberSettings {
     }
     return own.checkSettings(changes)
         .recover(
-            cause -> {
-              if (cause instanceof Unknown) {
-                return Future.failedFuture(
-                    cause.getMessage() + ": start it, or change the other members one at a time");
-              }
-              // A member of an earlier release has answered, but can only check a real change.
-              return cause instanceof Rejected rejected
-                      && rejected.reason() == Rejected.Reason.VERSION_UNSUPPORTED
-                  ? Future.succeededFuture()
-                  : Future.failedFuture(cause);
-            });
+            cause ->
+                cause instanceof Unknown
+                    ? Future.failedFuture(
+                        cause.getMessage()
+                            + ": start it, or change the other members one at a time")
+                    : Future.failedFuture(cause));
   }
 
   /** Changes the members' settings. Fails, naming the members, unless all of them have changed. */
