@@ -16,11 +16,16 @@ import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.leveldb.impl.archive.ClusterArchive;
 import io.vertxraft.protocol.Configuration;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.SnapshotChunk;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotManifest;
+import io.vertxraft.spi.StorageWrite;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -32,7 +37,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -193,6 +200,46 @@ class SnapshotRowsTest {
     assertPrints(SHOP, member());
     assertPrints(List.of("{\"container\":\"n\",\"value\":1}"), member(), "--index", 10);
     assertFails(2, "no snapshot at index 11", member(), "--index", 11);
+  }
+
+  /** Gives the shop a log of 20 commands, and then entries of the given types. */
+  private void writeLog(EntryType... later) {
+    List<LogEntry> entries = new ArrayList<>();
+    EntryCodec codec = new EntryCodec("shop");
+    Stream.concat(Collections.nCopies(20, EntryType.COMMAND).stream(), Stream.of(later))
+        .forEach(type -> entries.add(codec.encode(entries.size() + 1, 1, type, new byte[0])));
+    LevelDbStorage storage =
+        LevelDbStorage.create(new LevelDbOptions().setDirectory(member().toString()));
+    GroupStorage group = storage.open(new GroupIdentity("c", "shop", "n1"), Runnable::run).await();
+    group.write(new StorageWrite(new HardState(1, "n1"), 0, entries)).await();
+    storage.close().await();
+  }
+
+  @Test
+  void aSnapshotThatLacksLaterCommandsMustBeNamed() {
+    writeLog(EntryType.COMMAND, EntryType.NO_OP, EntryType.COMMAND);
+    publishShop();
+    Path file = home.resolve("shop.zip");
+
+    assertFails(2, "ends at index 20, and the log has 2 later commands", member());
+    assertPrints(SHOP, member(), "--index", 20);
+    assertThat(run(new ScriptedStreams(), "snapshot", "export", member(), file)).isEqualTo(2);
+    assertThat(err).contains("2 later commands", "raftctl backup", "--index 20");
+    assertThat(file).doesNotExist();
+    assertThat(run(new ScriptedStreams(), "snapshot", "export", member(), file, "--index", 20))
+        .isZero();
+  }
+
+  @Test
+  void laterEntriesWithoutCommandsDoNotMatterUnlessTheLogIsCorrupt() throws IOException {
+    writeLog(EntryType.NO_OP);
+    publishShop();
+    assertPrints(SHOP, member());
+
+    Files.delete(member().resolve("db/CURRENT"));
+
+    assertFails(2, "the log is corrupt", member());
+    assertPrints(SHOP, member(), "--index", 20);
   }
 
   @Test

@@ -279,7 +279,7 @@ public final class StorageInspector implements AutoCloseable {
                 "it is missing, corrupt or outdated",
                 "The next start restores it from the other copy. Check the disk"));
       }
-      addLogProblems(problems);
+      problems.addAll(logProblems());
       SnapshotCheck snapshots = new SnapshotCheck(home, identity);
       for (Group group : groups()) {
         problems.addAll(snapshots.check(group));
@@ -290,7 +290,9 @@ public final class StorageInspector implements AutoCloseable {
     return problems;
   }
 
-  private void addLogProblems(List<Problem> problems) {
+  /** Returns those of the {@link #problems()} that concern a log, without reading a snapshot. */
+  public List<Problem> logProblems() {
+    List<Problem> problems = new ArrayList<>();
     for (RecoveredGroup group : recovered) {
       boolean refused = group.refusal() != null;
       if (refused || group.health().damaged()) {
@@ -303,6 +305,7 @@ public final class StorageInspector implements AutoCloseable {
                 refused ? StorageErrors.REMEDY : StorageErrors.DAMAGED));
       }
     }
+    return problems;
   }
 
   /**

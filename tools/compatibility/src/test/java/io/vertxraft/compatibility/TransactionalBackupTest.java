@@ -61,6 +61,7 @@ class TransactionalBackupTest {
   private RaftApp<State> original;
   private Ticket saved;
   private String backup;
+  private String deployment;
 
   @BeforeEach
   void bookAndBackUp() {
@@ -85,7 +86,7 @@ class TransactionalBackupTest {
         .setNodeId("n1")
         .addMember(new Member("n1", "127.0.0.1", FreePorts.next()));
     RaftApp<State> app = new RaftApp<>(MODEL, options);
-    vertx.deployVerticle(app).await();
+    deployment = vertx.deployVerticle(app).await();
     return app;
   }
 
@@ -109,6 +110,15 @@ class TransactionalBackupTest {
         .containsExactly("tickets", "raft.timers");
     assertThat(rows.get(0).getJsonObject("key")).isEqualTo(JsonObject.of("row", "A", "number", 1));
     assertThat(rows.get(0).getJsonObject("value").getString("code")).isEqualTo(saved.code());
+  }
+
+  @Test
+  void theEndOfAStoppedMembersSessionIsNoLaterCommand() {
+    vertx.undeploy(deployment).await();
+
+    String data = directory.resolve("original").toString();
+
+    assertThat(raftctl("snapshot", "rows", data)).isEqualTo(raftctl("snapshot", "rows", backup));
   }
 
   @Test

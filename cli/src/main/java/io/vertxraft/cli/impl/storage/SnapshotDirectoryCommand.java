@@ -32,8 +32,16 @@ abstract class SnapshotDirectoryCommand extends DirectoryCommand {
   abstract int print(SnapshotInspector storage, List<Snapshot> chosen, PrintWriter out)
       throws IOException;
 
+  /** Returns whether a user who names no snapshot expects the member's whole state. */
+  boolean standsForState() {
+    return false;
+  }
+
   @Override
   final int execute(Path storageDirectory, PrintWriter out) throws IOException {
+    if (index == null && standsForState()) {
+      LaterCommands.requireNone(storageDirectory, groupId);
+    }
     try (SnapshotInspector storage = SnapshotInspector.open(storageDirectory)) {
       List<Snapshot> chosen =
           storage.snapshots().stream()

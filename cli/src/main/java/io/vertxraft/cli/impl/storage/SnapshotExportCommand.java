@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "export",
     description = {
       "Exports the newest snapshot, or the one at --index, as a zip file.",
+      "Fails if the log has commands after the newest snapshot, unless --index is set.",
       "Verifies both the snapshot and the written file. Never overwrites a file.",
       "The file contains the group's state: protect it like the storage directory."
     },
@@ -29,6 +30,11 @@ public final class SnapshotExportCommand extends SnapshotDirectoryCommand {
   private Path archive;
 
   SnapshotExportCommand() {}
+
+  @Override
+  boolean standsForState() {
+    return true;
+  }
 
   @Override
   int print(SnapshotInspector storage, List<Snapshot> all, PrintWriter out) throws IOException {

@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Prints the rows of a transactional or managed RaftModel as JSON lines in UTF-8.",
       "Each line has a container, a key and a value; the row of a StateValue has no key. Pending"
-          + " timers are the container raft.timers. Writes after the snapshot are not included.",
+          + " timers are the container raft.timers.",
+      "Fails if the log of DIR has commands after its newest snapshot, unless --index is set.",
       "Verifies the checksums first. Exit code: 1 if the snapshot or backup is corrupt."
     },
     mixinStandardHelpOptions = true)
@@ -116,6 +117,9 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
 
   private VerifiedSnapshot open() throws IOException {
     if (Files.isDirectory(source)) {
+      if (index == null) {
+        LaterCommands.requireNone(source, groupId);
+      }
       return VerifiedSnapshot.inDirectory(source, groupId, index);
     }
     if (source.toString().equals("-") || (Files.exists(source) && !Files.isRegularFile(source))) {

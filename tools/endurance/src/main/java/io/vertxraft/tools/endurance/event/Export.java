@@ -1,5 +1,6 @@
 package io.vertxraft.tools.endurance.event;
 
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.tools.endurance.group.Group;
 import io.vertxraft.tools.endurance.group.Site;
 import io.vertxraft.tools.harness.Launcher;
@@ -41,7 +42,10 @@ final class Export implements Event {
     group.stop(List.of(member));
     group.awaitService();
     Path archive = site.directory().resolve("export.zip");
-    site.raftctl("snapshot", "export", member.data().toString(), archive.toString()).runChecked();
+    String data = member.data().toString();
+    JsonObject list = new JsonObject(site.raftctl("snapshot", "list", data, "--json").runChecked());
+    long index = list.getJsonArray("snapshots").getJsonObject(0).getLong("lastIndex");
+    site.raftctl("snapshot", "export", data, archive.toString(), "--index=" + index).runChecked();
     group.start(List.of(member));
     Path home = Files.createDirectories(site.directory().resolve(MEMBER));
     site.raftctl(
