@@ -142,7 +142,7 @@ class OneReleaseKotlinTest {
 
   /** The frame may omit a hidden property, which a caller of this release refuses. */
   private fun unchecked(caller: RaftModel<State>, shape: Shape): Frame {
-    val write = Model.of(caller).registered(Kind.WRITE, shape)
+    val write = Model.completed(caller).registered(Kind.WRITE, shape)
     return Frame(write.since(), write.tag(), write.encode(shape), null)
   }
 

@@ -55,12 +55,14 @@ class LossesTest {
 
   record Import(User user) implements Write<Void> {}
 
-  private static final RaftModel<String> USERS = taking(Import.class);
+  record Empty(StateMap<Long, Long> rows) {}
+
+  private static final RaftModel<Empty> USERS = taking(Import.class);
 
   @RegisterExtension final TestCluster cluster = TestCluster.of(1, USERS);
 
-  private static <W extends Write<Void>> RaftModel<String> taking(Class<W> type) {
-    return OwnState.none().writeVoid("import", type, (s, w, ctx) -> {});
+  private static <W extends Write<Void>> RaftModel<Empty> taking(Class<W> type) {
+    return RaftModel.transactional(Empty.class).writeVoid("import", type, (s, w, ctx) -> {});
   }
 
   private static String alarmOf(RaftModel<?> model) {
@@ -101,7 +103,6 @@ class LossesTest {
 
   @Test
   void aHandlerCannotEnqueueATaskThatWouldLoseAValue() {
-    record Empty(StateMap<Long, Long> rows) {}
     record Invite() implements Write<Void> {}
     record Welcome(User user) {}
     RaftModel<Empty> model =
@@ -115,7 +116,6 @@ class LossesTest {
 
   @Test
   void aHandlerCannotScheduleAWriteThatWouldLoseAValue() {
-    record Empty(StateMap<Long, Long> rows) {}
     record Later() implements Write<Long> {}
     RaftModel<Empty> model =
         RaftModel.transactional(Empty.class)
@@ -127,6 +127,20 @@ class LossesTest {
 
     assertThatThrownBy(() -> TestModel.of(model).apply(new Later()))
         .hasStackTraceContaining("write 'import' loses data in its JSON: User.hash");
+  }
+
+  @Test
+  void aModelThatEveryMemberRunsIsRefusedUnlessItIsAPredecessor() {
+    RaftModel<Empty> managed =
+        RaftModel.managed(Empty.class).writeVoid("import", Import.class, (s, w, ctx) -> {});
+    RaftModel<String> custom = OwnState.none().writeVoid("import", Import.class, (s, w, ctx) -> {});
+
+    for (RaftModel<?> model : List.of(managed, custom)) {
+      assertThatThrownBy(() -> new RaftApp<>(model))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContainingAll("write 'import'", "schedules it", "User.hash is not saved");
+    }
+    assertThat(TestModel.of(USERS.version(1).after(managed)).state().rows().size()).isZero();
   }
 
   static final class Ticket {
@@ -148,7 +162,7 @@ class LossesTest {
 
   @Test
   void aWriteThatHidesAFieldFromItsHandlerFails() {
-    TestModel<String> test = TestModel.of(USERS);
+    TestModel<Empty> test = TestModel.of(USERS);
     User user = new User();
     test.apply(new Import(user));
     user.hash = "9f86d0";
@@ -225,7 +239,7 @@ class LossesTest {
   @Test
   void theCapacityOfALibrarysContainerIsALossUnlessItIsTheDefault() {
     record Recent(Map<String, Ring<String>> names) implements Write<Void> {}
-    TestModel<String> test = TestModel.of(taking(Recent.class));
+    TestModel<Empty> test = TestModel.of(taking(Recent.class));
 
     test.apply(new Recent(Map.of("a", new Ring<>())));
 

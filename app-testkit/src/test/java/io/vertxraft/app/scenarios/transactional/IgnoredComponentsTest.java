@@ -200,10 +200,8 @@ class IgnoredComponentsTest {
   }
 
   @Test
-  void aManagedModelReportsTheLoss() {
-    TestModel<Users> test = TestModel.of(saving(RaftModel.managed(Users.class)));
-
-    assertThatThrownBy(() -> test.apply(new Save(ADA)))
+  void aManagedModelIsRefusedForTheLoss() {
+    assertThatThrownBy(() -> TestModel.of(saving(RaftModel.managed(Users.class))))
         .hasMessageContaining("User.passwordHash is stored, but a Jackson annotation hides it");
   }
 }

@@ -55,7 +55,7 @@ class OneReleaseTest {
               Leader.frameOf(model, set),
               Leader.frameOf(model, unset),
               Leader.frameOf(model, set),
-              Leader.frameOf(earlier, unset),
+              unchecked(earlier, unset),
               isRefusedBy007 ? Leader.frameOf(model, set) : unchecked(earlier, set))) {
         Opaque opaque = new Opaque(frame.tag(), frame.payload().toString());
 
@@ -73,7 +73,7 @@ class OneReleaseTest {
 
   /** Returns a frame that may omit a hidden component, which a caller of this release refuses. */
   private static Frame unchecked(RaftModel<State> model, Shape shape) {
-    Registered<State> write = Model.of(model).writeOf(shape);
+    Registered<State> write = Model.completed(model).writeOf(shape);
     return new Frame(write.since(), write.tag(), write.encode(shape), null);
   }
 

@@ -120,12 +120,35 @@ public final class Model<S> implements RaftModel<S> {
   /**
    * Returns the definition of a model that is about to be used.
    *
-   * @throws IllegalArgumentException if it is incomplete
+   * @throws IllegalArgumentException if it is incomplete, or one of its timers could lose data
    */
   public static <S> Model<S> of(RaftModel<S> model) {
+    Model<S> complete = completed(model);
+    if (!complete.isTransactional()) {
+      complete.requireWholeWrites();
+    }
+    return complete;
+  }
+
+  /**
+   * Any write can be scheduled. A handler that every member runs must get the same result in a
+   * replay, so it cannot refuse one that would lose a value.
+   */
+  private void requireWholeWrites() {
+    for (Registered<S> each : byTag.values()) {
+      String lost = each.kind() == Kind.WRITE ? each.encoding().losses().text() : null;
+      if (lost != null) {
+        throw new IllegalArgumentException(
+            format("%s would lose data in its JSON when a handler schedules it: %s", each, lost));
+      }
+    }
+  }
+
+  /** Like {@link #of}, for a predecessor, which must stay as it has written the log. */
+  public static <S> Model<S> completed(RaftModel<S> model) {
     Model<S> complete = (Model<S>) requireNonNull(model, "model");
     if (complete.hasRows() && complete.schema == null) {
-      return of(complete.with(Model::deriveSchema));
+      return completed(complete.with(Model::deriveSchema));
     }
     if (complete.modelKind == ModelKind.CUSTOM && complete.save == null) {
       throw new IllegalArgumentException(
@@ -447,7 +470,7 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   private <E> RaftModel<S> succeed(RaftModel<E> earlier, BiConsumer<E, S> convert) {
-    Model<E> complete = of(earlier);
+    Model<E> complete = completed(earlier);
     String problem = null;
     if (complete.isTransactional()) {
       problem = "the earlier model is transactional: change its classes, and remove the call";
