@@ -86,7 +86,10 @@ public class RaftAlarm {
   /** A unique index has duplicates, which a release without that index has stored. */
   public static final String INDEX_DUPLICATES = "INDEX_DUPLICATES";
 
-  /** Rows expire in this group, and the leader's clock differs from a quorum's by over 30 s. */
+  /**
+   * The clock of a transactional model's leader differs from a quorum's by over 30 s, or the clocks
+   * of no quorum agree that closely.
+   */
   public static final String CLOCK_SKEW = "CLOCK_SKEW";
 
   /** A peer certificate expires within weeks, has expired, or is unusable. */

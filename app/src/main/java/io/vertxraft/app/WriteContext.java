@@ -40,10 +40,12 @@ public interface WriteContext {
   long timeMs();
 
   /**
-   * Only for transactional models: returns the leader's time of day, in whole milliseconds. It is
-   * constant during a call, and tests can control it. Like any wall clock, it may go back.
+   * Only for transactional models: returns the time of day, in whole milliseconds. That is the
+   * leader's clock, or the median of the voters' clocks if the two differ by more than a second. It
+   * is constant during a call, and tests can control it. Like any wall clock, it may go back.
    *
-   * @throws IllegalStateException in another model, whose handlers must be deterministic
+   * @throws IllegalStateException in another model, whose handlers must be deterministic; or while
+   *     the clocks of no quorum agree within 30 s, in which case the caller may retry
    */
   default Instant now() {
     throw new UnsupportedOperationException("this context does not support now");

@@ -53,6 +53,7 @@ import io.vertxraft.runtime.context.MemberAddresses;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.VertxScheduler;
@@ -318,7 +319,11 @@ final class GroupMember {
             logTime,
             logWriter::writesInFlight);
     if (evaluating != null && evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {
-      QuorumClock clock = new QuorumClock(scheduler, core, this::askStatus);
+      QuorumClock clock =
+          new QuorumClock(
+              scheduler,
+              core,
+              peer -> PeerClocks.ask(peers.calls(), peer, options.getElectionTimeoutMs()));
       health.watchClock(clock::alarm);
       Evaluations.Links links =
           new Evaluations.Links(health.stateMachine(), clock, order::clear, failureSink);

@@ -40,6 +40,7 @@ import io.vertxraft.runtime.command.ForwardReplies;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.divergence.ChecksumReport;
 import io.vertxraft.runtime.health.MemberHealth;
@@ -209,10 +210,11 @@ final class MessageReceiver {
     return (request.membersOnly() ? members() : status.get().toJson()).toBuffer().getBytes();
   }
 
-  /** Returns the part of the status that describes the membership. */
+  /** Returns the part of the status that describes the membership, with the time. */
   private JsonObject members() {
     RaftCore core = parts.core();
     JsonObject answer = ChangeOutcomes.addTo(new JsonObject(), core);
+    PeerClocks.addTo(answer, parts.scheduler().wallMillis());
     long index = core.log().memberships().committedIndex(core.commitIndex());
     return PeerList.addTo(answer, CurrentMembers.of(parts.options(), core), index, this::inUse);
   }

@@ -36,9 +36,7 @@ public interface RaftScheduler extends Executor {
    */
   default void collectGarbage() {}
 
-  /**
-   * Returns wall-clock time in milliseconds since the epoch. Used for display, never for decisions.
-   */
+  /** Returns wall-clock time in milliseconds since the epoch. Consensus never depends on it. */
   long wallMillis();
 
   /** Returns a random number, uniformly distributed in {@code [0, bound)}. */

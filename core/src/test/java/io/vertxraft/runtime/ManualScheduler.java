@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /** Time and tasks moved by the test. */
 public final class ManualScheduler implements RaftScheduler {
@@ -17,6 +18,7 @@ public final class ManualScheduler implements RaftScheduler {
   private Executor caller = this;
   private long now = 1;
   private long clockEpoch;
+  private LongSupplier wallClock = () -> 0;
   private Random chance;
   private ProcessUse use = ProcessUse.UNKNOWN;
 
@@ -80,7 +82,12 @@ public final class ManualScheduler implements RaftScheduler {
 
   @Override
   public long wallMillis() {
-    return 0;
+    return wallClock.getAsLong();
+  }
+
+  /** Replaces the wall clock, which otherwise stays at 0. */
+  public void readWallClockFrom(LongSupplier clock) {
+    wallClock = clock;
   }
 
   @Override

@@ -24,10 +24,13 @@ public interface EvaluatingState {
    * @param timeMs the leader's log time
    * @param entryBytesMax the limit for all effects in one entry
    * @param lastIndex an index that precedes the entries of these calls, for reports
-   * @param wallMs the leader's wall clock
+   * @param wallMs the time of day on which a quorum agrees, if the state {@linkplain #usesTimeOfDay
+   *     uses it}
    * @param passedWallMs a time that the wall clocks of the leader and of a quorum have passed;
    *     {@link Long#MIN_VALUE} if none is known, or if no background work is allowed
    * @param seed differs between groups and between the starts of a member; for unique ids
+   * @param isWallDisputed whether no quorum agrees on the time of day; {@code wallMs} is then the
+   *     leader's own, and is only fit for display
    */
   record Moment(
       long term,
@@ -38,13 +41,46 @@ public interface EvaluatingState {
       long lastIndex,
       long wallMs,
       long passedWallMs,
-      long seed) {}
+      long seed,
+      boolean isWallDisputed) {
+    /** Creates a moment whose time of day is agreed. */
+    public Moment(
+        long term,
+        long timeMs,
+        int applicationVersion,
+        int formatVersion,
+        int entryBytesMax,
+        long lastIndex,
+        long wallMs,
+        long passedWallMs,
+        long seed) {
+      this(
+          term,
+          timeMs,
+          applicationVersion,
+          formatVersion,
+          entryBytesMax,
+          lastIndex,
+          wallMs,
+          passedWallMs,
+          seed,
+          false);
+    }
+  }
 
   /**
    * Returns whether commands are evaluated under an application version, and so under all higher
    * ones. The result must be a constant; any thread may ask for it.
    */
   boolean evaluatesAt(int applicationVersion);
+
+  /**
+   * Returns whether evaluations depend on {@link Moment#wallMs} or {@link Moment#passedWallMs}, so
+   * that a leader must compare its clock with those of the voters. The result must be a constant.
+   */
+  default boolean usesTimeOfDay() {
+    return false;
+  }
 
   /** Replaces the fork with one of the applied state. Called between batches. */
   void restart();

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -112,6 +113,7 @@ public final class Evaluations {
   private boolean isBatchDone;
   private boolean isDue;
   private boolean serves;
+  private boolean runsClock;
 
   /**
    * Is never older than a queued command, and stays the same until the queue is empty, so that
@@ -162,7 +164,13 @@ public final class Evaluations {
 
   /** Lets the state and the clock follow this member's leadership. */
   void turnEnded() {
+    boolean needsClock = core.isLeader() && state.usesTimeOfDay();
+    if (needsClock) {
+      enterTerm();
+    }
     serve(allowsBackground.getAsBoolean());
+    // The first round of a term runs while its first entry commits, so it delays no failover.
+    runClock(needsClock);
   }
 
   private void serve(boolean servesNow) {
@@ -170,11 +178,19 @@ public final class Evaluations {
       serves = servesNow;
       state.servesAsLeader(serves);
     }
-    links.clock().await(serves ? state.nextDeadlineMs() : Long.MAX_VALUE);
+  }
+
+  private void runClock(boolean runs) {
+    runsClock = runs;
+    if (runs) {
+      links.clock().await(serves ? state.nextDeadlineMs() : Long.MAX_VALUE);
+    } else {
+      links.clock().stop();
+    }
   }
 
   private void clockChanged() {
-    if (serves) {
+    if (runsClock) {
       turnEnded();
       onProgress.run();
     }
@@ -272,23 +288,14 @@ public final class Evaluations {
     boolean restarts = tip == NO_CHAIN;
     if (restarts && !mayRestart()) {
       return;
-    } else if (restarts) {
-      tip = applied.lastEvaluatedIndex();
     }
     if (moment == null) {
-      int carried = endpoint.entryLimit().bytesMax() - Envelope.BODY_AT - Envelope.BASE_BYTES;
-      int bytesMax = Math.min(parts.options().getCommandBytesMax(), carried);
-      moment =
-          new Moment(
-              term,
-              time.nowMs(),
-              applied.applicationVersion(),
-              applied.formatVersion(),
-              bytesMax,
-              core.log().lastIndex(),
-              parts.scheduler().wallMillis(),
-              allowsBackground.getAsBoolean() ? links.clock().passedMs() : Long.MIN_VALUE,
-              seed);
+      moment = timeOfDay().map(this::momentAt).orElse(null);
+    }
+    if (moment == null) {
+      return;
+    } else if (restarts) {
+      tip = applied.lastEvaluatedIndex();
     }
     List<Envelope> commands = new ArrayList<>();
     for (Queued each : queue) {
@@ -304,6 +311,29 @@ public final class Evaluations {
     batch = started;
     isDue = false;
     parts.stateMachineContext().call(() -> run(started, restarts));
+  }
+
+  private Optional<QuorumClock.Time> timeOfDay() {
+    if (!state.usesTimeOfDay()) {
+      return Optional.of(new QuorumClock.Time(parts.scheduler().wallMillis(), false));
+    }
+    runsClock = true;
+    return links.clock().now();
+  }
+
+  private Moment momentAt(QuorumClock.Time now) {
+    int carried = endpoint.entryLimit().bytesMax() - Envelope.BODY_AT - Envelope.BASE_BYTES;
+    return new Moment(
+        term,
+        time.nowMs(),
+        applied.applicationVersion(),
+        applied.formatVersion(),
+        Math.min(parts.options().getCommandBytesMax(), carried),
+        core.log().lastIndex(),
+        now.wallMs(),
+        allowsBackground.getAsBoolean() ? links.clock().passedMs() : Long.MIN_VALUE,
+        seed,
+        now.isDisputed());
   }
 
   private boolean mayRestart() {
@@ -473,6 +503,7 @@ public final class Evaluations {
     proposals.flush();
     breakChain();
     serve(false);
+    runClock(false);
     restartIndex = 0;
     isDue = false;
   }

@@ -5,30 +5,42 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.vertx.core.Future;
-import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.Configuration;
+import io.vertxraft.runtime.command.ClockReadings.Median;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Establishes a time that the wall clocks of a quorum have passed, for work that one wrong clock
- * must not start. The leader reads them in the status of the voters. Confined to the node's
- * context.
+ * Gives a leader the time of day of its voters, so that one wrong clock neither sets a deadline nor
+ * ends one. The leader asks them in rounds: at the start of its term, when its own clock has
+ * jumped, when a deadline is due, and periodically. Confined to the node's context.
  *
  * <p>Invariant: {@link #passedMs} is not above the leader's clock, nor above what a majority of
  * each half of the configuration has reported in one round. A missing reply only lowers it.
+ *
+ * <p>Invariant: unless it is disputed, {@link #now} is within {@link #SKEW_MS_MAX} and the noise of
+ * the median of the voters' clocks as they were last read, whatever the unread ones show.
  */
 public final class QuorumClock {
-  private static final long UNKNOWN = Long.MIN_VALUE;
+  /**
+   * The time of day for handlers.
+   *
+   * @param isDisputed whether no quorum agrees on a time, so that nothing may depend on this one
+   */
+  record Time(long wallMs, boolean isDisputed) {}
 
-  /** The least time between two rounds. */
+  /** A request to all other voters, with the times that have been read so far. */
+  private record Round(Configuration voters, long askedMs, Map<String, Long> timesMs) {}
+
+  private static final long UNKNOWN = ClockReadings.NONE;
+
+  /** The least time between two rounds, unless the readings are void. */
   private static final long ROUND_NANOS_MIN = SECONDS.toNanos(1);
 
   /** How often an active leader compares the clocks while no deadline is due. */
@@ -41,27 +53,38 @@ public final class QuorumClock {
 
   private final RaftScheduler scheduler;
   private final RaftCore core;
-  private final Function<String, Future<RaftStatus>> statusOf;
+  private final Function<String, Future<Long>> wallMsOf;
   private Runnable onChange = () -> {};
 
-  /** The readings of the round in flight, or null. */
-  private Map<String, Long> round;
+  /** Null while the clock is stopped. */
+  private ClockReadings readings;
+
+  /** The round in flight, or null. */
+  private Round round;
+
+  /** The voters of the latest round for these readings, or null. */
+  private Configuration asked;
+
+  /** The result of the readings for those voters, or null if it takes further ones. */
+  private Median median;
+
+  /** Whether the last complete round for those voters has left them without an agreement. */
+  private boolean isDisputed;
 
   private long roundNanos;
   private long quorumMs = UNKNOWN;
   private String alarm;
   private RaftScheduler.Timer timer;
 
-  /** Creates the clock of a member, given its request for the status of another. */
+  /** Creates the clock of a member, given its request for the wall clock of another. */
   public QuorumClock(
-      RaftScheduler scheduler, RaftCore core, Function<String, Future<RaftStatus>> statusOf) {
+      RaftScheduler scheduler, RaftCore core, Function<String, Future<Long>> wallMsOf) {
     this.scheduler = scheduler;
     this.core = core;
-    this.statusOf = statusOf;
-    this.roundNanos = scheduler.nanoTime() - ROUND_NANOS_MAX;
+    this.wallMsOf = wallMsOf;
   }
 
-  /** Sets what runs, outside a turn, when a deadline may have passed. */
+  /** Sets what runs, outside a turn, when a deadline may have passed or the time may be known. */
   void onChange(Runnable action) {
     onChange = action;
   }
@@ -71,100 +94,142 @@ public final class QuorumClock {
     return quorumMs == UNKNOWN ? UNKNOWN : Math.min(quorumMs, scheduler.wallMillis());
   }
 
+  /** Returns the time of day, or nothing while it waits for the replies of a round. */
+  Optional<Time> now() {
+    long ownMs = scheduler.wallMillis();
+    renewIfVoid(ownMs);
+    if (isAgreed()) {
+      return Optional.of(new Time(ownMs + median.correctionMs(), false));
+    }
+    return isDisputed ? Optional.of(new Time(ownMs, true)) : Optional.empty();
+  }
+
+  private boolean isAgreed() {
+    return median != null && median.widthMs() <= SKEW_MS_MAX;
+  }
+
   /** Returns the text of the alarm {@code CLOCK_SKEW}, or null. */
   public String alarm() {
     return alarm;
   }
 
-  /**
-   * Starts a round if one is due. An active leader calls it at least once per heartbeat interval.
-   *
-   * @param deadlineMs {@link Long#MAX_VALUE} stops the clock, and forgets its readings
-   */
-  void await(long deadlineMs) {
+  /** Forgets all readings, because this member's term has ended. */
+  void stop() {
+    cancelTimer();
+    readings = null;
+    round = null;
+    quorumMs = UNKNOWN;
+    alarm = null;
+  }
+
+  private void cancelTimer() {
     if (timer != null) {
       timer.cancel();
       timer = null;
     }
-    if (deadlineMs == Long.MAX_VALUE) {
-      round = null;
-      quorumMs = UNKNOWN;
-      alarm = null;
-    } else if (round == null) {
-      long nowMs = scheduler.wallMillis();
-      long sinceNanos = scheduler.nanoTime() - roundNanos;
-      long untilDueMs = deadlineMs <= nowMs ? 0 : Math.min(deadlineMs - nowMs, SLEEP_MS_MAX);
-      long waitNanos = Math.max(MILLISECONDS.toNanos(untilDueMs), ROUND_NANOS_MIN - sinceNanos);
-      boolean isQuiescent = core.quiescence().isQuiescent();
-      if (waitNanos == 0 || (sinceNanos >= ROUND_NANOS_MAX && !isQuiescent)) {
-        ask(nowMs);
-      } else if (isQuiescent) {
-        timer = scheduler.schedule(waitNanos, onChange);
-      }
+  }
+
+  /**
+   * Starts a round if one is due. An active leader calls it at least once per heartbeat interval.
+   *
+   * @param deadlineMs the earliest deadline, or {@link Long#MAX_VALUE}
+   */
+  void await(long deadlineMs) {
+    cancelTimer();
+    long nowMs = scheduler.wallMillis();
+    boolean isQuiescent = core.quiescence().isQuiescent();
+    if (isQuiescent && deadlineMs == Long.MAX_VALUE && alarm == null) {
+      return;
+    }
+    renewIfVoid(nowMs);
+    if (round != null) {
+      return;
+    }
+    long sinceNanos = scheduler.nanoTime() - roundNanos;
+    long untilDueMs =
+        deadlineMs <= nowMs || !isAgreed() ? 0 : Math.min(deadlineMs - nowMs, SLEEP_MS_MAX);
+    long waitNanos = Math.max(MILLISECONDS.toNanos(untilDueMs), ROUND_NANOS_MIN - sinceNanos);
+    if (waitNanos == 0 || (sinceNanos >= ROUND_NANOS_MAX && (!isQuiescent || alarm != null))) {
+      ask(nowMs);
+    } else if (isQuiescent) {
+      timer = scheduler.schedule(waitNanos, onChange);
+    }
+  }
+
+  /** Starts a round at once if the last result does not apply any more. */
+  private void renewIfVoid(long ownMs) {
+    long nanos = scheduler.nanoTime();
+    if (readings == null || readings.hasJumped(ownMs, nanos)) {
+      readings = new ClockReadings(core.nodeId(), ownMs, nanos);
+      asked = null;
+    }
+    if (!core.configuration().equals(asked)) {
+      isDisputed = false;
+      ask(ownMs);
+    } else if (nanos - roundNanos >= ClockReadings.AGE_NANOS_MAX) {
+      ask(ownMs);
     }
   }
 
   private void ask(long ownMs) {
-    Map<String, Long> readings = new TreeMap<>(Map.of(core.nodeId(), ownMs));
-    round = readings;
+    asked = core.configuration();
+    Round started = new Round(asked, ownMs, new TreeMap<>(Map.of(core.nodeId(), ownMs)));
+    round = started;
     roundNanos = scheduler.nanoTime();
-    Configuration voters = core.configuration();
+    median = readings.median(asked, roundNanos);
     List<Future<?>> replies = new ArrayList<>();
-    for (String id : voters.members()) {
-      if (voters.isVoter(id) && !id.equals(core.nodeId())) {
-        replies.add(
-            statusOf
-                .apply(id)
-                .andThen(
-                    reply -> {
-                      if (reply.succeeded()) {
-                        readings.put(id, reply.result().getTimeMs());
-                        count(readings, voters, false);
-                      }
-                    }));
+    for (String id : asked.members()) {
+      if (asked.isVoter(id) && !id.equals(core.nodeId())) {
+        replies.add(wallMsOf.apply(id).onSuccess(timeMs -> answered(started, id, timeMs)));
       }
     }
-    Future.join(replies).onComplete(all -> scheduler.execute(() -> count(readings, voters, true)));
+    Future.join(replies).onComplete(all -> scheduler.execute(() -> ended(started)));
   }
 
   @SuppressWarnings("ReferenceEquality")
-  private void count(Map<String, Long> readings, Configuration voters, boolean isLast) {
-    if (readings != round) {
+  private void answered(Round of, String id, long timeMs) {
+    if (of != round) {
       return;
     }
-    quorumMs = passedBy(voters, readings);
-    if (isLast) {
-      round = null;
-      alarm = quorumMs == UNKNOWN ? alarm : skew(readings.get(core.nodeId()));
+    long ownMs = scheduler.wallMillis();
+    renewIfVoid(ownMs);
+    if (of == round) {
+      of.timesMs().put(id, timeMs);
+      readings.put(id, timeMs, of.askedMs(), ownMs, scheduler.nanoTime());
+      count(of);
     }
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private void ended(Round finished) {
+    if (finished == round) {
+      round = null;
+      count(finished);
+      isDisputed = median != null && !isAgreed();
+      alarm = median == null ? alarm : skew();
+    }
+  }
+
+  private void count(Round counted) {
+    quorumMs = ClockReadings.reachedBy(counted.voters(), counted.timesMs());
+    median = readings.median(counted.voters(), scheduler.nanoTime());
     scheduler.execute(onChange);
   }
 
-  /** Returns the latest time that the readings of a quorum have reached. */
-  static long passedBy(Configuration voters, Map<String, Long> readings) {
-    long passedMs = passedBy(voters.voters(), readings);
-    return voters.isJoint() ? Math.min(passedMs, passedBy(voters.outgoing(), readings)) : passedMs;
-  }
-
-  private static long passedBy(Set<String> voters, Map<String, Long> readings) {
-    return voters.stream()
-        .map(id -> readings.getOrDefault(id, UNKNOWN))
-        .sorted(Comparator.reverseOrder())
-        .skip(voters.size() / 2)
-        .findFirst()
-        .orElse(UNKNOWN);
-  }
-
-  /** The others have read their clocks after the start of the round, and before its end. */
-  private String skew(long startMs) {
-    long aheadMs = startMs - quorumMs;
-    long behindMs = quorumMs - scheduler.wallMillis();
-    if (Math.max(aheadMs, behindMs) <= SKEW_MS_MAX) {
-      return null;
+  private String skew() {
+    if (isDisputed) {
+      return format(
+          "the clocks of the leader %s and of the voters that answer it differ by %d s, and no"
+              + " quorum agrees, so writes that read the time of day are refused: synchronize the"
+              + " members' clocks, or start a missing voter",
+          core.nodeId(), median.widthMs() / 1_000);
     }
-    return format(
-        "the clock of the leader %s is %d s %s those of a quorum, so its handlers compute wrong"
-            + " deadlines, and rows expire by the slower clocks: synchronize the members' clocks",
-        core.nodeId(), Math.max(aheadMs, behindMs) / 1_000, aheadMs > 0 ? "ahead of" : "behind");
+    long behindMs = median.correctionMs();
+    return Math.abs(behindMs) <= SKEW_MS_MAX
+        ? null
+        : format(
+            "the clock of the leader %s is %d s %s those of a quorum, so handlers get the quorum's"
+                + " time, and rows expire by the slower clocks: synchronize the members' clocks",
+            core.nodeId(), Math.abs(behindMs) / 1_000, behindMs > 0 ? "behind" : "ahead of");
   }
 }

@@ -157,6 +157,11 @@ public final class PeerCalls {
         .map(StatusReply.class::cast);
   }
 
+  /** Like {@link #members}, but retries the request as {@link #status} does. */
+  Future<StatusReply> membersRetried(String peer, long timeoutMs) {
+    return status(peer, timeoutMs, id -> new StatusRequest(id, true));
+  }
+
   /** Sends the startup handshake, which asks a peer what it knows of this member. */
   public Future<IntroductionReply> introduce(String peer, LongFunction<PeerRpc> request) {
     return ask(peer, IntroductionReply.class, request).map(IntroductionReply.class::cast);

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.context;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -48,6 +49,25 @@ class PeerCallsTest {
     pass(TIMEOUT_MS);
     assertThat(status.succeeded()).isTrue();
     assertThat(sent).hasSize(asked);
+  }
+
+  private void answerLast(String json) {
+    long id = ((StatusRequest) sent.get(sent.size() - 1)).requestId();
+    calls.answered("n2", new StatusReply(id, json.getBytes(UTF_8)));
+  }
+
+  @Test
+  void aClockIsReadFromTheMemberListOrElseFromTheStatus() {
+    Future<Long> current = PeerClocks.ask(calls, "n2", TIMEOUT_MS);
+    answerLast("{\"timeMs\":7}");
+    Future<Long> earlier = PeerClocks.ask(calls, "n2", TIMEOUT_MS);
+    answerLast("{}");
+    answerLast("{\"timeMs\":8}");
+
+    assertThat(List.of(current.result(), earlier.result())).containsExactly(7L, 8L);
+    assertThat(sent)
+        .extracting(request -> ((StatusRequest) request).membersOnly())
+        .containsExactly(true, true, false);
   }
 
   @Test

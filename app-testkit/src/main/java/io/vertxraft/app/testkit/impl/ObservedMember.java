@@ -59,6 +59,11 @@ public final class ObservedMember<S> extends DelegatingStateMachine
   }
 
   @Override
+  public boolean usesTimeOfDay() {
+    return machine.usesTimeOfDay();
+  }
+
+  @Override
   public void restart() {
     machine.restart();
   }

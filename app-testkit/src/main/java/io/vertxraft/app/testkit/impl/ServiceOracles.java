@@ -21,6 +21,7 @@ import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.testkit.impl.run.SimCluster;
 import io.vertxraft.testkit.impl.run.SimNode;
+import io.vertxraft.testkit.impl.sim.NodeClock;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
@@ -35,17 +36,23 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
- * Checks the guarantees of idempotency keys, expiry and tasks in one simulation run. It keeps its
- * own records, from the committed effects, the calls of handlers and workers, and the machines'
- * clocks. It reads no state of a member. A command is committed once any member applies it.
+ * Checks the guarantees of idempotency keys, the time of day, expiry and tasks in one simulation
+ * run. It keeps its own records, from the committed effects, the calls of handlers and workers, and
+ * the machines' clocks. It reads no state of a member. A command is committed once any member
+ * applies it.
  */
 public final class ServiceOracles {
   /** Longer than a quiescent leader sleeps between two looks at its clock. */
   private static final long PATIENCE_MS = 90_000;
 
   private static final long STEP_MS = 250;
+
+  /** Clocks within 30 s agree, and a leader may pause between its reading and a handler. */
+  private static final long SKEW_MS_MAX = 120_000;
 
   private record Entry(long term, ByteBuffer effects) {}
 
@@ -98,7 +105,7 @@ public final class ServiceOracles {
     cluster = joined;
     cluster.afterEachStep(
         node -> {
-          if (!expiring.isEmpty() && node.isRunning() && node.isLeader()) {
+          if (empty != null && node.isRunning() && node.isLeader()) {
             configurations
                 .computeIfAbsent(node.term(), term -> new HashSet<>())
                 .add(node.configuration());
@@ -119,6 +126,7 @@ public final class ServiceOracles {
   /** Runs an evaluation, which may never commit, and remembers its circumstances. */
   Buffer evaluate(SimNode leader, Moment at, Buffer command, Supplier<Buffer> evaluation) {
     handlers = 0;
+    checkTimeOfDay(leader, at);
     Buffer effects = evaluation.get();
     if (effects != null) {
       Frame call = command == null ? null : Frame.parse(command);
@@ -130,18 +138,38 @@ public final class ServiceOracles {
   }
 
   private long passedMs(SimNode leader, long term) {
-    long quorumMs =
-        configurations.getOrDefault(term, Set.of()).stream()
-            .mapToLong(each -> Math.min(majorityMs(each.voters()), majorityMs(each.outgoing())))
-            .max()
-            .orElse(0);
+    long quorumMs = reachedByQuorum(leader, term, NodeClock::latestWallMillis);
     return Math.min(quorumMs, leader.machine().clock().latestWallMillis());
   }
 
-  private long majorityMs(Set<String> voters) {
+  /** A leader may rely on an earlier reading, so each setting that a clock has had counts. */
+  private void checkTimeOfDay(SimNode leader, Moment at) {
+    long latestMs = reachedByQuorum(leader, at.term(), NodeClock::fastestWallMillis);
+    long earliestMs = -reachedByQuorum(leader, at.term(), clock -> -clock.slowestWallMillis());
+    require(
+        at.isWallDisputed()
+            || (at.wallMs() >= earliestMs - SKEW_MS_MAX && at.wallMs() <= latestMs + SKEW_MS_MAX),
+        "CLOCK",
+        "a handler gets the time %s, but the clocks of a quorum allow only %s to %s",
+        Instant.ofEpochMilli(at.wallMs()),
+        Instant.ofEpochMilli(earliestMs),
+        Instant.ofEpochMilli(latestMs));
+  }
+
+  private long reachedByQuorum(SimNode leader, long term, ToLongFunction<NodeClock> reading) {
+    return Stream.concat(
+            configurations.getOrDefault(term, Set.of()).stream(), Stream.of(leader.configuration()))
+        .mapToLong(
+            each ->
+                Math.min(majorityMs(each.voters(), reading), majorityMs(each.outgoing(), reading)))
+        .max()
+        .orElseThrow();
+  }
+
+  private long majorityMs(Set<String> voters, ToLongFunction<NodeClock> reading) {
     long[] rising =
         voters.stream()
-            .mapToLong(id -> cluster.node(id).machine().clock().latestWallMillis())
+            .mapToLong(id -> reading.applyAsLong(cluster.node(id).machine().clock()))
             .sorted()
             .toArray();
     return voters.isEmpty() ? Long.MAX_VALUE : rising[(rising.length - 1) / 2];

@@ -59,6 +59,16 @@ final class ServiceBugs {
                 "Math.min(quorumMs, scheduler.wallMillis())",
                 "scheduler.wallMillis()")),
         bug(
+            Profile.CLOCK,
+            "handlers get the leader's own clock",
+            "a handler gets the time",
+            runtime("command.QuorumClock", "ownMs + median.correctionMs()", "ownMs")),
+        bug(
+            Profile.CLOCK,
+            "a leader keeps its readings after its clock has jumped",
+            "a handler gets the time",
+            runtime("command.QuorumClock", " || readings.hasJumped(ownMs, nanos)", "")),
+        bug(
             "rows expire only while somebody writes",
             "overdue rows of",
             runtime(

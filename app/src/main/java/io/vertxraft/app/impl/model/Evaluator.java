@@ -431,9 +431,13 @@ final class Evaluator<S> {
   /** Raises the alarm, and returns what a caller receives. */
   private CommandRefusedException report(Outcome outcome, Moment at, String consequence) {
     Throwable cause = outcome.cause();
-    String message =
+    String problem =
         cause == null
-            ? format("in %s, %s; %s", subject(), Effects.tooLarge(at.entryBytesMax()), consequence)
+            ? Effects.tooLarge(at.entryBytesMax())
+            : cause instanceof DisputedTime ? cause.getMessage() : null;
+    String message =
+        problem != null
+            ? format("in %s, %s; %s", subject(), problem, consequence)
             : format(
                 "the handler of %s threw %s after log index %d; %s",
                 subject(), Thrown.name(cause), at.lastIndex(), consequence);

@@ -122,6 +122,9 @@ final class HandlerCall implements WriteContext {
     if (replica.managed().probe() != null) {
       replica.managed().probe().readTimeOfDay();
     }
+    if (moment.isWallDisputed()) {
+      throw new DisputedTime();
+    }
     return Instant.ofEpochMilli(moment.wallMs());
   }
 

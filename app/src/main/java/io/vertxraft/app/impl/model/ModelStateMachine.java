@@ -160,6 +160,11 @@ public final class ModelStateMachine<S>
   }
 
   @Override
+  public boolean usesTimeOfDay() {
+    return true;
+  }
+
+  @Override
   public void servesAsLeader(boolean serves) {
     tasks.leads(serves);
   }

@@ -15,6 +15,8 @@ public final class NodeClock {
   private long anchorVirtual;
   private long anchorNode;
   private long wallJumpMs;
+  private long wallJumpMsMin;
+  private long wallJumpMsMax;
   private long latestWallMs;
   private long stops;
   private Runnable rateListener = () -> {};
@@ -57,6 +59,16 @@ public final class NodeClock {
     return Math.max(latestWallMs, wallMillis());
   }
 
+  /** Returns what the wall clock would show now with the earliest setting that it has had. */
+  public long slowestWallMillis() {
+    return wallMillis() - wallJumpMs + wallJumpMsMin;
+  }
+
+  /** Returns what the wall clock would show now with the latest setting that it has had. */
+  public long fastestWallMillis() {
+    return wallMillis() - wallJumpMs + wallJumpMsMax;
+  }
+
   /** Sets the listener for rate changes. */
   void onRateChange(Runnable listener) {
     this.rateListener = listener;
@@ -88,6 +100,8 @@ public final class NodeClock {
   public void jumpWall(long millis) {
     latestWallMs = latestWallMillis();
     wallJumpMs += millis;
+    wallJumpMsMin = Math.min(wallJumpMsMin, wallJumpMs);
+    wallJumpMsMax = Math.max(wallJumpMsMax, wallJumpMs);
     if (millis < 0) {
       loop.reached(WorldMark.WALL_CLOCK_SET_BACK);
     }
