@@ -11,6 +11,7 @@ import io.vertxraft.coordination.CoordinationMode;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
 import io.vertxraft.metrics.RaftHealth;
+import java.util.List;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -55,20 +56,34 @@ public final class CoordinationAutoConfiguration {
     }
   }
 
-  private static CoordinationOptions temporary(ConfigurableEnvironment environment) {
-    RaftProperties.requireNoOverride(
+  private static CoordinationOptions options(ConfigurableEnvironment environment) {
+    if (TemporaryMode.isOn(environment)) {
+      requireNoOtherVoters(TemporaryMode.ALL, environment);
+      return new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT);
+    }
+    JsonObject json =
+        RaftStartException.during(READING, () -> RaftProperties.coordination(environment));
+    CoordinationOptions options = RaftStartException.during(READING, () -> read(json));
+    if (!json.isEmpty() && options.getMode() == CoordinationMode.DEVELOPMENT) {
+      TemporaryMode.COORDINATION.requireNoOverride(environment);
+      requireNoOtherVoters(TemporaryMode.COORDINATION, environment);
+      options.setMembers(List.of()).setVoterId(null).setDirectory(null);
+    }
+    return options;
+  }
+
+  private static void requireNoOtherVoters(
+      TemporaryMode mode, ConfigurableEnvironment environment) {
+    mode.requireNoOverride(
         environment,
         () ->
             RaftStartException.during(READING, CoordinationOptions::load)
-                .filter(found -> found.getMode() != CoordinationMode.DEVELOPMENT)
                 .filter(found -> !found.getMembers().isEmpty())
                 .isPresent(),
         "a file or variable of coordination");
-    return new CoordinationOptions().setMode(CoordinationMode.DEVELOPMENT);
   }
 
-  private static CoordinationOptions options(ConfigurableEnvironment environment) {
-    JsonObject json = RaftProperties.coordination(environment);
+  private static CoordinationOptions read(JsonObject json) {
     return json.isEmpty()
         ? CoordinationOptions.load()
             .orElseThrow(
@@ -106,10 +121,7 @@ public final class CoordinationAutoConfiguration {
     Coordination coordination(
         Vertx vertx, RaftLifecycle lifecycle, ConfigurableEnvironment environment) {
       VertxConfiguration.requireNetty();
-      CoordinationOptions options =
-          RaftProperties.isTemporary(environment)
-              ? temporary(environment)
-              : RaftStartException.during(READING, () -> options(environment));
+      CoordinationOptions options = options(environment);
       return RaftStartException.during(
           "Starting coordination", () -> Coordination.create(vertx, options));
     }

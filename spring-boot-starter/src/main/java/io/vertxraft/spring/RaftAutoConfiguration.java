@@ -46,7 +46,7 @@ public final class RaftAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   RaftAppOptions raftAppOptions(ConfigurableEnvironment environment) {
-    return RaftProperties.isTemporary(environment)
+    return TemporaryMode.isOn(environment)
         ? null
         : RaftStartException.during(
             "Reading the Raft options", () -> RaftProperties.app(environment));
@@ -98,9 +98,9 @@ public final class RaftAutoConfiguration {
       RaftLifecycle lifecycle,
       ConfigurableEnvironment environment) {
     VertxConfiguration.requireNetty();
-    boolean isTemporary = RaftProperties.isTemporary(environment);
+    boolean isTemporary = TemporaryMode.isOn(environment);
     if (isTemporary) {
-      RaftProperties.requireNoOverride(
+      TemporaryMode.ALL.requireNoOverride(
           environment,
           () -> configured.stream().anyMatch(own -> !own.isTemporary()),
           "a RaftAppOptions bean");

@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.member.AppOptionSources;
 import io.vertxraft.impl.options.OptionLoader;
 import io.vertxraft.impl.options.OptionNames;
 import io.vertxraft.impl.options.OptionText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,8 +19,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -28,7 +29,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
-import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 
@@ -45,8 +45,8 @@ final class RaftProperties {
 
   private static final String RAFT = "raft";
   private static final String COORDINATION = "coordination";
-  private static final Set<String> OF_MEMBER =
-      Set.of("nodeid", "members", "data", "config", "clusterconfig");
+  private static final Pattern OF_MEMBER =
+      Pattern.compile("(raft)?(nodeid|members)|voterid|data|directory|config|clusterconfig");
 
   /**
    * One value of a source.
@@ -66,76 +66,41 @@ final class RaftProperties {
   private RaftProperties() {}
 
   /**
-   * Returns whether all options are ignored. A test overrides the application's files in that way,
-   * but a line in such a file must not override a deployment.
+   * Returns the name of a property of a source that configures a member, or null.
    *
-   * @throws RaftStartException if a member is configured with the same or a higher precedence
+   * @param includesApp false to consider only coordination
    */
-  static boolean isTemporary(ConfigurableEnvironment environment) {
-    if (!isOn(environment, TEMPORARY, false)) {
-      return false;
-    }
-    for (PropertySource<?> source : environment.getPropertySources()) {
-      Stream.of(
-              settings(source, RAFT),
-              settings(source, RAFT, COORDINATION),
-              settings(source, "vertx", RAFT))
-          .flatMap(List::stream)
-          .filter(
-              one -> OF_MEMBER.contains(OptionNames.plain(one.option())) && !one.text().isBlank())
-          .findFirst()
-          .ifPresent(
-              one -> {
-                throw overrides(format("in %s, %s", source.getName(), one.name()));
-              });
-      if (setsTemporary(source)) {
-        break;
-      }
-    }
-    return true;
+  static String memberProperty(PropertySource<?> source, boolean includesApp) {
+    return Stream.of(
+            includesApp ? settings(source, RAFT) : List.<Setting>of(),
+            settings(source, RAFT, COORDINATION),
+            settings(source, "vertx", RAFT))
+        .flatMap(List::stream)
+        .filter(one -> OF_MEMBER.matcher(OptionNames.plain(one.option())).matches())
+        .filter(one -> !one.text().isBlank())
+        .map(Setting::name)
+        .findFirst()
+        .orElse(null);
   }
 
-  /**
-   * Refuses a switch that ranks below the environment variables, as all files do, if it overrides
-   * options that are no properties.
-   *
-   * @param origin names those options
-   */
-  static void requireNoOverride(
-      ConfigurableEnvironment environment, BooleanSupplier isConfigured, String origin) {
-    for (PropertySource<?> source : environment.getPropertySources()) {
-      if (setsTemporary(source)) {
-        return;
-      } else if (source
-          .getName()
-          .equals(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
-        break;
-      }
-    }
-    if (isConfigured.getAsBoolean()) {
-      throw overrides(origin);
-    }
-  }
-
-  private static RaftStartException overrides(String origin) {
-    return new RaftStartException(
-        format(
-            "raft.temporary=true deletes the data at every stop, but %s configures a member.",
-            origin),
-        "Remove raft.temporary. For a test or a training run, set it in @SpringBootTest(properties), or pass the argument --raft.temporary=true.",
-        null);
-  }
-
-  private static boolean setsTemporary(PropertySource<?> source) {
+  /** Returns whether a source has a property under {@code raft}, in any spelling. */
+  static boolean sets(PropertySource<?> source, String property) {
     return settings(source, RAFT).stream()
-        .anyMatch(one -> one.option().equalsIgnoreCase("temporary"));
+        .anyMatch(one -> OptionNames.plain(one.name()).equals(OptionNames.plain(property)));
   }
 
   static boolean mapsTimeouts(Environment environment) {
     return isOn(environment, MAP_TIMEOUTS, true);
   }
 
-  private static boolean isOn(Environment environment, String name, boolean byDefault) {
+  /** Returns the limit that Spring MVC has for asynchronous requests, by default that of Tomcat. */
+  static Duration requestTimeout(Environment environment) {
+    return Binder.get(environment)
+        .bind("spring.mvc.async.request-timeout", Duration.class)
+        .orElse(Duration.ofSeconds(30));
+  }
+
+  static boolean isOn(Environment environment, String name, boolean byDefault) {
     return RaftStartException.during(
         "Reading the Raft options",
         () -> {

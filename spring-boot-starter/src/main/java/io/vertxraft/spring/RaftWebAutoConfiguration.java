@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -22,12 +23,14 @@ import org.springframework.core.ReactiveTypeDescriptor;
 import org.springframework.core.env.Environment;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.context.request.async.AsyncRequestTimeoutException;
 import org.springframework.web.context.request.async.CallableProcessingInterceptor;
 import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.context.request.async.DeferredResultProcessingInterceptor;
 import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
 import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
 /**
  * Lets controllers return a Vert.x {@link Future}, and answers the failures of calls with the
@@ -55,9 +58,26 @@ public final class RaftWebAutoConfiguration {
   @ConditionalOnClass(WebMvcConfigurer.class)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   static class MvcFutures implements WebMvcConfigurer {
+    private final BeanFactory beans;
+    private final Environment environment;
+
+    MvcFutures(BeanFactory beans, Environment environment) {
+      this.beans = beans;
+      this.environment = environment;
+    }
+
     @Override
     public void addReturnValueHandlers(List<HandlerMethodReturnValueHandler> handlers) {
-      handlers.add(new FutureReturnValueHandler());
+      handlers.add(
+          new FutureReturnValueHandler(
+              () ->
+                  beans
+                      .getBean("requestMappingHandlerAdapter", RequestMappingHandlerAdapter.class)
+                      .getReturnValueHandlers(),
+              RaftProperties.requestTimeout(environment),
+              RaftProperties.mapsTimeouts(environment)
+                  ? UnknownOutcome::new
+                  : AsyncRequestTimeoutException::new));
     }
   }
 

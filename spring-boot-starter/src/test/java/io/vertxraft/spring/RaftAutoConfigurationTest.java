@@ -136,6 +136,32 @@ class RaftAutoConfigurationTest {
   }
 
   @Test
+  void aProfileCannotMakeAnImportedMemberTemporary() throws IOException {
+    Files.writeString(directory.resolve("member.properties"), "raft.data=data");
+    Files.writeString(
+        directory.resolve("application.properties"), "spring.config.import=member.properties");
+    Files.writeString(directory.resolve("application-default.properties"), "raft.temporary=true");
+
+    assertThat(failureOf("--spring.config.location=" + directory.toUri()).getDescription())
+        .contains("member.properties", "raft.data configures a member");
+  }
+
+  @Test
+  void onlyTheCommandLinePutsConfiguredCoordinationIntoDevelopmentMode() throws IOException {
+    Files.writeString(
+        directory.resolve("application.properties"),
+        "raft.temporary=false\nraft.coordination.members=v1=127.0.0.1:" + FreePorts.next());
+    String mode = "raft.coordination.mode=development";
+    Files.writeString(directory.resolve("application-default.properties"), mode);
+    String files = "--spring.config.location=" + directory.toUri();
+
+    assertThat(catchThrowable(() -> applications.start(Applications.Empty.class, files)))
+        .hasStackTraceContaining("raft.coordination.members configures a member");
+    ApplicationContext context = applications.start(Applications.Empty.class, files, "--" + mode);
+    assertThat(context.getBean(Coordination.class).isDevelopment()).isTrue();
+  }
+
+  @Test
   void aFileMakesCoordinationTemporaryUnlessItsOwnFileNamesMembers() throws IOException {
     Path own = directory.resolve(CoordinationOptions.CONFIG_RESOURCE);
     Thread thread = Thread.currentThread();
@@ -146,6 +172,13 @@ class RaftAutoConfigurationTest {
 
       Files.writeString(own, JsonObject.of("members", "n1=127.0.0.1:7101").encode());
       assertThat(catchThrowable(() -> applications.start(Teller.class)))
+          .hasStackTraceContaining("a file or variable of coordination configures a member");
+      Path profile =
+          Files.writeString(
+              directory.resolve("local.properties"),
+              "raft.temporary=false\nraft.coordination.mode=development");
+      String files = "--spring.config.location=" + profile.toUri();
+      assertThat(catchThrowable(() -> applications.start(Applications.Empty.class, files)))
           .hasStackTraceContaining("a file or variable of coordination configures a member");
 
       Files.writeString(own, JsonObject.of("clusterName", "shop").encode());

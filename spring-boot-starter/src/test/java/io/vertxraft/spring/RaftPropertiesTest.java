@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.coordination.CoordinationOptions;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,39 +108,11 @@ class RaftPropertiesTest {
   }
 
   @Test
-  void temporaryOverridesOnlyAMemberOfLowerPrecedence() {
-    properties(Map.of("raft.members[0]", "n1=a:1", "raft.data", "${UNDEFINED}"));
-    properties(Map.of("raft.temporary", "true", "raft.cluster-id", "shop"));
-    assertThat(RaftProperties.isTemporary(environment)).isTrue();
+  void anEmptyPlaceholderTurnsNoProtectionOff() {
+    properties(Map.of("raft.console.credentials", "${CREDENTIALS:}"));
 
-    for (String name :
-        List.of(
-            "RAFT_NODE_ID",
-            "RAFT_CONFIG",
-            "VERTX_RAFT_CLUSTER_CONFIG",
-            "RAFT_COORDINATION_DATA",
-            "VERTX_RAFT_MEMBERS")) {
-      variables(Map.of(name, "x"));
-      assertThatThrownBy(() -> RaftProperties.isTemporary(environment))
-          .hasMessageContaining(name + " configures a member");
-    }
-    variables(Map.of("RAFT_TEMPORARY", "true", "RAFT_DATA", "data"));
-    assertThatThrownBy(() -> RaftProperties.isTemporary(environment))
-        .hasMessageContaining("RAFT_DATA configures a member");
-  }
-
-  @Test
-  void temporaryOverridesOtherOptionsOnlyFromAboveTheFiles() {
-    variables(Map.of());
-    environment
-        .getPropertySources()
-        .addLast(new MapPropertySource("any file", Map.of("raft.temporary", "true")));
-    RaftProperties.requireNoOverride(environment, () -> false, "a bean");
-    assertThatThrownBy(() -> RaftProperties.requireNoOverride(environment, () -> true, "a bean"))
-        .hasMessageContaining("a bean configures a member");
-
-    variables(Map.of("RAFT_TEMPORARY", "true"));
-    RaftProperties.requireNoOverride(environment, () -> true, "a bean");
+    assertThatThrownBy(() -> RaftProperties.app(environment))
+        .hasMessageContaining("console.credentials is empty, which turns a protection off");
   }
 
   @Test
@@ -150,7 +121,7 @@ class RaftPropertiesTest {
     variables(Map.of("RAFT_TEMPORARY", "true"));
 
     assertThat(RaftProperties.app(environment)).isNull();
-    assertThat(RaftProperties.isTemporary(environment)).isTrue();
+    assertThat(TemporaryMode.isOn(environment)).isTrue();
     assertThatThrownBy(() -> RaftProperties.mapsTimeouts(environment))
         .hasMessageContaining("raft.web.map-timeouts is 'maybe': use true or false");
   }

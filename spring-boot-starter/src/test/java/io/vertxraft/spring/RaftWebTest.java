@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException.Rejected;
@@ -15,6 +16,9 @@ import io.vertxraft.spring.Applications.Bank;
 import io.vertxraft.spring.Applications.Deposit;
 import io.vertxraft.tools.harness.Await;
 import io.vertxraft.tools.harness.FreePorts;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletResponse;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -93,6 +99,16 @@ class RaftWebTest {
       return Future.failedFuture(new UnencodableCall("too deep", new IllegalArgumentException()));
     }
 
+    @GetMapping("/entity/{amount}")
+    Future<ResponseEntity<Deposit>> entity(@PathVariable("amount") long amount) {
+      return future(amount).map(total -> ResponseEntity.accepted().body(new Deposit(total)));
+    }
+
+    @GetMapping("/never-future")
+    Future<Long> neverFuture() {
+      return Promise.<Long>promise().future();
+    }
+
     @GetMapping("/never")
     CompletionStage<Long> never() {
       return new CompletableFuture<>();
@@ -144,6 +160,9 @@ class RaftWebTest {
     assertThat(created.body()).isEqualTo("[6]");
     assertThat(call(context, "/empty/1").statusCode()).isEqualTo(200);
     assertThat(call(context, "/empty/1").body()).isEmpty();
+    HttpResponse<String> entity = call(context, "/entity/1");
+    assertThat(entity.statusCode()).isEqualTo(202);
+    assertThat(entity.body()).isEqualTo("{\"amount\":9}");
     for (String path : List.of("/future/-1", "/created/-1", "/empty/-1")) {
       assertProblem(call(context, path), 422, "NEGATIVE");
     }
@@ -172,6 +191,7 @@ class RaftWebTest {
             "--raft.web.map-timeouts=false");
 
     assertThat(call(context, "/never").statusCode()).isEqualTo(503);
+    assertThat(call(context, "/never-future").statusCode()).isEqualTo(503);
   }
 
   @ParameterizedTest
@@ -185,6 +205,30 @@ class RaftWebTest {
             "--spring.mvc.problemdetails.enabled=" + hasOwnProblemDetails);
 
     assertProblem(call(context, "/never"), 500, "DEADLINE");
+    assertProblem(call(context, "/never-future"), 500, "DEADLINE");
+  }
+
+  /** Acts like Spring Security behind a token filter, which skips an asynchronous dispatch. */
+  @Import(Api.class)
+  static class Secured {
+    @Bean
+    FilterRegistrationBean<Filter> authorization() {
+      FilterRegistrationBean<Filter> registration =
+          new FilterRegistrationBean<>(
+              (request, response, chain) -> ((HttpServletResponse) response).sendError(403));
+      registration.setDispatcherTypes(DispatcherType.ASYNC);
+      return registration;
+    }
+  }
+
+  @Test
+  void aFutureIsAnsweredInTheDispatchThatWasAuthorized() {
+    ApplicationContext context = applications.start(Secured.class, SERVLET);
+
+    assertThat(call(context, "/future/5").body()).isEqualTo("5");
+    assertThat(call(context, "/created/1").statusCode()).isEqualTo(201);
+    assertProblem(call(context, "/future/-1"), 422, "NEGATIVE");
+    assertThat(call(context, "/deposit/1").statusCode()).as("a CompletionStage").isEqualTo(403);
   }
 
   @RestControllerAdvice
