@@ -111,15 +111,16 @@ class ConfigurationTest extends ClusterTestBase {
   }
 
   @Test
-  void theModeOverridesBothWays() {
+  void theModeMustFitTheMembers() {
     assertThatThrownBy(() -> startWith("vertx.raft.mode", "production"))
         .hasMessageStartingWith("no members: ");
     assertThat(isDevelopment(start(options))).isFalse();
 
-    options.setMode(CoordinationMode.DEVELOPMENT).setVoterId("n1").setSessionTimeoutMs(10_000);
+    options.setMode(CoordinationMode.DEVELOPMENT).setSessionTimeoutMs(10_000);
     options.getRaft().setGroupId("other");
 
-    assertThat(isDevelopment(start(options))).isTrue();
+    assertThatThrownBy(() -> start(options)).hasMessageStartingWith("mode is DEVELOPMENT");
+    assertThat(isDevelopment(start(options.setMembers(List.of())))).isTrue();
     assertThat(isDevelopment(startWith("vertx.raft.mode", "development"))).isTrue();
   }
 

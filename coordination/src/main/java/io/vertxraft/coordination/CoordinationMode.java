@@ -9,8 +9,9 @@ public enum CoordinationMode {
   PRODUCTION,
 
   /**
-   * This process keeps it in memory, so locks exclude no other process. The members and the options
-   * of the voter and of TLS are ignored.
+   * This process keeps it in memory, so locks exclude no other process. It excludes {@code
+   * members}, {@code voterId} and {@code directory}, and ignores the other options of the voter and
+   * of TLS.
    */
   DEVELOPMENT
 }

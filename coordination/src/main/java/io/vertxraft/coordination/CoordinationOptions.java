@@ -17,6 +17,7 @@ import io.vertxraft.coordination.impl.host.VoterConsole;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.impl.options.JvmVariables;
 import io.vertxraft.impl.options.NumericOption;
 import io.vertxraft.impl.options.OptionLoader;
 import io.vertxraft.impl.options.OptionSchema;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The options of {@link Coordination} and of the cluster manager. Durations are milliseconds. */
 @DataObject
@@ -162,6 +164,9 @@ public class CoordinationOptions {
    * {@value #CONFIG_PROPERTY} names, or else {@value #CONFIG_RESOURCE} on the class path. The
    * context class loader is searched first, then those of this library and its callers.
    *
+   * <p>With {@code -Dvertx.raft.mode=development} on the command line, the members and the voter of
+   * files and variables are omitted.
+   *
    * @return the options, not yet validated; empty if there is no such file, variable or property
    * @throws IllegalArgumentException with the source, the problem and the remedy
    */
@@ -200,7 +205,26 @@ public class CoordinationOptions {
     }
     given.addEnvironment(environment, CONFIG_VARIABLE).addProperties(properties, CONFIG_PROPERTY);
 
-    return given.sources().isEmpty() ? Optional.empty() : Optional.of(of(given));
+    return given.sources().isEmpty()
+        ? Optional.empty()
+        : Optional.of(of(given).withModeOfCommandLine(process));
+  }
+
+  /** Lets development mode override the voters of files and variables, if a property selects it. */
+  private CoordinationOptions withModeOfCommandLine(Surroundings process) {
+    OptionLoader stated =
+        loader(repeated -> {}).addProperties(process.properties(), CONFIG_PROPERTY);
+    if (mode == CoordinationMode.DEVELOPMENT
+        && stated.origin("mode") != null
+        && !JvmVariables.setProperty(process.environment(), "vertx.raft.mode")
+        && Stream.of("members", "voterId", "directory")
+            .map(stated::origin)
+            .allMatch(Objects::isNull)) {
+      members.clear();
+      voterId = null;
+      directory = null;
+    }
+    return this;
   }
 
   private static boolean addResource(OptionLoader given, String name, Surroundings process) {
@@ -313,6 +337,7 @@ public class CoordinationOptions {
     requireShare("keepAliveIntervalMs", keepAliveIntervalMs, 3, "a third");
     requireShare("stopTimeoutMs", stopTimeoutMs, 2, "half");
     if (mode == CoordinationMode.DEVELOPMENT) {
+      requireNoVoters();
       return this;
     }
     if (voterId != null) {
@@ -328,6 +353,16 @@ public class CoordinationOptions {
     }
     Voter.channelOptions(this).validate();
     return this;
+  }
+
+  /** A leftover setting must not give a node of a cluster locks of its own. */
+  private void requireNoVoters() {
+    if (!members.isEmpty() || voterId != null || directory != null) {
+      throw new IllegalArgumentException(
+          "mode is DEVELOPMENT, whose locks exclude no other process, but members, nodeId or data is"
+              + " given too: remove the mode to use the voters. To override a file or variable for a"
+              + " test, pass -Dvertx.raft.mode=development on the command line");
+    }
   }
 
   /** Stripping the name would move an upgraded node into another namespace than its peers. */

@@ -234,6 +234,42 @@ class CoordinationOptionsTest {
   }
 
   @Test
+  void developmentModeFromAFileOrVariableOverridesNoVoters() throws IOException {
+    Map<String, String> none = Map.of();
+    Map<String, String> mode = Map.of("vertx.raft.mode", "development");
+    Path file = classPath.resolve("vertx-raft-cluster.json");
+    List<Optional<CoordinationOptions>> refused = new ArrayList<>();
+
+    Files.writeString(file, JsonObject.of("mode", "development").encode());
+    refused.add(load(Map.of("VERTX_RAFT_MEMBERS", MEMBERS), none));
+    refused.add(load(Map.of("VERTX_RAFT_NODE_ID", "n1"), none));
+    refused.add(load(Map.of("VERTX_RAFT_DATA", "data"), none));
+    Files.writeString(file, JsonObject.of("members", MEMBERS).encode());
+    refused.add(load(Map.of("VERTX_RAFT_MODE", "development"), none));
+    refused.add(load(Map.of("JAVA_TOOL_OPTIONS", "-Dvertx.raft.mode=development"), mode));
+    refused.add(load(none, Map.of("vertx.raft.mode", "development", "vertx.raft.nodeId", "n1")));
+
+    assertThat(refused)
+        .allSatisfy(
+            options ->
+                assertThatThrownBy(options.orElseThrow()::validate)
+                    .hasMessageContainingAll("is given too", "-Dvertx.raft.mode=development"));
+  }
+
+  @Test
+  void developmentModeFromTheCommandLineOverridesTheVoters() throws IOException {
+    Map<String, String> voter =
+        Map.of(
+            "VERTX_RAFT_MEMBERS", MEMBERS, "VERTX_RAFT_NODE_ID", "n1", "VERTX_RAFT_DATA", "data");
+
+    CoordinationOptions options =
+        load(voter, Map.of("vertx.raft.mode", "development")).orElseThrow().validate();
+
+    assertThat(options.getMode()).isEqualTo(CoordinationMode.DEVELOPMENT);
+    assertThat(options.getMembers()).isEmpty();
+  }
+
+  @Test
   void theModeOfAVariableOverridesAFileInAnyClassLoader() throws IOException {
     Files.writeString(classPath.resolve("vertx-raft-cluster.json"), "{\"mode\": \"development\"}");
 

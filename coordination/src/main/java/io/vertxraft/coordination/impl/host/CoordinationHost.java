@@ -108,10 +108,10 @@ public final class CoordinationHost {
     CoordinationOptions copy =
         new CoordinationOptions(options)
             .setMode(CoordinationMode.DEVELOPMENT)
+            .validate()
             .setMembers(List.of(DevelopmentGroup.MEMBER))
-            .setVoterId(null)
             .setRaft(new RaftOptions());
-    return new CoordinationHost(copy.validate(), clustered, vertx -> DevelopmentGroup.channel());
+    return new CoordinationHost(copy, clustered, vertx -> DevelopmentGroup.channel());
   }
 
   private static String hostName() {
