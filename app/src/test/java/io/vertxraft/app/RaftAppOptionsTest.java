@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertxraft.grpc.GrpcTransportOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -263,5 +264,19 @@ class RaftAppOptionsTest {
                 RaftAppOptions.ofDeployment(
                     JsonObject.of("nodeId", "n1"), Map.of("RAFT_CLUSTER", "shop")))
         .hasMessageEndingWith("RAFT_CLUSTER; did you mean RAFT_CLUSTER_ID?");
+  }
+
+  @Test
+  void anEmptyValueTurnsNoProtectionOff() {
+    for (String name : List.of("credentials", "rowsReadOnly")) {
+      JsonObject console = JsonObject.of("rows", true, name, "");
+
+      assertThatThrownBy(() -> new RaftAppOptions(JsonObject.of("console", console)))
+          .hasMessageContainingAll(name, "turns a protection off");
+      assertThatThrownBy(() -> new AppConsoleOptions(console))
+          .hasMessageContainingAll(name, "turns a protection off");
+    }
+    assertThatThrownBy(() -> new GrpcTransportOptions(JsonObject.of("certs", " ")))
+        .hasMessageContaining("certs is empty, which turns a protection off");
   }
 }

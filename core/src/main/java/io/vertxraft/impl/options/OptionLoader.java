@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  *
  * <p>An unknown key in JSON or in a file is an error. A variable with the prefix takes effect, is
  * an error, or is reported as unused. It is an error if it is unknown and resembles an option or
- * concerns security, or if it is blank and leaves a protection off. All errors are {@link
- * IllegalArgumentException}s with the source, the problem and the remedy. Not thread-safe.
+ * concerns security, as is a blank value of any source that leaves a protection off. All errors are
+ * {@link IllegalArgumentException}s with the source, the problem and the remedy. Not thread-safe.
  */
 public final class OptionLoader {
   private static final int FILE_BYTES_MAX = 1024 * 1024;
@@ -53,9 +53,8 @@ public final class OptionLoader {
    * A blank value.
    *
    * @param known null if it is no option
-   * @param mayRefuse false for files and JSON, where a blank value only warns
    */
-  private record Blank(String where, Known known, boolean mayRefuse) {}
+  private record Blank(String where, Known known) {}
 
   private final OptionSchema schema;
   private final String prefix;
@@ -205,7 +204,7 @@ public final class OptionLoader {
       sources.add(where);
       Known known = schema.find(name, text);
       if (text.isBlank() && !mayBeBlank(known)) {
-        blanks.add(new Blank(where, known, true));
+        blanks.add(new Blank(where, known));
         continue;
       }
       if (List.of(consumed).contains(key)) {
@@ -248,10 +247,8 @@ public final class OptionLoader {
       String protection = blank.known() == null ? null : protection(blank.known());
       if (protection == null || present.contains(protection)) {
         warnings.accept(blank.where() + VariableNames.UNUSED);
-      } else if (blank.mayRefuse()) {
-        throw new IllegalArgumentException(blank.where() + VariableNames.UNPROTECTED);
       } else {
-        warnings.accept("SECURITY: " + blank.where() + VariableNames.UNPROTECTED);
+        throw new IllegalArgumentException(blank.where() + VariableNames.UNPROTECTED);
       }
     }
     blanks.clear();
@@ -471,7 +468,7 @@ public final class OptionLoader {
         requireNotCleared(name, known);
         if (value != null) {
           String where = parent.isEmpty() ? origin : format("%s (from %s)", name, origin);
-          blanks.add(new Blank(where, known, false));
+          blanks.add(new Blank(where, known));
         }
       } else if (known != null && known.kind() == Kind.GROUP) {
         Known group = canonical(name, known);

@@ -5,9 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.options.OptionShape.Option;
-import java.lang.System.Logger.Level;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -226,8 +224,7 @@ public final class OptionReader {
         boolean isKept = !isStrict && isPlain(option, value) && !option.isNested();
         result.put(option.name(), isKept ? value : convert(key, option, value));
       } else if (value != null && VariableNames.protects(option.name())) {
-        Logs.of(OptionReader.class)
-            .log(Level.WARNING, "SECURITY: " + key + VariableNames.UNPROTECTED);
+        mistakes.add(key + VariableNames.UNPROTECTED);
       }
     }
 

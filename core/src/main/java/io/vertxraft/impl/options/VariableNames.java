@@ -24,7 +24,8 @@ final class VariableNames {
               + "|auth[nz]?|authentic.*|authori[sz].*|deny.*|allow.*|prox(y|ies)|actions|acl");
 
   private static final String PROTECTIONS =
-      "credentials(file)?|(http)?tls(cert|key|ca|deny)|cacert|certs|denylistpath|allowedhosts|adminactions";
+      "credentials(file)?|(http)?tls(cert|key|ca|deny)|cacert|certs|denylistpath|allowedhosts"
+          + "|adminactions|rowsreadonly";
 
   static final String UNUSED = " is empty, and therefore unused: set or remove it";
   static final String UNPROTECTED = " is empty, which turns a protection off: set or remove it";
@@ -49,7 +50,7 @@ final class VariableNames {
         && words(name).stream().anyMatch(SECURITY.asMatchPredicate());
   }
 
-  /** Returns whether a connection is less protected without this option. */
+  /** Returns whether a connection or the data is less protected without this option. */
   static boolean protects(String name) {
     return OptionNames.plain(name).matches(PROTECTIONS);
   }

@@ -90,37 +90,36 @@ class EveryMemberTest {
     await(vertx.close());
   }
 
-  /** The last column lists where earlier releases started, so that a refusal is only a warning. */
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
       textBlock =
           """
-          PEERS HTTPS USERS console.clientCa=@app.pem; starts;  ;
-          STORE HTTPS USERS console.clientCa=@app.pem; starts;  ;
-          PEERS HTTPS USERS console.clientCa=@n1.pem;  refused; contain the same CA;
-          STORE HTTPS USERS console.clientCa=@n1.pem;  refused; contain the same CA;
-          USERS;                                       refused; let anyone bypass;
-          USERS transport.unprotected=true;            starts;  let anyone bypass;
-          console.host=192.0.2.250;                    refused; has no access control;
-          USERS PEERS console.host=192.0.2.250;        refused; has no TLS;
-          transport.bindHost=192.0.2.250;              refused; is not a loopback address;
-          transport.certs=absent;                      refused; is missing or unreadable;
-          USERS PEERS transport.tlsOptional=true;      starts;  accepts plain text;
-          HTTPS console.clientCa=@app.pem;             refused; set both or neither;
-          console.tlsCert=@n1.pem;                     refused; set both or neither;
-          console.proxyUserHeader=X-User;              refused; set both or neither;
-          console.trustedProxies=nginx;                refused; has 'nginx';
-          console.url=javascript:x;                    refused; expected a URL;
-          console.idleTimeoutMs=5;                     refused; is 5;
-          console.credentials=;                        refused; turns a protection off; .*(JSON|FILE)
-          console.tlsCert=;                            refused; turns a protection off; .*(JSON|FILE)
-          transport.trustOptions.certPath=;            refused; turns a protection off; .*PROPERTIES_FILE
-          console.trustedProxies= console.clientCa=;   starts;  therefore unused;
-          bootstrap= transport.tlsOptional=;           starts;  therefore unused;
+          PEERS HTTPS USERS console.clientCa=@app.pem; starts;
+          STORE HTTPS USERS console.clientCa=@app.pem; starts;
+          PEERS HTTPS USERS console.clientCa=@n1.pem;  refused; contain the same CA
+          STORE HTTPS USERS console.clientCa=@n1.pem;  refused; contain the same CA
+          USERS;                                       refused; let anyone bypass
+          USERS transport.unprotected=true;            starts;  let anyone bypass
+          console.host=192.0.2.250;                    refused; has no access control
+          USERS PEERS console.host=192.0.2.250;        refused; has no TLS
+          transport.bindHost=192.0.2.250;              refused; is not a loopback address
+          transport.certs=absent;                      refused; is missing or unreadable
+          USERS PEERS transport.tlsOptional=true;      starts;  accepts plain text
+          HTTPS console.clientCa=@app.pem;             refused; set both or neither
+          console.tlsCert=@n1.pem;                     refused; set both or neither
+          console.proxyUserHeader=X-User;              refused; set both or neither
+          console.trustedProxies=nginx;                refused; has 'nginx'
+          console.url=javascript:x;                    refused; expected a URL
+          console.idleTimeoutMs=5;                     refused; is 5
+          console.credentials=;                        refused; turns a protection off
+          console.tlsCert=;                            refused; turns a protection off
+          transport.trustOptions.certPath=;            refused; turns a protection off
+          console.trustedProxies= console.clientCa=;   starts;  therefore unused
+          bootstrap= transport.tlsOptional=;           starts;  therefore unused
           """)
-  void a_configuration_has_one_result(
-      String settings, String result, String message, String tolerated) throws Exception {
+  void a_configuration_has_one_result(String settings, String result, String message)
+      throws Exception {
     for (Kind kind : Kind.values()) {
       boolean isServer = kind == Kind.KV || kind == Kind.COORDINATOR;
       for (Source source : Source.values()) {
@@ -133,9 +132,7 @@ class EveryMemberTest {
         String where = kind + " " + source;
         String outcome = outcome(kind, source, values(settings));
 
-        assertThat(outcome)
-            .as(where)
-            .startsWith(tolerated != null && where.matches(tolerated) ? "starts" : result);
+        assertThat(outcome).as(where).startsWith(result);
         if (message == null) {
           assertThat(outcome).as(where).doesNotContain("SECURITY", "unused");
         } else {
