@@ -8,6 +8,7 @@ import io.vertxraft.cli.impl.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -388,6 +389,10 @@ class LiveCommandsTest extends LiveStory {
 
     assertThat(raftctl("bundle", file.toString())).as(err()).isEqualTo(ExitCodes.OK);
     assertThat(file).hasContent("zipped");
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .isEqualTo("rw-------");
+    }
     assertThat(out()).contains("wrote '" + file + "', 6 B");
 
     Files.writeString(file, "precious");

@@ -42,7 +42,7 @@ public interface AccessControl extends AuthenticationProvider, ActionAuthorizer 
     return options.getCredentialsFile() == null
         ? Future.failedFuture(
             new IllegalArgumentException(
-                "credentialsFile is not set: set it, or use no AccessControl to admit everyone"))
+                "credentialsFile is not set: set it, or use no AccessControl"))
         : FileAccessControl.create(vertx, new AccessControlOptions(options));
   }
 

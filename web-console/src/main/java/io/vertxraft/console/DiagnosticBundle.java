@@ -11,9 +11,9 @@ import io.vertxraft.console.impl.cluster.HistoryRing;
 import io.vertxraft.console.impl.explain.Explainer;
 import io.vertxraft.console.impl.explain.FollowerTracker;
 import io.vertxraft.console.impl.outage.OutageReports;
+import io.vertxraft.impl.files.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -112,13 +112,13 @@ public final class DiagnosticBundle {
   }
 
   /**
-   * Writes the bundle, replacing an existing file.
+   * Writes the bundle, replacing an existing file. A new one is readable only by its owner.
    *
    * @throws IllegalStateException if no frame was added
    */
   public void writeTo(Path file) throws IOException {
     BundleContent content = content();
-    try (OutputStream out = Files.newOutputStream(file)) {
+    try (OutputStream out = FileModes.writePrivately(file)) {
       content.writeTo(out);
     }
   }

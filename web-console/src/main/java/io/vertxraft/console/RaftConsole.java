@@ -20,9 +20,9 @@ import java.util.function.Supplier;
  *
  * <p>The console reads the local node's status and events, and polls the other members over the
  * Raft transport. Without viewers it polls at a quarter of the rate, or not at all if {@link
- * RaftConsoleOptions#isRecordAlways()} is false. Protect it with {@link
- * RaftConsoleBuilder#accessControl}, or mount the application's authentication handlers in front of
- * it.
+ * RaftConsoleOptions#isRecordAlways()} is false. Beyond loopback, it needs {@link
+ * RaftConsoleBuilder#accessControl}, the application's authentication handlers in front of it, or
+ * {@link RaftConsoleBuilder#unprotected}.
  *
  * <p>All methods may be called from any thread.
  */
@@ -88,7 +88,7 @@ public interface RaftConsole {
    */
   Future<Buffer> bundle(String reason);
 
-  /** Writes a {@link #bundle} to a file, replacing an existing one. */
+  /** Writes a {@link #bundle} to a file, or replaces one. Only its owner can read a new file. */
   Future<Void> writeBundle(Path file, String reason);
 
   /**

@@ -37,6 +37,7 @@ public final class RaftConsoleBuilder {
   private ActionAuthorizer authorizer;
   private EntryDecoder decoder;
   private AccessControl access;
+  private boolean unprotected;
   private Path auditFile;
   private Supplier<List<String>> warnings = List::of;
   private boolean backups;
@@ -67,11 +68,22 @@ public final class RaftConsoleBuilder {
 
   /**
    * Requires a role for every request: admin for actions, payloads, the audit log, bundles and
-   * backups, read for tables, and monitor for the rest. Without this call the console admits every
-   * request that reaches it. Closing the console does not close {@code access}.
+   * backups, read for tables, and monitor for the rest. Without this call the console admits the
+   * requests that have a {@linkplain io.vertx.ext.web.RoutingContext#user() user}, and those over
+   * loopback that no proxy has forwarded. Closing the console does not close {@code access}.
    */
   public RaftConsoleBuilder accessControl(AccessControl access) {
     this.access = Objects.requireNonNull(access, "access");
+    return this;
+  }
+
+  /**
+   * States that the network is trusted, or that a proxy or handler authenticates the callers
+   * without setting a user, so that the console admits every request. Has no effect with {@link
+   * #accessControl}.
+   */
+  public RaftConsoleBuilder unprotected() {
+    this.unprotected = true;
     return this;
   }
 
@@ -193,8 +205,8 @@ public final class RaftConsoleBuilder {
   }
 
   /**
-   * Shows command payloads to admins or, without {@link #accessControl}, to everyone who can reach
-   * the console. Without this call only the position, type and size of log entries are shown.
+   * Shows command payloads to admins or, without {@link #accessControl}, to everyone whom the
+   * console admits. Without this call only the position, type and size of log entries are shown.
    *
    * @param decoder decodes the payloads
    */
@@ -243,7 +255,7 @@ public final class RaftConsoleBuilder {
             rows,
             Map.copyOf(settings),
             List.copyOf(tables.values()),
-            new ConsoleSecurity(access, auditFile, warnings),
+            new ConsoleSecurity(access, unprotected, auditFile, warnings),
             null);
     return factory.apply(setup);
   }

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.console.impl.http.AnonymousGuard;
 import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.impl.net.Hosts;
 import java.util.LinkedHashMap;
@@ -112,6 +113,7 @@ public final class RaftConsoleServer {
     if (guard != null) {
       router.route().handler(guard);
     }
+    router.route().handler(AnonymousGuard::admit);
     // Longest path first, because "/" matches everything.
     shown.keySet().stream()
         .sorted((a, b) -> Integer.compare(b.length(), a.length()))

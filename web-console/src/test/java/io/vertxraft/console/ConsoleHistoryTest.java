@@ -16,6 +16,7 @@ import io.vertxraft.tools.harness.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -283,6 +284,10 @@ class ConsoleHistoryTest {
     server = ConsoleServer.healthy(fast());
     Path file = directory.resolve("failed.zip");
     server.console.writeBundle(file, "the test lost a write").await();
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .isEqualTo("rw-------");
+    }
     Map<String, String> files = Zips.read(Buffer.buffer(Files.readAllBytes(file)));
     assertThat(new JsonObject(files.get("manifest.json")).getString("reason"))
         .isEqualTo("the test lost a write");

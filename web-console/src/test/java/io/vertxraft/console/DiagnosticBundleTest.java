@@ -12,6 +12,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.text.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -36,6 +37,10 @@ class DiagnosticBundleTest {
     bundle.options("simulation", new JsonObject().put("seed", 17).put("token", "t0p"));
     Path file = directory.resolve("run.zip");
     bundle.writeTo(file);
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .isEqualTo("rw-------");
+    }
 
     Map<String, String> files = Zips.read(Buffer.buffer(Files.readAllBytes(file)));
     assertThat(new JsonObject(files.get("explanation.json")).getString("headline"))

@@ -3,6 +3,7 @@ package io.vertxraft.cli.impl.certs;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.impl.files.FileModes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -52,7 +53,7 @@ final class CertificateAuthority implements AutoCloseable {
   }
 
   private CertificateAuthority(Path folder) throws IOException {
-    this.folder = Files.createTempDirectory(folder, ".making", PemFile.mode(folder, "rwx------"));
+    this.folder = Files.createTempDirectory(folder, ".making", FileModes.of(folder, "rwx------"));
     this.store = this.folder.resolve("store.p12");
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.certs.CertificateAuthority.Identity;
 import io.vertxraft.cli.impl.certs.CertificateAuthority.Role;
+import io.vertxraft.impl.files.FileModes;
 import io.vertxraft.impl.options.OptionText;
 import io.vertxraft.impl.tls.CertsDirectory;
 import io.vertxraft.impl.tls.Pem;
@@ -155,7 +156,7 @@ public final class CertsCommand implements Callable<Integer> {
     }
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder.toAbsolutePath().getParent());
-      Files.createDirectory(folder, PemFile.mode(folder, "rwx------"));
+      Files.createDirectory(folder, FileModes.of(folder, "rwx------"));
     }
     DenyFile denied = new DenyFile(folder);
     for (String name : wanted.keySet()) {

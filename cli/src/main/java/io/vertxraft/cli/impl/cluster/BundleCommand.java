@@ -9,6 +9,7 @@ import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.http.HttpExchange;
 import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.impl.files.FileModes;
 import io.vertxraft.impl.text.Words;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +68,7 @@ public final class BundleCommand extends ConsoleCommand {
   private static long write(InputStream body, Path target, ConsoleClient console)
       throws IOException {
     try {
-      Files.createFile(target);
+      Files.createFile(target, FileModes.of(target, "rw-------"));
     } catch (FileAlreadyExistsException e) {
       throw new ConsoleException(
           ExitCodes.USAGE, format("'%s' already exists: choose another file name", target), e);

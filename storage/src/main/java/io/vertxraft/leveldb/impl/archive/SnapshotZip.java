@@ -4,8 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.files.FileModes;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
-import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.snapshot.FileHash;
 import io.vertxraft.leveldb.impl.snapshot.FileNames;
@@ -205,7 +205,7 @@ public final class SnapshotZip {
       return FileChannel.open(
           archive,
           Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-          DiskFiles.permissions(archive, "rw-------"));
+          FileModes.of(archive, "rw-------"));
     } catch (FileAlreadyExistsException e) {
       throw new IllegalArgumentException(
           format("'%s' already exists and is not overwritten: choose another file name", archive),

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.directory;
 
+import io.vertxraft.impl.files.FileModes;
 import io.vertxraft.impl.logging.Logs;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -39,7 +40,7 @@ public final class DirectoryAccess {
     if (Presence.exists(directory)) {
       return;
     }
-    Files.createDirectories(directory, DiskFiles.permissions(directory, "rwx------"));
+    Files.createDirectories(directory, FileModes.of(directory, "rwx------"));
     if (DataDirectory.isWindows()) {
       grantOnlyToOwner(directory);
     }

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.directory;
 
+import io.vertxraft.impl.files.FileModes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -12,16 +13,12 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Implements {@link FileCalls} on the real file system. */
 public final class DiskFiles implements FileCalls {
-  private static final FileAttribute<?>[] NONE = {};
-
   @Override
   public Kind kind(Path path) throws IOException {
     try {
@@ -47,7 +44,7 @@ public final class DiskFiles implements FileCalls {
 
   @Override
   public void createDirectory(Path directory) throws IOException {
-    Files.createDirectory(directory, permissions(directory, "rwx------"));
+    Files.createDirectory(directory, FileModes.of(directory, "rwx------"));
   }
 
   @Override
@@ -57,7 +54,7 @@ public final class DiskFiles implements FileCalls {
         FileChannel.open(
             file,
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            permissions(file, "rw-------")));
+            FileModes.of(file, "rw-------")));
   }
 
   @Override
@@ -72,17 +69,6 @@ public final class DiskFiles implements FileCalls {
 
   private static OpenFile open(Path file, OpenOption how) throws IOException {
     return new Channel(file, FileChannel.open(file, how, LinkOption.NOFOLLOW_LINKS));
-  }
-
-  /**
-   * Returns the attributes that give a new file these POSIX permissions, where they are supported.
-   */
-  public static FileAttribute<?>[] permissions(Path path, String posix) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(posix))
-        }
-        : NONE;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb.impl.directory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.files.FileModes;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.EventLog.Event;
 import io.vertxraft.protocol.UnknownFormatException;
@@ -191,7 +192,7 @@ public final class EventFiles implements AutoCloseable {
 
   private void open() throws IOException {
     if (!isOpen) {
-      Files.createDirectories(directory, DiskFiles.permissions(directory, "rwx------"));
+      Files.createDirectories(directory, FileModes.of(directory, "rwx------"));
       groupFiles.list();
       log.open(live);
       isOpen = true;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.files.FileModes;
 import io.vertxraft.impl.logging.Logs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -119,6 +120,10 @@ final class AuditFile {
   }
 
   private static void write(Path target, byte[] bytes) throws IOException {
+    if (!Files.exists(target)) {
+      // As in a data directory, the group keeps what the umask gives it, for a log collector.
+      Files.createFile(target, FileModes.of(target, "rw-rw----"));
+    }
     try (RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
       if (out.length() > 0) {
         out.seek(out.length() - 1);

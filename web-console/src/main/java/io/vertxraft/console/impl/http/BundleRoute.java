@@ -2,9 +2,15 @@ package io.vertxraft.console.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.RaftConsole;
+import io.vertxraft.impl.files.FileModes;
 import io.vertxraft.impl.text.Words;
+import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -58,5 +64,17 @@ final class BundleRoute {
                   .putHeader("Content-Disposition", format("attachment; filename=\"%s\"", name))
                   .end(done.result());
             });
+  }
+
+  /** Writes a bundle to a file. It needs the role admin, so a new file is for its owner alone. */
+  static Future<Void> write(Vertx vertx, Path file, Buffer bundle) {
+    return vertx.executeBlocking(
+        () -> {
+          try (OutputStream out = FileModes.writePrivately(file)) {
+            out.write(bundle.getBytes());
+          }
+          return null;
+        },
+        false);
   }
 }

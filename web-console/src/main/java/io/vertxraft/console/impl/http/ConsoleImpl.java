@@ -311,8 +311,7 @@ public final class ConsoleImpl implements RaftConsole {
 
   @Override
   public Future<Void> writeBundle(Path file, String reason) {
-    return bundle(reason)
-        .compose(content -> vertx.fileSystem().writeFile(file.toString(), content));
+    return bundle(reason).compose(content -> BundleRoute.write(vertx, file, content));
   }
 
   private Future<Buffer> pack(ClusterFrame frame, String reason) {

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
  * The security settings of a console.
  *
  * @param access checks roles; null if the application's own handlers protect the console
+ * @param isUnprotected whether a console without {@code access} admits every caller
  * @param auditFile where the audit log persists, or null
  * @param warnings supplies the application's security warnings
  */
 public record ConsoleSecurity(
-    AccessControl access, Path auditFile, Supplier<List<String>> warnings) {
+    AccessControl access, boolean isUnprotected, Path auditFile, Supplier<List<String>> warnings) {
   Caller caller(RoutingContext request) {
     if (access != null) {
       return access.identify(request.request());

@@ -93,8 +93,7 @@ public final class GroupsConsole implements RaftConsole {
 
   @Override
   public Future<Void> writeBundle(Path file, String reason) {
-    return bundle(reason)
-        .compose(content -> vertx.fileSystem().writeFile(file.toString(), content));
+    return bundle(reason).compose(content -> BundleRoute.write(vertx, file, content));
   }
 
   @Override

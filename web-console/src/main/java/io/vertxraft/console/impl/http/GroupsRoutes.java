@@ -25,7 +25,7 @@ final class GroupsRoutes {
     this.source = console.source();
     this.router = Router.router(vertx);
     router.route().handler(new RequestGuard(setup.options().getAllowedHosts())::handle);
-    RoleGuard.protectGroups(router, setup.security().access(), source::denied);
+    RoleGuard.protectGroups(router, setup.security(), source::denied);
     router.route().handler(this::unlessClosed);
     get("/", Pages::page);
     get("/assets/:hash/:file", Pages::asset);

@@ -46,8 +46,11 @@ final class RoleGuard {
    *
    * @param denials audits an action request of a known user who lacks the admin role
    */
-  static void protectGroups(Router router, AccessControl access, ActionRequests.Denials denials) {
+  static void protectGroups(
+      Router router, ConsoleSecurity security, ActionRequests.Denials denials) {
+    AccessControl access = security.access();
     if (access == null) {
+      protectWithoutRoles(router, security);
       return;
     }
     Function<String, Handler<RoutingContext>> auditDenial =
@@ -75,6 +78,7 @@ final class RoleGuard {
   static void protect(Router router, ConsoleImpl console) {
     AccessControl access = console.setup().security().access();
     if (access == null) {
+      protectWithoutRoles(router, console.setup().security());
       return;
     }
     router
@@ -91,6 +95,12 @@ final class RoleGuard {
     ENDPOINTS.forEach((name, role) -> router.route(API + name + "*").handler(access.require(role)));
     if (access.isEnabled()) {
       router.get(API + "stream").handler(request -> endWhenRevoked(request, access));
+    }
+  }
+
+  private static void protectWithoutRoles(Router router, ConsoleSecurity security) {
+    if (!security.isUnprotected()) {
+      router.route().handler(AnonymousGuard::handle);
     }
   }
 

@@ -6,10 +6,13 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
@@ -80,5 +83,17 @@ class AuditFileTest {
     file.append(line(2, 1));
 
     assertThat(file.read()).map(e -> e.getInteger("sequence")).containsExactly(1, 2);
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
+  void othersCannotReadANewFile(@TempDir Path shared) throws IOException {
+    Path created = shared.resolve("audit.jsonl");
+
+    new AuditFile(created).append(List.of("{}"));
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(created)))
+        .startsWith("rw-")
+        .endsWith("---");
   }
 }
