@@ -10,7 +10,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.console.impl.http.AnonymousGuard;
+import io.vertxraft.console.impl.anonymous.AnonymousGuard;
 import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.impl.net.Hosts;
 import java.util.LinkedHashMap;

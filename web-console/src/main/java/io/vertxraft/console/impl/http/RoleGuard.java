@@ -12,6 +12,7 @@ import io.vertxraft.console.AccessControl;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.Caller;
 import io.vertxraft.console.impl.access.Denial;
+import io.vertxraft.console.impl.anonymous.AnonymousGuard;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -100,7 +101,16 @@ final class RoleGuard {
 
   private static void protectWithoutRoles(Router router, ConsoleSecurity security) {
     if (!security.isUnprotected()) {
-      router.route().handler(AnonymousGuard::handle);
+      router.route().handler(RoleGuard::unlessAnonymous);
+    }
+  }
+
+  private static void unlessAnonymous(RoutingContext request) {
+    String refusal = AnonymousGuard.refusal(request);
+    if (refusal == null) {
+      request.next();
+    } else {
+      Responses.error(request, 403, refusal);
     }
   }
 

@@ -1,4 +1,4 @@
-package io.vertxraft.console.impl.http;
+package io.vertxraft.console.impl.anonymous;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

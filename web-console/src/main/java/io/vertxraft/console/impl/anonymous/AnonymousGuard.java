@@ -1,4 +1,4 @@
-package io.vertxraft.console.impl.http;
+package io.vertxraft.console.impl.anonymous;
 
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.SocketAddress;
@@ -20,19 +20,16 @@ public final class AnonymousGuard {
     request.put(ADMITTED, true).next();
   }
 
-  static void handle(RoutingContext request) {
+  /** Returns why a request is refused, or null if it is admitted. */
+  public static String refusal(RoutingContext request) {
     if (request.user() != null
         || request.get(ADMITTED) != null
         || isLocal(request.request().connection().localAddress(), request.request().headers())) {
-      request.next();
-    } else {
-      Responses.error(
-          request,
-          403,
-          "beyond loopback or behind a proxy, this console needs an authenticated user: give its"
-              + " builder accessControl, or mount an authentication handler in front of it. Or, if"
-              + " the network is trusted, call unprotected()");
+      return null;
     }
+    return "beyond loopback or behind a proxy, this console needs an authenticated user: give its"
+        + " builder accessControl, or mount an authentication handler in front of it. Or, if the"
+        + " network is trusted, call unprotected()";
   }
 
   /** A proxy on the same machine connects over loopback, on behalf of any caller. */
