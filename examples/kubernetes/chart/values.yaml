@@ -31,7 +31,8 @@ readinessPath: ""
 # The number of pods. Changing it does not change the membership.
 replicas: 3
 
-# These never change after the installation, except for a growing size, which has a procedure.
+# These never change after the installation, except for a growing size and a refill through a later pod, which have
+# procedures.
 initialMembers: 3
 # For raft-kv; 0 keeps all keys in one group.
 shards: 0

@@ -67,7 +67,7 @@ public final class MemberAddresses {
     this.options = options;
     this.scheduler = scheduler;
     this.core = core;
-    this.unknown = new UnknownNodes(core);
+    this.unknown = new UnknownNodes(core.nodeId());
   }
 
   /** Sets the transport and the addresses in the options; call before {@link #follow}. */
@@ -197,9 +197,9 @@ public final class MemberAddresses {
     return timer == null || hasAddress(from) || unknown.accept(from, message);
   }
 
-  /** Adds to the reason why this member has no leader that it ignores a possible one. */
-  public String explainNoLeader(String reason) {
-    return unknown.explain(reason);
+  /** Returns which possible leader this member ignores, with the remedy; or null. */
+  public String ignoredLeader() {
+    return unknown.advice();
   }
 
   private boolean hasAddress(String nodeId) {
@@ -235,7 +235,7 @@ public final class MemberAddresses {
   private void poll() {
     schedulePoll();
     boolean isLed = core.leaderId() != null && hasAddress(core.leaderId());
-    unknown.pollEnded(isLed);
+    unknown.pollEnded(isLed, this::hasAddress);
     if (hasCurrentMembership()) {
       settleAddresses();
     } else if (!isLed) {
@@ -281,7 +281,6 @@ public final class MemberAddresses {
     long index = PeerList.index(answer);
     boolean listsSelf = members.stream().anyMatch(each -> each.nodeId().equals(core.nodeId()));
     if (index > 0 && listsSelf && !hasCurrentMembership()) {
-      unknown.reportedBy(peer);
       reported.put(peer, index, members);
       refresh();
     }

@@ -96,7 +96,7 @@ final class MemberMonitor {
   private Supplier<BacklogReport> backlog = () -> null;
   private LongSupplier writeNanos = () -> 0;
   private Predicate<String> doubles = member -> false;
-  private UnaryOperator<String> ignoredLeader = reason -> reason;
+  private Supplier<String> ignoredLeader = () -> null;
   private BootstrapRequest bootstrap;
 
   MemberMonitor(
@@ -144,7 +144,7 @@ final class MemberMonitor {
     trust = endpoint::trustTrouble;
     plainText = endpoint::plainTextWarning;
     doubles = endpoint::runsTwice;
-    ignoredLeader = addresses::explainNoLeader;
+    ignoredLeader = addresses::ignoredLeader;
     duplicates = endpoint::duplicateTrouble;
     contacts.ignoredCallers(endpoint::ignoredCaller);
     contacts.troubles(
@@ -340,7 +340,22 @@ final class MemberMonitor {
 
   private void lookForLeader(long now) {
     String leader = core.witnesses().servingLeader();
-    if (CurrentMembers.state(options, core) != NodeState.RUNNING || core.eligibility().isFenced()) {
+    NodeState state = CurrentMembers.state(options, core);
+    String ignored = ignoredLeader.get();
+    boolean isAlone = core.isLeader() && core.configuration().voters().size() == 1;
+    report(
+        RaftAlarm.OTHER_GROUP,
+        isAlone && ignored != null
+            ? format(
+                "%s leads as the only voter, but its directory may be older than its group: %s with an"
+                    + " empty directory",
+                core.nodeId(), ignored)
+            : null,
+        "no unknown node claims to be a member",
+        now);
+    boolean expectsLeader =
+        state == NodeState.RUNNING || (state == NodeState.WAITING && ignored != null);
+    if (!expectsLeader || core.eligibility().isFenced()) {
       // A joining or removed member expects no leader, and a fenced one has its own alarm.
       ledAt = now;
     } else if (leader != null) {
@@ -355,7 +370,9 @@ final class MemberMonitor {
           ledAt,
           core.leaderId() == null
               ? "no leader is known, so writes are unavailable on this node: "
-                  + ignoredLeader.apply(whyNobodyLeads(now))
+                  + (state == NodeState.WAITING
+                      ? ignored
+                      : whyNobodyLeads(now) + (ignored == null ? "" : ". " + ignored))
               : format(
                   "the witness %s leads, so writes are unavailable until a data member has caught up:"
                       + " start the data members. If all volumes were rolled back, start %1$s with an"
@@ -711,7 +728,7 @@ final class MemberMonitor {
         "no value has been dropped for ten minutes",
         now);
     report(RaftAlarm.INDEX_DUPLICATES, observed.duplicates(), "no index has duplicates", now);
-    report(RaftAlarm.CLOCK_SKEW, clockSkew.get(), "no wrong clock delays an expiry", now);
+    report(RaftAlarm.CLOCK_SKEW, clockSkew.get(), "no wrong clock affects the leader", now);
   }
 
   private long electionTimeoutNanos() {

@@ -50,6 +50,7 @@ import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.NodeConditions;
+import io.vertxraft.runtime.host.liveness.UnknownHosts;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.registry.RegistryState;
 import io.vertxraft.runtime.host.replica.HostAccess;
@@ -263,6 +264,7 @@ public final class HostRuntime
                       cluster,
                       calls,
                       nodes,
+                      new UnknownHosts(nodeId(), nodes, cluster, replicas::hasHistory),
                       liveness,
                       replicas,
                       factory,
@@ -364,7 +366,7 @@ public final class HostRuntime
     @Override
     public void receive(String from, byte[] frame) {
       HostParts parts = parts();
-      if (parts == null || frame.length == 0) {
+      if (parts == null || frame.length == 0 || !parts.unknown().admits(from, frame)) {
         return;
       }
       if (frame[0] == HostFrame.PING) {
@@ -383,7 +385,7 @@ public final class HostRuntime
 
     @Override
     public void unknownGroup(String from, String groupId, Origin origin, Message message) {
-      if (running != null && !isClosing) {
+      if (running != null && !isClosing && running.parts().unknown().admits(from)) {
         running.lifecycle().unknownGroup(from, groupId, origin, message);
       }
     }

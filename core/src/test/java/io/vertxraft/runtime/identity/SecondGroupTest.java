@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.runtime.DirectoryGroup;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +27,24 @@ class SecondGroupTest {
     group.until(() -> group.leaders().size() == 2 && group.directory("n1").diskLast() == 2);
   }
 
+  /** The node knows no other member, so it follows none until its options list them. */
+  private void rejoinOnceListed() {
+    group.until(() -> group.alarms("n1").contains(RaftAlarm.NO_LEADER));
+    assertThat(group.directory("n1").disk).isEmpty();
+
+    group.crash("n1");
+    group.options =
+        options ->
+            options.setMembers(Stream.of("n1", "n2", "n3").map(DirectoryGroup::member).toList());
+    group.start("n1");
+    group.until(() -> group.counter("n1").count == 1);
+  }
+
   @Test
   void itRejoinsIfItHasAcceptedNoCommand() {
     group.heal();
 
-    group.until(() -> group.counter("n1").count == 1);
+    rejoinOnceListed();
 
     assertThat(group.alarms("n1")).doesNotContain(RaftAlarm.SECOND_GROUP);
   }
@@ -44,7 +58,7 @@ class SecondGroupTest {
 
     assertThat(group.directory("n1").disk).isEmpty();
     group.heal();
-    group.until(() -> group.counter("n1").count == 1);
+    rejoinOnceListed();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.vertxraft.scenarios.hosts.LifecycleFixture.requireOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertxraft.DrainOptions;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RestartCheck;
@@ -15,12 +16,17 @@ import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host whose disk is rolled back to an older copy. */
 class OlderCopyTest {
   // The invariants assume that no deleted replica returns.
-  private final SimHosts hosts =
-      LifecycleFixture.start(new SimHosts(1, 3, new RaftHostOptions()).withoutOracles());
+  private SimHosts hosts = started(3);
+
+  private static SimHosts started(int size) {
+    return LifecycleFixture.start(new SimHosts(1, size, new RaftHostOptions()).withoutOracles());
+  }
 
   /** n1 and n3 write and create a group without n2. Then both stop, and n3 is rolled back. */
   private static void loseTheSecondCopy(SimHosts hosts) {
@@ -160,6 +166,24 @@ class OlderCopyTest {
 
     assertThat(LifecycleFixture.holders(hosts, "g")).containsExactly("n1", "n3");
     assertThat(hosts.write("n1", "g").count()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2", "n3"})
+  void aDecommissionOfAnAbandonedHistoryMovesNothingAndEnds(String nodeId) {
+    hosts = started(4);
+    hosts.create("g", "n1", "n3");
+
+    restart(
+        "n2", abandon(() -> hosts.api("n1").decommission(new DrainOptions().setNodeId(nodeId))));
+    hosts.run(60_000);
+
+    for (SimHost host : hosts.hosts()) {
+      assertThat(host.api().parts().roster().state(nodeId)).isEqualTo(Roster.State.ACTIVE);
+      assertThat(host.api().parts().liveness().isDraining(nodeId)).isFalse();
+    }
+    assertThat(hosts.leader("g").core().configuration().members()).containsExactly("n1", "n3");
+    assertThat(LifecycleFixture.holders(hosts, Roster.REGISTRY)).contains("n1", "n3");
   }
 
   @Test

@@ -79,19 +79,6 @@ class RegistryFoundingTest {
   }
 
   @Test
-  void aWipedNodeThatListsOnlyItselfRejoins() {
-    SimHosts hosts = new SimHosts(2, 3, new RaftHostOptions());
-    hosts.host("n1").options().getNodes().subList(1, 3).clear();
-    start(hosts).create("g", "n1", "n2", "n3");
-    hosts.host("n1").wipe();
-    hosts.network().isolate("n1");
-    hosts.startAll().run(10_000);
-    hosts.network().healAll();
-
-    requireOn(hosts, "g", "n1", "n2", "n3");
-  }
-
-  @Test
   void aWipedNodeThatListsOnlyItselfListensBeforeItCreatesAGroup() {
     SimHosts hosts = new SimHosts(2, 3, new RaftHostOptions());
     hosts.host("n1").options().getNodes().subList(1, 3).clear();
@@ -103,9 +90,9 @@ class RegistryFoundingTest {
     hosts.run(1_000);
     hosts.network().healAll();
 
-    hosts.await(repeated);
+    assertThat(hosts.failureOf(repeated)).hasMessageContaining("of an existing cluster calls");
+    assertThat(roster(hosts, "n1").exists()).isFalse();
     assertThat(hosts.write("n2", "g").count()).isEqualTo(2);
-    requireOn(hosts, "g", "n1", "n2", "n3");
   }
 
   @ParameterizedTest

@@ -181,7 +181,13 @@ public final class RegistryFounding {
 
   /** Never fails with the exception that a host of 0.0.9 takes for a node without a registry. */
   public Future<SurveyAnswer> accept(RosterNews news) {
-    return GuardedCalls.guarded(() -> parts.cluster().adopt(news.roster()))
+    return GuardedCalls.guarded(
+            () -> {
+              if (news.roster().cluster() == 0) {
+                requireNoClaimant();
+              }
+              return parts.cluster().adopt(news.roster());
+            })
         .compose(stored -> registry.removeFormerRegistry())
         .map(removed -> answer())
         .recover(
@@ -189,6 +195,13 @@ public final class RegistryFounding {
                 Future.failedFuture(
                     LifecycleErrors.rejected(
                         Rejected.Reason.NODE_UNAVAILABLE, String.valueOf(cause.getMessage()))));
+  }
+
+  private void requireNoClaimant() {
+    String obstacle = parts.unknown().obstacle();
+    if (obstacle != null) {
+      throw LifecycleErrors.rejected(Rejected.Reason.MEMBERSHIP_REFUSED, obstacle);
+    }
   }
 
   private SurveyAnswer answer() {
@@ -299,6 +312,9 @@ public final class RegistryFounding {
       if (parts.roster().exists() || found.showsEarlierRelease()) {
         return parts.roster().exists();
       }
+      if (calls.hasWaitedForNode(since)) {
+        requireNoClaimant();
+      }
       boolean isNodeLate = !hasCluster(found) && !found.silent().isEmpty() && !isOverdue();
       if (isNodeLate || needsBootstrap(found)) {
         waitedAt = now;
@@ -328,6 +344,9 @@ public final class RegistryFounding {
       if (isOverdue() && parts.roster().exists()) {
         return unfinished(LifecycleErrors.rebuilding());
       }
+      if (calls.hasWaitedForNode(since)) {
+        requireNoClaimant();
+      }
       if (isOverdue()) {
         found.requireAll();
       }
@@ -354,12 +373,15 @@ public final class RegistryFounding {
       sharedSurvey().onSuccess(this::reportWait);
     }
     boolean isDue =
-        parts.roster().exists()
-            ? registry.isInDoubt()
-            : !parts.liveness().peers().isEmpty() && !awaitsFinalization();
+        parts.roster().exists() ? registry.isInDoubt() : hasCompany() && !awaitsFinalization();
     if (isDue || (awaitsFinalization() && finalizesItself())) {
       askForCheck();
     }
+  }
+
+  private boolean hasCompany() {
+    return !parts.liveness().peers().isEmpty()
+        || (parts.unknown().hasEmptyCaller() && !isListening());
   }
 
   private void reportWait(Survey found) {
@@ -371,7 +393,7 @@ public final class RegistryFounding {
   String bootstrapAdvice() {
     // A node that knows no other needs no survey to tell.
     boolean waits = needsRequest() && (isUnrequested || parts.liveness().peers().isEmpty());
-    return waits ? request.advice() : null;
+    return waits && parts.unknown().obstacle() == null ? request.advice() : null;
   }
 
   /** Returns whether this host has no trace of a cluster, and does not request one by itself. */

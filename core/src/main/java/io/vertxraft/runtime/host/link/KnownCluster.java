@@ -10,6 +10,7 @@ import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.wire.Stamp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Stores the newest {@link Roster} that this host has seen. Confined to the host's context. */
 public final class KnownCluster {
@@ -20,6 +21,7 @@ public final class KnownCluster {
   private final List<String> placements;
   private boolean isRestored;
   private final List<Runnable> listeners = new ArrayList<>();
+  private Consumer<Roster> offered = roster -> {};
   private volatile Roster roster;
   private Future<Void> durable = Future.succeededFuture();
 
@@ -53,6 +55,11 @@ public final class KnownCluster {
     listeners.add(listener);
   }
 
+  /** Sets the listener for each roster of this cluster that is offered, also if it is not newer. */
+  public void onOffer(Consumer<Roster> listener) {
+    offered = listener;
+  }
+
   /** Returns what a request for a new replica says about the registry. */
   public Stamp stamp() {
     return new Stamp(roster.stamp(), isRestored);
@@ -82,6 +89,7 @@ public final class KnownCluster {
                   roster.cluster(), other.cluster()),
               null));
     }
+    offered.accept(other);
     boolean isNewer = other.isNewerThan(roster);
     if (isNewer) {
       roster =

@@ -100,6 +100,11 @@ public record Roster(
     return AGE.compare(this, other) > 0;
   }
 
+  /** Returns whether two rosters of one registry agree on all but their versions. */
+  public boolean hasContentOf(Roster other) {
+    return equals(other.with(cluster, version, other.nodes));
+  }
+
   /** Returns a node's state, or null if it is not registered. */
   public State state(String nodeId) {
     Node node = nodes.get(nodeId);

@@ -78,12 +78,16 @@ public final class Reconciler {
 
   private void recordChanged() {
     reconcile();
-    if (!running.isEmpty()) {
+    if (!running.isEmpty() && registry.hasAppliedRoster()) {
       mover.replan();
     }
   }
 
   private void reconcile() {
+    if (registry.leads() && !registry.hasAppliedRoster()) {
+      // The stored roster is about to follow, or comes from a history that was rolled back.
+      return;
+    }
     List<Duty> due = registry.leads() ? due() : List.of();
     for (Duty duty : List.copyOf(running.keySet())) {
       if (!due.contains(duty)) {

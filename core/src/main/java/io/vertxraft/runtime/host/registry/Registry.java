@@ -48,6 +48,7 @@ public final class Registry {
   private final RegistryServer server;
   private final CatalogReport report;
   private final IntentKeeper intent;
+  private final AbandonedRosters abandoned;
   private final Map<String, Sent> sent = new HashMap<>();
   private Future<?> change = Future.succeededFuture();
   private Future<?> probe = Future.succeededFuture();
@@ -71,8 +72,11 @@ public final class Registry {
     this.server = new RegistryServer(parts, calls);
     this.report = new CatalogReport(parts, replicas, client);
     this.intent = new IntentKeeper(parts, calls, client);
+    this.abandoned = new AbandonedRosters(client);
     this.knowsNodes = !parts.roster().nodes().isEmpty();
     parts.cluster().onChange(this::correctLearnedNodes);
+    parts.cluster().onOffer(this::compare);
+    parts.cluster().onChange(this::noteNodes);
     parts.cluster().onChange(() -> parts.scheduler().execute(this::follow));
     parts.liveness().onChange(this::inform);
   }
@@ -110,6 +114,9 @@ public final class Registry {
 
   /** Returns why the registry has been unavailable for a while, or null. */
   public String trouble() {
+    if (parts.unknown().obstacle() != null) {
+      return parts.unknown().obstacle();
+    }
     if (!parts.roster().exists()) {
       return obstacle;
     }
@@ -128,6 +135,20 @@ public final class Registry {
   /** Returns whether this host has the leading replica of the present registry. */
   public boolean leads() {
     return server.replica() != null && server.replica().view().ready();
+  }
+
+  /**
+   * Returns whether this host leads, and its roster is the one that the registry's log has
+   * produced. Only then may it move a replica because of the roster.
+   */
+  public boolean hasAppliedRoster() {
+    return leads() && parts.roster().hasContentOf(server.state().roster());
+  }
+
+  private void compare(Roster offered) {
+    if (leads()) {
+      abandoned.compare(offered, server.state().roster());
+    }
   }
 
   /** Returns whether this host leads a registry whose upgrade awaits finalization. */
@@ -238,6 +259,8 @@ public final class Registry {
     intent.tick();
     if (leads()) {
       intent.lead(own, server.state());
+      compare(parts.roster());
+      abandoned.supersede(server.state().roster());
     }
     if (cleanUp.isComplete()
         && !works
@@ -250,6 +273,15 @@ public final class Registry {
       cleanUp = remove(replica -> replica == own, Tombstone.SUPERSEDED);
     }
     follow();
+  }
+
+  /** Runs before the next ping, whose sender could otherwise claim a registered id as a new one. */
+  private void noteNodes() {
+    parts.roster().nodes().values().stream()
+        .filter(node -> node.state() != Roster.State.LEFT)
+        .map(Roster.Node::member)
+        .filter(node -> parts.nodes().get(node.getNodeId()) == null)
+        .forEach(parts.nodes()::note);
   }
 
   private void correctLearnedNodes() {
@@ -267,14 +299,7 @@ public final class Registry {
     if (!roster.exists() || calls.isClosed()) {
       return;
     }
-    roster
-        .nodes()
-        .forEach(
-            (id, node) -> {
-              if (node.state() != Roster.State.LEFT && parts.nodes().get(id) == null) {
-                parts.nodes().note(node.member());
-              }
-            });
+    noteNodes();
     if (cleanUp.isComplete()) {
       cleanUp = removeFormerRegistry();
     }
@@ -323,7 +348,7 @@ public final class Registry {
 
   private void replaceVoters(Replica own) {
     MembershipEntry now = own.view().configuration();
-    if (!own.view().ready() || now.isChanging() || !change.isComplete()) {
+    if (!hasAppliedRoster() || now.isChanging() || !change.isComplete()) {
       return;
     }
     List<String> present = now.members().stream().map(MembershipEntry.Member::id).toList();

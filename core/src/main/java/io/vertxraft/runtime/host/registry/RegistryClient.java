@@ -40,10 +40,13 @@ import io.vertxraft.runtime.host.wire.RegistryOperation.SetState;
 import io.vertxraft.runtime.host.wire.RegistryOperation.Want;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * Sends operations to the registry. Those that wait together share one message and one log entry.
@@ -230,6 +233,19 @@ public final class RegistryClient {
   /** Brings this host's roster up to date. */
   Future<Roster> refresh() {
     return submit(new Refresh()).map(done -> parts.roster());
+  }
+
+  /**
+   * Raises the version of a roster by some of the given steps, each of which sets a node to its
+   * present state. A concurrent change of that node voids the rest.
+   */
+  Future<?> raiseVersion(Roster roster, long steps) {
+    Roster.Node node =
+        Collections.min(roster.nodes().values(), Comparator.comparing(Roster.Node::state));
+    return Future.join(
+        LongStream.range(0, Math.min(steps, BATCH_MAX))
+            .mapToObj(i -> submit(new SetState(node.member(), node.state(), node.changes() + i)))
+            .toList());
   }
 
   /** Begins or cancels the decommission of a node. */

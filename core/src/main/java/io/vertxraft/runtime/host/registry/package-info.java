@@ -22,6 +22,11 @@
  * Version 2 adds the rebalance, and lets the registry's leader run it and the decommissions. A
  * rebuild carries over all but the numbers and the rebalance.
  *
+ * <p>The leader moves no replica because of a roster that its log has not produced. A volume from
+ * before a rollback of the cluster can spread such a roster, which the leader then supersedes. The
+ * exception is a volume whose replica is the registry's only voter: it replaces a registry that has
+ * had no command since the rollback, because the others look like outdated copies.
+ *
  * <h2>Building a registry</h2>
  *
  * <p>One node proposes a roster of a higher generation to all nodes that any of them knows. Once

@@ -9,6 +9,7 @@ import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.NodeConditions;
+import io.vertxraft.runtime.host.liveness.UnknownHosts;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.HostEndpoint;
@@ -36,6 +37,7 @@ public record HostParts(
     KnownCluster cluster,
     HostCalls calls,
     NodeDirectory nodes,
+    UnknownHosts unknown,
     HostLiveness liveness,
     ReplicaTable replicas,
     NodeFactory nodeFactory,

@@ -48,6 +48,7 @@ final class InvariantNames {
       case "I35" -> "Evaluated on the Applied State";
       case "I36" -> "Loaded Successor";
       case "I37" -> "Separate Copies";
+      case "I38" -> "Named Leaders";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -33,7 +33,8 @@
  * return. Groups whose quorum was wiped are first destroyed by force, and the registry must recover
  * by itself.
  *
- * <p>{@code HostBugsTest} injects 16 bugs that were reported in other multi-Raft implementations,
- * and a script in {@code HostScenarios} finds each.
+ * <p>{@code HostBugsTest} injects 17 bugs, 16 of which were reported in other multi-Raft
+ * implementations, and a script in {@code HostScenarios} finds each. One script checks <b>I38,
+ * named leaders:</b> an empty host joins no cluster that its options do not name.
  */
 package io.vertxraft.tools.verification.host;

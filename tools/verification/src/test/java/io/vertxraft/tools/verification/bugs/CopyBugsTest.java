@@ -57,8 +57,8 @@ class CopyBugsTest {
                 "return last == null || last.process == process;"),
             Options.ORIGINAL),
         Arguments.of(
-            "a member that reaches no quorum follows a node without an address",
-            runtime("context.UnknownNodes", "(isJoining && failedPolls", "(failedPolls"),
+            "a member follows a node without an address",
+            runtime("context.UnknownNodes", "if (!isOfMember(message)) {", "if (true) {"),
             Options.ONE_WRONG));
   }
 

@@ -6,7 +6,7 @@ import static io.vertxraft.tools.verification.bugs.SourceEdits.runtime;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Injectable bugs of hosts, each reported in another implementation. */
+/** Injectable bugs of hosts, nearly all reported in another implementation. */
 final class HostBugs {
   /**
    * @param script the name of the script in {@code HostScenarios} that finds the bug
@@ -215,6 +215,15 @@ final class HostBugs {
             consensus(
                 "Eligibility",
                 "isNeededToLead) && !isDamaged()",
-                "isNeededToLead) && !draining.getAsBoolean() && !isDamaged()")));
+                "isNeededToLead) && !draining.getAsBoolean() && !isDamaged()")),
+        bug(
+            "Q17",
+            "empty-host-trusts-the-first-roster",
+            "classic",
+            "I38",
+            runtime(
+                "host.liveness.UnknownHosts",
+                "(roster.cluster() != 0 && !roster.nodes().isEmpty())",
+                "true")));
   }
 }

@@ -2,12 +2,14 @@ package io.vertxraft.tools.verification.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.testkit.impl.sim.SimDisk;
 import io.vertxraft.tools.verification.copy.Sites.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -377,7 +379,7 @@ class MovesTest implements AddressedNetwork.Observer {
 
   @ParameterizedTest
   @ValueSource(strings = {"n3", "n6"})
-  void anEmptyNodeJoinsAGroupThatHasReplacedThePeersInItsOptions(String id) {
+  void anEmptyNodeWhoseListedPeersWereReplacedWaitsUntilItListsTheLeader(String id) {
     List<Node> group = sites.found("a", false);
     Node fourth = addLearner(group, "a", "n4");
     addLearner(group, "a", "n5");
@@ -386,36 +388,67 @@ class MovesTest implements AddressedNetwork.Observer {
     lead(fourth);
     group.forEach(node -> node.machine.kill());
 
-    if (id.equals("n3")) {
-      group.get(2).machine.disk().empty();
-      group.get(2).start();
-      sites.requireService(List.of(group.get(2)));
-    } else {
-      addLearner(List.of(fourth), "a", id);
-    }
+    Node empty = id.equals("n3") ? group.get(2) : sites.add("a", id);
+    empty.machine.disk().empty();
+    empty.start();
+    Future<?> added =
+        id.equals("n3")
+            ? Future.succeededFuture()
+            : fourth.runtime.changeMembership(
+                new MembershipChange().addLearner(Sites.member("a", id)));
+    assertAdvice(empty, RaftAlarm.NO_LEADER, "n4");
+
+    list(fourth, empty);
+
+    sites.await(added);
+    sites.requireService(List.of(empty));
 
     assertThat(sites.running())
         .hasSize(3)
         .allMatch(node -> "n4".equals(sites.await(node.runtime.status()).getLeaderId()));
   }
 
-  @Test
-  void aFounderThatListsOnlyItselfIsRefilled() {
+  private void assertAdvice(Node waiting, String code, String leaderId) {
+    sites.run(20_000);
+    assertThat(sites.await(waiting.runtime.status()).getAlarms())
+        .filteredOn(alarm -> alarm.getCode().equals(code))
+        .singleElement()
+        .extracting(RaftAlarm::getText)
+        .asString()
+        .contains("list " + leaderId + "=HOST:PORT in the option members of " + waiting.id());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFounderThatListsOnlyItselfIsRefilledOnceItListsTheLeader(boolean isRolledBack) {
     Node founder = sites.add("a", "n1");
     founder.options.setMembers(List.of(Sites.member("a", "n1"))).setBootstrap(Bootstrap.AUTO);
     founder.start();
     sites.requireService(List.of(founder));
+    SimDisk.Copy alone = founder.machine.disk().copy();
     MembershipChange growth = new MembershipChange();
-    for (String id : List.of("n4", "n5")) {
-      sites.add("a", id).start();
+    List<Node> added = Stream.of("n4", "n5").map(id -> sites.add("a", id)).toList();
+    for (Node node : added) {
+      String id = node.id();
+      node.start();
       growth.add(Sites.member("a", id));
     }
     sites.await(founder.runtime.changeMembership(growth));
 
+    lead(added.get(0));
+
     founder.machine.kill();
-    founder.machine.disk().empty();
     founder.options.setBootstrap(Bootstrap.NEVER);
+    if (isRolledBack) {
+      founder.machine.disk().restore(alone);
+      founder.start();
+      assertAdvice(founder, RaftAlarm.OTHER_GROUP, "n4");
+      founder.machine.kill();
+    }
+    founder.machine.disk().empty();
     founder.start();
+    assertAdvice(founder, RaftAlarm.NO_LEADER, "n4");
+    list(added.get(0), founder);
 
     sites.requireService(List.of(founder));
   }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.GroupOptions;
+import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
@@ -46,7 +47,8 @@ public final class HostScenarios {
           Map.entry("Q13", HostScenarios::dataIsDeletedOnlyAfterACommittedRemoval),
           Map.entry("Q14", HostScenarios::creationSurvivesRestarts),
           Map.entry("Q15", HostScenarios::leadersMoveOnlyToHealthyNodes),
-          Map.entry("Q16", HostScenarios::drainedNodesCanStillLead));
+          Map.entry("Q16", HostScenarios::drainedNodesCanStillLead),
+          Map.entry("Q17", HostScenarios::emptyHostsJoinNoUnnamedCluster));
 
   private HostScenarios() {}
 
@@ -61,6 +63,25 @@ public final class HostScenarios {
       return List.of();
     } catch (Violation e) {
       return List.of(e.oracleId(), e.getMessage());
+    }
+  }
+
+  /** A new deployment of n3 and n4 reuses the address of the n3 that a cluster has lost. */
+  private static void emptyHostsJoinNoUnnamedCluster() {
+    SimHosts hosts = hosts(4);
+    List<Member> all = hosts.host("n1").options().getNodes();
+    for (String id : List.of("n1", "n2", "n3")) {
+      hosts.host(id).options().setNodes(all.subList(0, 3));
+      hosts.await(hosts.host(id).start());
+    }
+    hosts.create(G, "n1", "n2", "n3");
+    SimHost fresh = hosts.host("n3");
+    fresh.wipe();
+    fresh.options().setNodes(all.subList(2, 4));
+    hosts.await(fresh.start());
+
+    if (hosts.runUntil(() -> fresh.api().parts().roster().exists() || fresh.stores(G), 60 * T)) {
+      throw hosts.violation("I38", "n3 has joined a cluster that its options do not name");
     }
   }
 

@@ -1,0 +1,81 @@
+package io.vertxraft.scenarios.hosts;
+
+import static io.vertxraft.scenarios.hosts.LifecycleFixture.requireOn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.GroupOptions;
+import io.vertxraft.Member;
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.tools.verification.host.SimHosts;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** An empty host n3, whose address the cluster of n1, n2 and n3 knows. Node n4 never runs. */
+class EmptyHostTest {
+  private final SimHosts hosts = new SimHosts(1, 4, new RaftHostOptions());
+
+  private static List<Member> nodes(int... numbers) {
+    return IntStream.of(numbers).mapToObj(i -> new Member("n" + i, "sim", i)).toList();
+  }
+
+  @BeforeEach
+  void loseTheDiskOfN3() {
+    for (String id : List.of("n1", "n2", "n3")) {
+      hosts.host(id).options().setNodes(nodes(1, 2, 3));
+      hosts.await(hosts.host(id).start());
+    }
+    hosts.create("g", "n1", "n2", "n3");
+    hosts.run(LifecycleFixture.SETTLE_MS);
+    hosts.host("n3").wipe();
+  }
+
+  private HostParts startListing(int... numbers) {
+    if (hosts.host("n3").isUp()) {
+      hosts.host("n3").kill();
+    }
+    hosts.host("n3").options().setNodes(nodes(numbers));
+    hosts.await(hosts.host("n3").start());
+    hosts.run(30_000);
+    return hosts.host("n3").api().parts();
+  }
+
+  @Test
+  void itJoinsNoClusterWhileItsListedNodesAreSilentAndSaysWhatToList() {
+    HostParts empty = startListing(3, 4);
+
+    assertThat(empty.roster().exists()).isFalse();
+    assertThat(empty.replicas().size()).isZero();
+    assertThat(hosts.await(hosts.api("n3").status()).alarms())
+        .filteredOn(alarm -> alarm.getCode().equals(RaftAlarm.REGISTRY_UNAVAILABLE))
+        .singleElement()
+        .extracting(RaftAlarm::getText)
+        .asString()
+        .containsPattern("add n([12])=sim:\\1 to its option members");
+  }
+
+  @Test
+  void aloneItFoundsNoSecondClusterAndIsRefilledOnceItListsOneNode() {
+    assertThat(startListing(3).roster().exists()).isFalse();
+    assertThat(hosts.failureOf(hosts.api("n3").bootstrap(List.of())))
+        .hasMessageContaining("of an existing cluster calls this host");
+    assertThat(hosts.failureOf(hosts.api("n3").createGroup("h", new GroupOptions())))
+        .hasMessageContaining("of an existing cluster calls this host");
+
+    assertThat(startListing(1, 3).liveness().isUp("n2")).isTrue();
+    requireOn(hosts, "g", "n1", "n2", "n3");
+  }
+
+  @Test
+  void aCallerCannotClaimAnIdBeforeTheRosterHasGivenItsAddress() {
+    hosts.host("n1").kill();
+    hosts.host("n2").kill();
+    hosts.host("n2").options().setNodes(List.of(new Member("n2", "copy", 2), nodes(3).get(0)));
+    hosts.await(hosts.host("n2").start());
+
+    assertThat(startListing(1, 3).nodes().get("n2")).isNull();
+  }
+}

@@ -1,0 +1,21 @@
+package io.vertxraft.tools.verification.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The property {@code copies.seeds} sets the number of seeds. */
+@Tag("integration")
+class ForeignSimulationTest {
+  private static final int SEEDS = Integer.getInteger("copies.seeds", 6);
+
+  @ParameterizedTest
+  @EnumSource
+  void anEmptyNodeNeverJoinsAnotherGroup(ForeignSimulation.Listed listed) {
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      assertThat(ForeignSimulation.run(seed, listed.name())).as("seed %d", seed).isEmpty();
+    }
+  }
+}
