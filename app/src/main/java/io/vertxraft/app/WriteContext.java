@@ -54,7 +54,11 @@ public interface WriteContext {
   /** Returns the group's effective {@linkplain RaftModel#version version} at this write. */
   int version();
 
-  /** Returns a generator that is seeded from the revision. It is predictable: not for secrets. */
+  /**
+   * Returns a {@link java.security.SecureRandom} in a transactional model. In any other model, and
+   * in {@code TestModel} and {@code AppSimulation}, the generator is seeded from the revision, so
+   * its values are predictable and the same in every group.
+   */
   Random random();
 
   /**

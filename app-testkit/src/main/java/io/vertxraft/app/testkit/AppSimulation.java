@@ -68,7 +68,7 @@ public final class AppSimulation<S> {
 
   /** Creates a simulation. */
   public static <S> AppSimulation<S> of(RaftModel<S> model) {
-    return new AppSimulation<>(Model.of(model));
+    return new AppSimulation<>(Model.of(model).seeded());
   }
 
   /** Sets what each run does first, before any fault and any generated write. */

@@ -263,6 +263,6 @@ public final class ModelRelease {
    * change that the record cannot show to be safe is a problem too.
    */
   public UpgradeReport check(RaftModel<?> next) {
-    return new UpgradeCheck(this, Model.of(next)).run();
+    return new UpgradeCheck(this, Model.of(next).seeded()).run();
   }
 }

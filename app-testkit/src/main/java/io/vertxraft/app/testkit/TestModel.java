@@ -89,7 +89,7 @@ public final class TestModel<S> {
    * version.
    */
   public static <S> TestModel<S> of(RaftModel<S> model) {
-    return new TestModel<>(Model.of(model));
+    return new TestModel<>(Model.of(model).seeded());
   }
 
   /**

@@ -10,6 +10,7 @@ import io.vertxraft.app.impl.service.TaskRow;
 import io.vertxraft.app.impl.service.Tasks;
 import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,11 @@ import java.util.UUID;
 final class HandlerCall implements WriteContext {
   /** Far beyond any log time, and small enough to be added to one. */
   private static final Duration DELAY_MAX = Duration.ofMillis(Long.MAX_VALUE / 2);
+
+  /** For a model whose log holds the effects; created on first use. */
+  private static final class Unpredictable {
+    static final Random RANDOM = new SecureRandom();
+  }
 
   private final Replica<?> replica;
   private final Replica.Position at;
@@ -137,7 +143,9 @@ final class HandlerCall implements WriteContext {
   @Override
   public Random random() {
     requireOpen();
-    if (random == null) {
+    if (!replica.model().hasSeededRandom()) {
+      return Unpredictable.RANDOM;
+    } else if (random == null) {
       // Similar seeds would give similar first values.
       random = new Random(Digests.mix(revision() * 0x9e3779b97f4a7c15L));
     }

@@ -82,6 +82,7 @@ public final class Model<S> implements RaftModel<S> {
   private Registered<S> last;
   private int version;
   private boolean hasThreadSafeQueries;
+  private boolean isSeeded;
   private int retainEventBytes = DEFAULT_RETAIN_EVENT_BYTES;
   private BiConsumer<S, WriteContext> sessionEnd;
   private Consumer<S> afterLoad = state -> {};
@@ -236,6 +237,7 @@ public final class Model<S> implements RaftModel<S> {
     copy.last = last;
     copy.version = version;
     copy.hasThreadSafeQueries = hasThreadSafeQueries;
+    copy.isSeeded = isSeeded;
     copy.retainEventBytes = retainEventBytes;
     copy.sessionEnd = sessionEnd;
 
@@ -762,6 +764,16 @@ public final class Model<S> implements RaftModel<S> {
   /** Returns whether any event is registered. */
   public boolean hasEvents() {
     return !byClass.get(Kind.EVENT).isEmpty();
+  }
+
+  /** Returns this model with repeatable random numbers, for the testkit. */
+  public Model<S> seeded() {
+    return hasSeededRandom() ? this : with(copy -> copy.isSeeded = true);
+  }
+
+  /** Returns whether {@code ctx.random()} follows from the revision. */
+  boolean hasSeededRandom() {
+    return isSeeded || !isTransactional();
   }
 
   /** Returns the tags of the tasks. */
