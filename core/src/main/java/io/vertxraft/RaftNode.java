@@ -219,7 +219,7 @@ public interface RaftNode extends RaftCommands {
    *
    * <p>In read-only mode, commands are rejected with {@code READ_ONLY}. Reads, sessions, snapshots
    * and membership changes keep working, and the state machine still receives wake-ups and session
-   * ends.
+   * ends. The timers, tasks and expiry of a {@code RaftModel} wait.
    *
    * @return completes when the leader has applied the change, and with it every earlier command;
    *     fails like {@link #apply}, or with {@code VERSION_UNSUPPORTED} if a member's release has no

@@ -130,8 +130,9 @@ public record Envelope(
      */
     APPLICATION_VERSION,
     /**
-     * Leaders reject commands from here on if {@code sequence} is 1, and accept them again if it is
-     * 0. The leader does not append it while a member reports a release that lacks this kind.
+     * Leaders accept commands from here on if {@code sequence} is 0, and otherwise reject them. It
+     * is 1 for an operator's switch. For a copy of a group it is the code of a {@link CopyCause},
+     * and {@code acknowledged} is the entry's term.
      */
     READ_ONLY,
     /**
@@ -202,6 +203,11 @@ public record Envelope(
   /** Returns an unsealed entry that turns read-only mode on or off. */
   public static byte[] readOnly(boolean isReadOnly) {
     return allocate(Kind.READ_ONLY, false, false, 0, isReadOnly ? 1 : 0, 0, 0);
+  }
+
+  /** Returns an unsealed entry with which the leader of a term makes a copy read-only. */
+  public static byte[] readOnlyCopy(CopyCause cause, long term) {
+    return allocate(Kind.READ_ONLY, false, false, 0, cause.code(), term, 0);
   }
 
   /** Returns whether an entry is of kind {@link Kind#READ_ONLY}, without parsing the rest. */

@@ -106,6 +106,7 @@ final class GroupMember {
   private final StateLimit stateLimit;
   private final TransferCalls transfers;
   private final LogTime logTime;
+  private final CopyHold copy;
   private final UnvalidatedCommands unvalidated;
   private final VersionGate versions;
   private final UpgradeFinalizer finalizer;
@@ -182,6 +183,7 @@ final class GroupMember {
     this.stateLimit = newStateLimit(Wrapped.find(stateMachine, CountedState.class));
     this.transfers = new TransferCalls(parts);
     this.logTime = new LogTime(parts, new AppliedView(applier));
+    this.copy = new CopyHold(parts, opened, new AppliedView(applier), this::storageFailed);
     EvaluatingState evaluating = Wrapped.find(stateMachine, EvaluatingState.class);
     this.versions = newVersionGate(evaluating);
     this.finalizer = new UpgradeFinalizer(parts, versions, new AppliedView(applier));
@@ -287,7 +289,7 @@ final class GroupMember {
         parts,
         identity,
         versions::hasOlderFormat,
-        () -> applier.sessions().isReadOnly(),
+        copy::isReadOnly,
         logTime::isAwaited,
         () -> applier.isRecovered(),
         snapshots::replicaBytes);
@@ -315,7 +317,7 @@ final class GroupMember {
             proposals,
             entry -> order.admits(entry, core.term(), applier.sessions(), applied.index()),
             versions,
-            new AppendPolicy(parts, applied, logTime),
+            new AppendPolicy(parts, applied, logTime, copy),
             logTime,
             logWriter::writesInFlight);
     if (evaluating != null && evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {
@@ -374,6 +376,7 @@ final class GroupMember {
     if (!parts.shared().isHosted() && endpoint.redialNanos() > 0) {
       isRelocated = Relocation.check(parts, opened, this::storageFailed);
     }
+    copy.start(isRelocated);
     identity.start(endpoint);
     calls.memberPolls().attach(parts, hosted::located);
     hosted.start(peers, this::mayQuiesce);
@@ -524,13 +527,13 @@ final class GroupMember {
     health.describe(target, opened.storage().room(), now);
     stateLimit.describe(target.getProcess());
     logTime.describe(target);
+    copy.describe(target);
     replicas.describe(target).setEffectiveApplicationVersion(effectiveVersion());
     boolean damaged = core.eligibility().isDamaged();
     target
         .setAppliedIndex(applier.appliedIndex())
         .setFormatVersion(parts.stateMachine().formatVersion())
         .setEffectiveFormatVersion(applier.sessions().versions().effectiveFormat())
-        .setReadOnly(applier.sessions().isReadOnly())
         .setRecovering(!applier.isRecovered())
         .setMembers(CurrentMembers.of(options, core))
         .setLearners(List.copyOf(core.configuration().learners()))
@@ -572,6 +575,11 @@ final class GroupMember {
 
   MessageReceiver receiver() {
     return receiver;
+  }
+
+  /** See {@link CopyHold#notice}. */
+  String notice(String ofState) {
+    return copy.notice(ofState);
   }
 
   /** See {@link Relocation#check}. */

@@ -2,6 +2,8 @@ package io.vertxraft.runtime;
 
 import io.vertx.core.Future;
 import io.vertxraft.consensus.DurableFacts;
+import io.vertxraft.protocol.CopyCause;
+import io.vertxraft.runtime.command.CopyRecord;
 import io.vertxraft.runtime.context.ListedAddresses;
 import io.vertxraft.spi.GroupStorage;
 import java.util.Map;
@@ -14,6 +16,10 @@ import java.util.TreeMap;
 final class MemberMetadata {
   static final String EXISTING_GROUP = "existingGroup";
   private static final String CLAIMED_BY = "claimedBy";
+  private static final String COPY_CAUSE = "copyCause";
+  private static final String COPY_INDEX = "copyIndex";
+  private static final String COPY_TERM = "copyTerm";
+  private static final String PLACE = "place";
   private static final String LISTED_PEERS = "listedPeers";
   private static final String LISTED_ADDRESS = "listed.";
   private static final String PROMISE_NANOS = "promiseNanos";
@@ -80,6 +86,30 @@ final class MemberMetadata {
   /** Replaces that record, if it differs. */
   Future<Void> listedPeers(long value) {
     return change(LISTED_PEERS, value);
+  }
+
+  /** Returns the mark of {@link CopyHold}, which is not open if there is none. */
+  CopyRecord copyMark() {
+    return new CopyRecord(CopyCause.ofCode(get(COPY_CAUSE)), get(COPY_INDEX), get(COPY_TERM));
+  }
+
+  /** Replaces that mark. A crash that interrupts this precedes the member's next write. */
+  Future<Void> copyMark(CopyRecord mark) {
+    return Future.all(
+            change(COPY_INDEX, mark.index()),
+            change(COPY_TERM, mark.term()),
+            change(COPY_CAUSE, mark.code()))
+        .mapEmpty();
+  }
+
+  /** Returns the {@linkplain Relocation#place place} of the last start. */
+  long place() {
+    return get(PLACE);
+  }
+
+  /** Replaces that record, if it differs. */
+  Future<Void> place(long value) {
+    return change(PLACE, value);
   }
 
   /** Returns what {@link ListedAddresses} has recorded about a peer's address, or 0. */

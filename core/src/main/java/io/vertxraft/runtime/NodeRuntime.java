@@ -190,10 +190,12 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
     return stateMachine;
   }
 
-  /** Returns the state machine's {@linkplain ObservedState#notice notice}, or null. */
+  /** Returns the {@linkplain ObservedState#notice notice} of the member's status, or null. */
   public String notice() {
     ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);
-    return observed == null ? null : observed.notice();
+    String ofState = observed == null ? null : observed.notice();
+    GroupMember running = member();
+    return running == null ? ofState : running.notice(ofState);
   }
 
   /** Returns the backlog that this leader reports, or null; may be called on any thread. */

@@ -77,7 +77,43 @@ final class Relocation {
     }
     return start.logged.members().size() == 1
         ? start.hasMoved()
-        : isRestricted && start.peers.stream().noneMatch(peer -> lists(start.logged, peer));
+        : isRestricted && start.listsNoPeer();
+  }
+
+  /**
+   * Returns a number that changes when a member starts at yet another place, or 0 if it has not
+   * been relocated. The log alone cannot tell, because it never records a host-local address in
+   * place of a routable one.
+   *
+   * @param isRelocated the result of {@link #check}
+   */
+  static long place(MemberContext parts, MemberRecovery.Opened opened, boolean isRelocated) {
+    if (!isRelocated) {
+      return parts.shared().supervision().relocations();
+    }
+    Relocation start = new Relocation(parts, opened);
+    String own = start.self.getHost() + ":" + start.self.getPort();
+    return hash(start.isOwnAddressAmbiguous() ? own + " " + start.hashOfPeers() : own);
+  }
+
+  /**
+   * Returns whether the log now has members, and none of them at its address in this deployment.
+   */
+  static boolean isElsewhere(MemberContext parts, MemberRecovery.Opened opened) {
+    MembershipEntry logged = parts.core().log().memberships().inForce();
+    if (!logged.isKnown()) {
+      return false;
+    } else if (parts.shared().isHosted()) {
+      return CurrentMembers.of(parts.options(), parts.core()).stream()
+          .map(parts.shared().supervision()::located)
+          .noneMatch(node -> node != null && lists(logged, node));
+    }
+    Relocation now = new Relocation(parts, opened);
+    return now.hasMoved() && now.listsNoPeer();
+  }
+
+  private boolean listsNoPeer() {
+    return peers.stream().noneMatch(peer -> lists(logged, peer));
   }
 
   /** Returns the addresses in the options, with what the directory has recorded about them. */
@@ -98,11 +134,14 @@ final class Relocation {
     return hasMoved() && (recorded == UNRECORDED ? seemsRewritten() : recorded != hashOfPeers());
   }
 
-  /** Among remote peers, an own address such as 0.0.0.0 is the same in every deployment. */
   private boolean hasMoved() {
-    return !lists(logged, self)
-        || (OwnHost.isLocal(self.getHost())
-            && peers.stream().anyMatch(peer -> !OwnHost.isLocal(peer.getHost())));
+    return !lists(logged, self) || isOwnAddressAmbiguous();
+  }
+
+  /** Among remote peers, an own address such as 0.0.0.0 is the same in every deployment. */
+  private boolean isOwnAddressAmbiguous() {
+    return OwnHost.isLocal(self.getHost())
+        && peers.stream().anyMatch(peer -> !OwnHost.isLocal(peer.getHost()));
   }
 
   /**
@@ -131,7 +170,10 @@ final class Relocation {
             .map(peer -> peer.getNodeId() + "=" + peer.getHost() + ":" + peer.getPort())
             .sorted()
             .toList();
-    String text = String.join(",", addresses) + " " + options.getAddressPattern();
+    return hash(String.join(",", addresses) + " " + options.getAddressPattern());
+  }
+
+  private static long hash(String text) {
     // The version bits of the UUID keep it apart from the two reserved values.
     return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getMostSignificantBits();
   }

@@ -1,6 +1,9 @@
 package io.vertxraft.impl.state;
 
-/** Implemented by a state machine that runs its due timers before any further command. */
+/**
+ * Implemented by a state machine that runs its due timers before any further command. They wait
+ * while the group is read-only.
+ */
 public interface TimedState {
   /** Timers that one thread fires while any other looks at them; the values may be out of date. */
   interface Timers {
@@ -16,4 +19,12 @@ public interface TimedState {
 
   /** Returns the timers for which this member's commands wait; may be called on any thread. */
   Timers timers();
+
+  /**
+   * Returns whether a leader calls other systems or removes data without a command, so that a copy
+   * of the group must start read-only. The result must be a constant.
+   */
+  default boolean actsByItself() {
+    return false;
+  }
 }

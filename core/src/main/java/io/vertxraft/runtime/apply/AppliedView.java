@@ -3,6 +3,7 @@ package io.vertxraft.runtime.apply;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.command.AppliedState;
+import io.vertxraft.runtime.command.CopyRecord;
 
 /** Presents an applier and its session table to the write path. Confined to the node's context. */
 public record AppliedView(Applier applier) implements AppliedState {
@@ -70,6 +71,11 @@ public record AppliedView(Applier applier) implements AppliedState {
   @Override
   public boolean isReadOnly() {
     return applier.sessions().isReadOnly();
+  }
+
+  @Override
+  public CopyRecord copy() {
+    return applier.sessions().copy();
   }
 
   @Override

@@ -6,7 +6,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.protocol.Envelope;
+import io.vertxraft.runtime.command.CopyRecord;
 import io.vertxraft.runtime.command.VersionGate;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -163,6 +165,7 @@ public final class SessionTable {
   private long logTimeMs;
   private long lastEvaluatedIndex;
   private boolean readOnly;
+  private CopyRecord copy = CopyRecord.NONE;
   private int sessionsMax = Integer.MAX_VALUE;
   private long replyBytesMax;
   private long replyBytes;
@@ -192,6 +195,11 @@ public final class SessionTable {
   /** Returns whether the group is in read-only mode. */
   public boolean isReadOnly() {
     return readOnly;
+  }
+
+  /** Returns the last entry that has made the group read-only as a copy. */
+  CopyRecord copy() {
+    return copy;
   }
 
   /**
@@ -284,13 +292,23 @@ public final class SessionTable {
         }
       }
       case READ_ONLY -> {
-        readOnly = envelope.sequence() != 0;
+        switchMode(index, envelope);
         admission.answer = NO_BYTES;
       }
       case COMMAND -> command(index, envelope, admission);
       default -> throw new IllegalStateException("envelope of kind " + envelope.kind());
     }
     return admission;
+  }
+
+  private void switchMode(long index, Envelope envelope) {
+    readOnly = envelope.sequence() != 0;
+    CopyCause cause = CopyCause.ofCode(envelope.sequence());
+    if (cause != null) {
+      copy = new CopyRecord(cause, index, envelope.acknowledged());
+    } else if (!readOnly) {
+      copy = copy.closed();
+    }
   }
 
   private void expire(Admission admission) {
@@ -486,7 +504,8 @@ public final class SessionTable {
     boolean isEvaluated = lastEvaluatedIndex > 0;
     boolean versioned =
         versions.effective() > 0 || versions.effectiveFormat() > 0 || readOnly || isEvaluated;
-    if (sessions.isEmpty() && logTimeMs == 0 && ineffective.isTrivial() && !versioned) {
+    boolean wasCopy = copy.index() > 0;
+    if (sessions.isEmpty() && logTimeMs == 0 && ineffective.isTrivial() && !versioned && !wasCopy) {
       return NO_BYTES;
     }
     byte writable = versioned ? FORMAT_WITH_VERSIONS : FORMAT_VERSION;
@@ -517,8 +536,11 @@ public final class SessionTable {
         }
       }
     }
-    // Written last, because earlier versions stop reading here.
+    // Earlier versions stop reading before one of these.
     ineffective.encode(out);
+    if (wasCopy) {
+      out.appendByte((byte) copy.code()).appendLong(copy.index()).appendLong(copy.term());
+    }
     return out;
   }
 
@@ -572,6 +594,9 @@ public final class SessionTable {
     kept.sort(Comparator.comparingLong(slot -> slot.index));
     replies.addAll(kept);
     ineffective = IneffectiveCommands.decode(in);
+    if (in.hasRemaining()) {
+      copy = new CopyRecord(CopyCause.ofCode(in.get()), in.getLong(), in.getLong());
+    }
   }
 
   private void readSlot(ByteBuffer in, Session session, List<Slot> kept) {

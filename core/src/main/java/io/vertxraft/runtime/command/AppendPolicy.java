@@ -6,10 +6,12 @@ import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import java.util.ArrayDeque;
@@ -27,6 +29,20 @@ import java.util.List;
  * can see that they do not matter.
  */
 public final class AppendPolicy {
+  /** A member's knowledge that its data is a copy, which must become read-only before it serves. */
+  public interface Copy {
+    /** Returns whether this member has yet to apply the entry that makes the copy read-only. */
+    boolean isMarked();
+
+    /** Returns the cause for which this leader must append that entry now, or null. */
+    CopyCause dueCause();
+
+    /** Follows the applied state. */
+    void turnEnded();
+  }
+
+  private final ConsensusHost host;
+  private final Copy copy;
   private final RaftOptions options;
   private final RaftCore core;
   private final AppliedState applied;
@@ -43,15 +59,43 @@ public final class AppendPolicy {
 
   private boolean readOnly;
 
+  /** Whether this leader has appended the entry that makes a copy read-only. */
+  private boolean hasHeldCopy;
+
   /** The indexes of appended entries that open a session and may not be applied yet. */
   private final ArrayDeque<Long> opening = new ArrayDeque<>();
 
   /** Creates the policy of one member. */
-  public AppendPolicy(MemberContext parts, AppliedState applied, LogTime time) {
+  public AppendPolicy(MemberContext parts, AppliedState applied, LogTime time, Copy copy) {
+    this.host = parts.host();
+    this.copy = copy;
     this.time = time;
     this.options = parts.options();
     this.core = parts.core();
     this.applied = applied;
+    time.readOnlyWhile(() -> core.isReady() && !isWritable());
+  }
+
+  /** Makes a copy read-only, before this leader appends anything else. */
+  void turnEnded() {
+    copy.turnEnded();
+    if (!core.isLeader() || !copy.isMarked()) {
+      return;
+    }
+    enterTerm();
+    boolean mayAppend =
+        !core.leadership().holdsProposals()
+            && !core.eligibility().isDiskLow()
+            && !core.witnesses().isLocal();
+    CopyCause cause = mayAppend && !hasHeldCopy ? copy.dueCause() : null;
+    if (cause != null) {
+      hasHeldCopy = true;
+      modeKnown = true;
+      readOnly = true;
+      byte[] entry = Envelope.readOnlyCopy(cause, term);
+      time.stamp(entry, time.nowMs());
+      host.step(raft -> raft.propose(List.of(entry)));
+    }
   }
 
   AppliedState applied() {
@@ -68,9 +112,14 @@ public final class AppendPolicy {
     };
   }
 
-  /** Returns whether a command could take effect at the end of this leader's log. */
+  /** Returns whether this leader may do work that no caller has asked for. */
   boolean acceptsCommands() {
-    return knowsMode() && !readOnly && !applied.isDestroyed();
+    return isWritable() && !applied.isDestroyed();
+  }
+
+  /** The end of read-only mode counts only once it is committed. */
+  private boolean isWritable() {
+    return knowsMode() && !readOnly && !applied.isReadOnly();
   }
 
   private boolean rejectsOverflow() {
@@ -82,12 +131,16 @@ public final class AppendPolicy {
       term = core.term();
       searched = false;
       modeKnown = false;
+      hasHeldCopy = false;
       opening.clear();
     }
   }
 
   private boolean knowsMode() {
     enterTerm();
+    if (!modeKnown && copy.isMarked()) {
+      return false;
+    }
     if (!modeKnown && (core.isReady() || (!searched && isModeApplied()))) {
       modeKnown = true;
       readOnly = applied.isReadOnly();
@@ -151,11 +204,13 @@ public final class AppendPolicy {
   }
 
   private Rejected inReadOnlyMode() {
+    String detail =
+        applied.copy().isOpen()
+            ? applied.copy().explanation()
+            : "retry after an operator has turned it off";
     return new Rejected(
         Rejected.Reason.READ_ONLY,
-        format(
-            "group '%s' is in read-only mode: retry after an operator has turned it off",
-            options.getGroupId()),
+        format("group '%s' is in read-only mode: %s", options.getGroupId(), detail),
         null);
   }
 

@@ -44,6 +44,9 @@ public interface AppliedState {
   /** Returns whether the group is in read-only mode. */
   boolean isReadOnly();
 
+  /** Returns the last entry that has made the group read-only as a copy. */
+  CopyRecord copy();
+
   /** Returns whether the entry that destroys the group has been reached. */
   boolean isDestroyed();
 

@@ -8,6 +8,7 @@ import io.vertxraft.impl.state.EvaluatingState.Moment;
 import io.vertxraft.protocol.Envelope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -49,8 +50,10 @@ final class Batch {
       boolean hasBackgroundWork) {
     this.at = at;
     this.encoder = encoder;
-    this.commands = commands;
-    this.hasMoreDue = isDue || !commands.isEmpty();
+    // Entries without an evaluation are also appended in read-only mode, in which timers wait. So
+    // those before the first command run none, and one of them may end that mode.
+    this.hasMoreDue = isDue || (!commands.isEmpty() && commands.get(0) != null);
+    this.commands = hasMoreDue ? commands : commands.stream().takeWhile(Objects::isNull).toList();
     this.hasBackgroundWork = hasBackgroundWork;
   }
 

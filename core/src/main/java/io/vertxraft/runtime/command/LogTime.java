@@ -5,11 +5,15 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps log time on the leader, and appends a tick when something is due that no client's entry has
@@ -23,6 +27,10 @@ import java.util.concurrent.TimeUnit;
  * is less than {@link #TICK_GAP_MS} ahead of that time, so no timer that it starts is early by
  * more. If the time is {@linkplain #isStale stale}, the leader stamps the command or {@linkplain
  * #rewind rewinds} the clock.
+ *
+ * <p>The timers of a {@link TimedState} or an {@link EvaluatingState} wait in read-only mode, so
+ * they get no wake-up. Those that every member runs would also fire at the end of a session, so for
+ * them log time pauses.
  */
 public final class LogTime {
   private static final long TICK_GAP_MS = 20;
@@ -42,6 +50,12 @@ public final class LogTime {
   private final RaftScheduler scheduler;
   private final AppliedState applied;
   private final LogClock clock = new LogClock();
+  private final boolean isTimed;
+
+  /** Null unless the state machine may evaluate commands. */
+  private final EvaluatingState evaluating;
+
+  private BooleanSupplier isReadOnly = () -> false;
 
   /** The index and log time of the last tick that this member has appended in its current role. */
   private long tickIndex;
@@ -65,6 +79,48 @@ public final class LogTime {
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.applied = applied;
+    this.isTimed = Wrapped.find(parts.stateMachine(), TimedState.class) != null;
+    this.evaluating = Wrapped.find(parts.stateMachine(), EvaluatingState.class);
+  }
+
+  /** Sets the source of a ready leader's mode. */
+  void readOnlyWhile(BooleanSupplier mode) {
+    isReadOnly = mode;
+  }
+
+  private boolean isEvaluated() {
+    return evaluating != null && evaluating.evaluatesAt(applied.applicationVersion());
+  }
+
+  /** Returns whether this leader holds the timers back, because the group is read-only. */
+  boolean holdsTimers() {
+    return (isTimed || isEvaluated()) && isReadOnly.getAsBoolean();
+  }
+
+  private boolean isPaused() {
+    return isTimed && !isEvaluated() && isReadOnly.getAsBoolean();
+  }
+
+  private long wakeAtMs() {
+    return holdsTimers() ? Long.MAX_VALUE : applied.wakeAtMs();
+  }
+
+  /**
+   * Fires the timers that every member runs, up to the time of a switch to read-only mode, so that
+   * none is due while time pauses.
+   */
+  void beforeSwitch(long nowMs) {
+    boolean mayBeDue = applied.wakeAtMs() <= nowMs || applied.index() < core.log().lastIndex();
+    if (isTimed && !isEvaluated() && mayBeDue && !isReadOnly.getAsBoolean()) {
+      tick(true, nowMs);
+    }
+  }
+
+  private void tick(boolean wakesUp, long nowMs) {
+    byte[] tick = Envelope.tick(wakesUp);
+    stamp(tick, nowMs);
+    tickMs = nowMs;
+    parts.host().step(raft -> tickIndex = raft.propose(List.of(tick)));
   }
 
   /** Sets what runs before this leader appends a wake-up. */
@@ -96,7 +152,7 @@ public final class LogTime {
     return clock.nowMs(
         applied.logTimeMs(),
         runningNanos(),
-        serves() ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+        serves() && !isPaused() ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
   }
 
   /** Writes the log time into an envelope that this leader is about to append. */
@@ -169,14 +225,11 @@ public final class LogTime {
       return;
     }
     if (dueMs <= now) {
-      boolean wakesUp = applied.wakeAtMs() <= now;
+      boolean wakesUp = wakeAtMs() <= now;
       if (wakesUp) {
         onWakeUp.run();
       }
-      byte[] tick = Envelope.tick(wakesUp);
-      stamp(tick, now);
-      tickMs = now;
-      parts.host().step(raft -> tickIndex = raft.propose(List.of(tick)));
+      tick(wakesUp, now);
     } else if ((dueMs - now <= options.getHeartbeatIntervalMs() || core.quiescence().isQuiescent())
         && (timer == null || dueMs < timerMs)) {
       stop();
@@ -197,13 +250,16 @@ public final class LogTime {
   }
 
   private long nextTickMs() {
+    if (isPaused()) {
+      return Long.MAX_VALUE;
+    }
     // A full table that refuses sessions needs its expired ones removed.
     boolean expiryMatters =
         applied.reportsSessionEnds()
             || (options.getSessions().getOverflowPolicy() == OverflowPolicy.REJECT
                 && applied.sessions() >= Math.min(options.getSessions().getCountMax(), refusedAt));
     return Math.min(
-        stepTowards(applied.wakeAtMs(), WAKE_UP_STEPS),
+        stepTowards(wakeAtMs(), WAKE_UP_STEPS),
         expiryMatters ? stepTowards(applied.nextExpiryMs(), EXPIRY_STEPS) : Long.MAX_VALUE);
   }
 

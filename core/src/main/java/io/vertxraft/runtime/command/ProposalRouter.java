@@ -292,13 +292,15 @@ public final class ProposalRouter {
     window.freeUpTo(core.commitIndex());
     waiting.dropExpired(proposals.inFlight());
     if (!stopped) {
+      policy.turnEnded();
       versions.raiseIfSupported();
       time.turnEnded();
       if (evaluations != null) {
         evaluations.turnEnded();
       }
       if (core.isLeader()) {
-        proposals.lead(timed == null ? null : timed.timers(), timed == null ? 0 : time.nowMs());
+        boolean fires = timed != null && !time.holdsTimers();
+        proposals.lead(fires ? timed.timers() : null, fires ? time.nowMs() : 0);
       }
     }
     release();
@@ -320,6 +322,9 @@ public final class ProposalRouter {
     List<byte[]> commands = new ArrayList<>(batch.size());
     List<Proposal> taken = new ArrayList<>(batch.size());
     long timeMs = time.nowMs();
+    if (timed != null && batch.stream().anyMatch(each -> each.kind() == Envelope.Kind.READ_ONLY)) {
+      time.beforeSwitch(timeMs);
+    }
     int queued = 0;
     for (Proposal proposal : batch) {
       byte[] entry = proposal.takeEncoded();

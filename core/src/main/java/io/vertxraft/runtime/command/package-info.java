@@ -34,6 +34,8 @@
  * Enforcing them at apply time would make releases diverge, and could drop a command from the
  * middle of an ordered stream. They depend on the whole log, so a new leader holds commands until
  * it has applied the earlier terms, unless their entries are in memory and none switches the mode.
+ * The same holds for a model's timers, which wait in that mode because the leader wakes none, and
+ * for a copy of a group, whose first leader turns the mode on before it appends anything else.
  *
  * <p><b>The leader validates commands before appending them.</b> At apply time, skipping an
  * undecodable command would let members with different codecs diverge, and failing would stop the

@@ -54,6 +54,11 @@ public interface Supervision {
     return listed;
   }
 
+  /** Returns how often the host has started with new addresses for itself and all other nodes. */
+  default long relocations() {
+    return 0;
+  }
+
   /** Reports a member whose address a caller has given, and not stored data. */
   default void named(Member member) {}
 

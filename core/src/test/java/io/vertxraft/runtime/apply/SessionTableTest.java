@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.Envelope.Kind;
 import io.vertxraft.protocol.Envelope.SessionTerms;
+import io.vertxraft.runtime.command.CopyRecord;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,20 @@ class SessionTableTest {
     Buffer reply = admission.fresh() ? Buffer.buffer("reply at " + index) : null;
     Buffer answer = table.settle(admission, reply);
     return admission.refusal() == null ? answer.toString() : admission.refusal().reasonName();
+  }
+
+  @Test
+  void aSnapshotKeepsWhyACopyIsReadOnlyAndLaterThatItWas() {
+    table.admit(7, Envelope.ofUnsealed(Envelope.readOnlyCopy(CopyCause.RECOVERY, 3)));
+    table.admit(8, Envelope.ofUnsealed(Envelope.readOnly(true)));
+    SessionTable held = SessionTable.decode(table.encode());
+    table.admit(9, Envelope.ofUnsealed(Envelope.readOnly(false)));
+    SessionTable released = SessionTable.decode(table.encode());
+
+    assertThat(held.isReadOnly()).isTrue();
+    assertThat(held.copy()).isEqualTo(new CopyRecord(CopyCause.RECOVERY, 7, 3));
+    assertThat(released.isReadOnly()).isFalse();
+    assertThat(released.copy()).isEqualTo(new CopyRecord(null, 7, 3));
   }
 
   @Test

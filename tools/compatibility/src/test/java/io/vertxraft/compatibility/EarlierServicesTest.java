@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftNode;
 import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.compatibility.Invitations.Delivered;
@@ -33,6 +34,10 @@ class EarlierServicesTest {
 
   private JsonObject open(EarlierRelease release) throws Exception {
     cluster.open(release.file(cluster.file("members.zip")), directory);
+    // The members have new ports, as a copy has.
+    RaftNode member = cluster.apps.get("n2").node();
+    Calls.eventually(() -> assertThat(Calls.result(member.status()).isReadOnly()).isTrue());
+    Calls.retried(() -> Calls.result(member.setReadOnly(false).map(true)));
     return cluster.assertContent(release);
   }
 

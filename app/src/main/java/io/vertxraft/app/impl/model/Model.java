@@ -776,6 +776,11 @@ public final class Model<S> implements RaftModel<S> {
     return isSeeded || !isTransactional();
   }
 
+  /** Returns whether the model has tasks or an expiry. */
+  boolean actsByItself() {
+    return !taskTags().isEmpty() || (isTransactional() && !schema.expiries().isEmpty());
+  }
+
   /** Returns the tags of the tasks. */
   public List<String> taskTags() {
     return byClass.get(Kind.TASK).values().stream().map(Registered::tag).sorted().toList();

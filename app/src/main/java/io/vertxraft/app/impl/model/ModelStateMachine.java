@@ -485,6 +485,11 @@ public final class ModelStateMachine<S>
   }
 
   @Override
+  public boolean actsByItself() {
+    return model.actsByItself();
+  }
+
+  @Override
   public long wakeAtMs() {
     Evaluator<?> evaluator = transactions == null ? null : transactions.evaluator();
     long timerMs = evaluator == null ? replica.timers().nextDueMs() : evaluator.wakeAtMs();

@@ -10,6 +10,7 @@ import io.vertxraft.cli.impl.http.RequestBody;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.storage.BackupReport;
+import io.vertxraft.cli.impl.storage.CopyAdvice;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.leveldb.impl.archive.ArchivedGroup;
 import java.io.IOException;
@@ -113,6 +114,7 @@ final class GroupRestoreCommand extends ConsoleCommand {
           format(
               "%s%s: %s",
               dryRun ? "would: " : "", PlainText.text(answer.getString("text")), source));
+      out.println(CopyAdvice.text(groupId));
     }
     return ExitCodes.OK;
   }

@@ -225,6 +225,7 @@ final class ForceMembersCommand extends DirectoryCommand {
         survivor.owner().groupId(),
         alone.ancestry().epoch(),
         identity);
+    out.println(CopyAdvice.text(survivor.owner().groupId()));
   }
 
   private static JsonObject json(Survivor survivor, List<String> members) {

@@ -222,6 +222,7 @@ public class SnapshotImportCommand implements Callable<Integer> {
                 "With TLS, certificates of other node ids, or restricted to another cluster id, do"
                     + " not fit: issue new ones with 'raftctl certs NEW_DIR --members %s'.",
                 String.join(",", voters)));
+        out.println(CopyAdvice.text(null));
       }
       return code;
     } catch (StorageException e) {

@@ -62,6 +62,7 @@ public final class NodeDirectory {
   private final ConfirmedAddresses plainMembers = new ConfirmedAddresses();
 
   private final String ownAddress;
+  private final long relocations;
 
   private volatile NavigableMap<String, Member> known;
 
@@ -95,15 +96,41 @@ public final class NodeDirectory {
         before == null
             ? catalog.replicas().stream().anyMatch(replica -> replica.record().length > 0)
             : !before.equals(ownAddress) || section.getBoolean("moved"));
+    // Earlier releases stored no addresses of other nodes, so only the replicas can tell.
+    JsonObject placed = section.getJsonObject("addresses", new JsonObject());
+    boolean isRelocated =
+        !ownAddress.equals(before)
+            && !catalog.replicas().isEmpty()
+            && configured.values().stream()
+                .noneMatch(
+                    node -> NodeMove.address(node).equals(placed.getString(node.getNodeId())));
+    relocations = section.getLong("relocations", 0L) + (isRelocated ? 1 : 0);
     if (ownAddress.equals(before)) {
       JsonLists.objects(section.getJsonArray("moves"), NodeMove::fromJson)
           .forEach(move -> moves.put(move.nodeId(), move));
       merge();
+      if (!placed.equals(addressesById())) {
+        storeOrLog();
+      }
     } else {
       // If this write is lost, the next start comes to the same result.
       unconfirmed.addAll(learned.keySet());
       storeOrLog();
     }
+  }
+
+  /**
+   * Returns how often this directory has been started with new addresses for its host and all other
+   * nodes, as a copy of a cluster is. Thread-safe.
+   */
+  public long relocations() {
+    return relocations;
+  }
+
+  private JsonObject addressesById() {
+    JsonObject addresses = new JsonObject();
+    known.forEach((id, node) -> addresses.put(id, NodeMove.address(node)));
+    return addresses;
   }
 
   /** Sets the callback for changes. */
@@ -288,6 +315,8 @@ public final class NodeDirectory {
             SECTION,
             new JsonObject()
                 .put("address", ownAddress)
+                .put("addresses", addressesById())
+                .put("relocations", relocations)
                 .put("moved", plainMembers.isRestricted())
                 .put("learned", nodes)
                 .put("unconfirmed", new JsonArray(List.copyOf(unconfirmed)))

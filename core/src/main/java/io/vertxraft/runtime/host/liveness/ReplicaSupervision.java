@@ -74,6 +74,11 @@ public final class ReplicaSupervision implements Supervision {
   }
 
   @Override
+  public long relocations() {
+    return liveness.nodes().relocations();
+  }
+
+  @Override
   public void named(Member added) {
     liveness.nodes().allow(added);
   }

@@ -183,7 +183,7 @@ final class GuardedCommands {
       }
       Predicate<LogEntry> isLegal = conditions.get(ledger.payloadHashAt(checkedUpTo));
       if (ledger.isCommand(checkedUpTo)
-          && ((isReadOnly && !isTimer(entry)) || (isLegal != null && !isLegal.test(entry)))) {
+          && (isReadOnly || (isLegal != null && !isLegal.test(entry)))) {
         throw cluster.violation(
             "I23",
             format(
@@ -195,11 +195,6 @@ final class GuardedCommands {
                     : "although it was rejected, or is invalid, or needs another term or version"));
       }
     }
-  }
-
-  /** Work that a leader evaluates without a command also takes effect in read-only mode. */
-  private static boolean isTimer(LogEntry entry) {
-    return SimEffects.in(entry).stream().anyMatch(each -> each.kind() == SimEffects.Kind.TIMER);
   }
 
   private void note(Envelope envelope) {
