@@ -8,6 +8,7 @@ import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.host.link.NodeDirectory;
+import io.vertxraft.runtime.host.model.NodeMove;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.ListingMessages.LiveNodes;
@@ -173,28 +174,15 @@ class NodeMovesTest {
   @Test
   void aListDoesNotGiveAWithheldNodeAnAddressThatAMoveHasRetired() {
     stop("n4");
-    hosts.await(move("n1", "n4", "b:4"));
-    parts("n1").nodes().correct(Member.parse("n4=x:4"));
+    NodeDirectory nodes = parts("n1").nodes();
+    hosts.await(nodes.forget("n4"));
+    nodes.note(Member.parse("n4=x:4"));
+    hosts.await(nodes.adopt(List.of(new NodeMove(Member.parse("n4=b:4"), List.of("a:4"), 1))));
 
     list("n2", "n1", "n4=a:4");
     assertThat(parts("n1").nodes().confirmed()).noneMatch(node -> node.getNodeId().equals("n4"));
     list("n2", "n1", "n4=c:4");
     assertKnown("n4=c:4", "n1");
-  }
-
-  @Test
-  void anEmptyHostForgetsTheAddressOfACallerWhoseIdTheRosterHasElsewhere() {
-    stop("n4", "n3");
-    hosts.host("n3").wipe();
-    Runnable heal = hosts.traffic().drop(sent -> sent.to().equals("n3"));
-    hosts.await(hosts.host("n3").start());
-    parts("n3").nodes().learn(Member.parse("n4=copy:4"));
-
-    heal.run();
-    hosts.run(LISTS_MS);
-
-    assertThat(parts("n3").nodes().get("n4").getHost()).isEqualTo("a");
-    assertKnown("n4=a:4", "n1", "n2");
   }
 
   @Test

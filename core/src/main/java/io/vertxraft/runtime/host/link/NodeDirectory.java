@@ -204,19 +204,6 @@ public final class NodeDirectory {
   }
 
   /**
-   * Replaces a learned address by the one in the host's first roster, and withholds that. Until
-   * then, the host has taken any caller with an unlisted id for a new node.
-   */
-  public void correct(Member registered) {
-    Member node = learned.get(registered.getNodeId());
-    if (node != null && !NodeMove.address(node).equals(NodeMove.address(registered))) {
-      learned.put(node.getNodeId(), registered);
-      unconfirmed.add(node.getNodeId());
-      storeOrLog();
-    }
-  }
-
-  /**
    * Records a node that has sent a ping. It adds an unknown node, updates the priority of a learned
    * one and confirms its stored address, but never changes an address.
    */

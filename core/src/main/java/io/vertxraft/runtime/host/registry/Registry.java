@@ -59,9 +59,6 @@ public final class Registry {
 
   private String obstacle;
 
-  /** Whether the host has had a roster with the cluster's nodes. */
-  private boolean knowsNodes;
-
   public Registry(
       HostParts parts, LifecycleCalls calls, LocalReplicas replicas, GroupRouter router) {
     this.parts = parts;
@@ -73,8 +70,6 @@ public final class Registry {
     this.report = new CatalogReport(parts, replicas, client);
     this.intent = new IntentKeeper(parts, calls, client);
     this.abandoned = new AbandonedRosters(client);
-    this.knowsNodes = !parts.roster().nodes().isEmpty();
-    parts.cluster().onChange(this::correctLearnedNodes);
     parts.cluster().onOffer(this::compare);
     parts.cluster().onChange(this::noteNodes);
     parts.cluster().onChange(() -> parts.scheduler().execute(this::follow));
@@ -282,15 +277,6 @@ public final class Registry {
         .map(Roster.Node::member)
         .filter(node -> parts.nodes().get(node.getNodeId()) == null)
         .forEach(parts.nodes()::note);
-  }
-
-  private void correctLearnedNodes() {
-    if (!knowsNodes) {
-      parts.roster().nodes().values().stream()
-          .filter(node -> node.state() != Roster.State.LEFT)
-          .forEach(node -> parts.nodes().correct(node.member()));
-      knowsNodes = !parts.roster().nodes().isEmpty();
-    }
   }
 
   /** Acts on the roster. */
