@@ -54,6 +54,6 @@ class ServiceBugsTest {
   @ParameterizedTest
   @ValueSource(strings = {"SNAPSHOTS", "CLOCK"})
   void withoutABugTheSeedsPass(String profile) {
-    assertThat(ServiceSimulation.run(Long.getLong("sim.seeds", 2), profile)).isEmpty();
+    assertThat(ServiceSimulation.run(Long.getLong("sim.seeds", 4), profile)).isEmpty();
   }
 }

@@ -441,7 +441,8 @@ final class Evaluator<S> {
             : format(
                 "the handler of %s threw %s after log index %d; %s",
                 subject(), Thrown.name(cause), at.lastIndex(), consequence);
-    if (!applied.isProbed()) {
+    // A disputed time is no fault of the handler, and has the alarm CLOCK_SKEW.
+    if (!applied.isProbed() && !(cause instanceof DisputedTime)) {
       applied.failures().report(subject(), message, cause, at.timeMs());
     }
     return new CommandRefusedException(WriteHandler.FAILED, message);
