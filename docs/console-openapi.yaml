@@ -338,6 +338,7 @@ paths:
         | `read-only` | `enabled`; applies to all groups |
         | `rebalance` | optionally `replicaCount`, to which it raises every group's number of voters |
         | `delete-discarded` | optionally `force`; only for an application that discards a component |
+        | `confirm-expiry` | optionally `force`; only for an application with an expiry |
         | `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
@@ -1039,6 +1040,14 @@ components:
           anyOf:
             - {$ref: '#/components/schemas/ReplicaCheck'}
             - {$ref: '#/components/schemas/Operation'}
+            - type: object
+              required: [kept]
+              properties:
+                kept: {type: integer, format: int64, description: The values that `delete-discarded` has kept.}
+            - type: object
+              required: [overdue]
+              properties:
+                overdue: {type: integer, format: int64, description: The rows that `confirm-expiry` removes at once.}
             - {type: object, additionalProperties: true}
           description: Depends on the action.
     ReplicaCheck:

@@ -86,6 +86,9 @@ public class RaftAlarm {
   /** A unique index has duplicates, which a release without that index has stored. */
   public static final String INDEX_DUPLICATES = "INDEX_DUPLICATES";
 
+  /** The expiry of a map with rows is new or changed, and removes nothing until it is confirmed. */
+  public static final String EXPIRY_UNCONFIRMED = "EXPIRY_UNCONFIRMED";
+
   /**
    * The clock of a transactional model's leader differs from a quorum's by over 30 s, or the clocks
    * of no quorum agree that closely.

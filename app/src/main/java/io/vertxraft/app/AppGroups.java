@@ -14,8 +14,9 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.client.Subscriptions;
 import io.vertxraft.app.impl.member.AppMember;
-import io.vertxraft.app.impl.member.Deletion;
 import io.vertxraft.app.impl.member.HostedModels;
+import io.vertxraft.app.impl.member.Maintenance;
+import io.vertxraft.app.impl.member.MaintenanceStep;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.grpc.GrpcClientChannel;
@@ -155,7 +156,7 @@ public final class AppGroups {
   /** Returns the typed calls on a host, for the groups of all nodes. */
   public static AppGroups of(Vertx vertx, RaftModel<?> model, RaftHost host) {
     Model<?> definition = Model.of(model);
-    new Deletion(vertx, definition).advertise(host::advertise);
+    Maintenance.advertise(definition, host::advertise);
     return new AppGroups(vertx, definition, host.client(new SessionOptions()), host, null, null);
   }
 
@@ -242,11 +243,7 @@ public final class AppGroups {
    *     of another host may run other models
    */
   public Future<Long> deleteDiscarded(boolean force) {
-    if (member == null) {
-      throw new IllegalStateException(
-          "these AppGroups have started no host, so its groups may run other models: name a group");
-    }
-    return CallbackThreads.forCaller(CallerFutures.bind(member.deleteInAllGroups(force)));
+    return runInAll(new MaintenanceStep.Deletion(model), force);
   }
 
   /**
@@ -256,14 +253,65 @@ public final class AppGroups {
    * @throws IllegalStateException if this object is a remote client
    */
   public Future<Long> deleteDiscarded(String groupId, boolean force) {
+    return run(new MaintenanceStep.Deletion(model), groupId, force);
+  }
+
+  /**
+   * Like {@link RaftApp#countOverdueRows}, in all groups.
+   *
+   * @throws IllegalStateException unless {@code start} has created this object
+   */
+  public Future<Long> countOverdueRows() {
+    return CallbackThreads.forCaller(
+        CallerFutures.bind(ownHost().countInAllGroups(new MaintenanceStep.Confirmation(model))));
+  }
+
+  /** Like {@link RaftApp#countOverdueRows}, in one group. */
+  public Future<Long> countOverdueRows(String groupId) {
+    return new MaintenanceStep.Confirmation(model).count(group(groupId));
+  }
+
+  /**
+   * Like {@link RaftApp#confirmExpiry(boolean)}, in all groups, one after another. Every node of
+   * the cluster must report this release's expiries.
+   *
+   * @throws IllegalStateException unless {@code start} has created this object
+   */
+  public Future<Long> confirmExpiry(boolean force) {
+    return runInAll(new MaintenanceStep.Confirmation(model), force);
+  }
+
+  /**
+   * Like {@link #confirmExpiry(boolean)}, in one group.
+   *
+   * @throws IllegalStateException if this object is a remote client
+   */
+  public Future<Long> confirmExpiry(String groupId, boolean force) {
+    return run(new MaintenanceStep.Confirmation(model), groupId, force);
+  }
+
+  private AppMember ownHost() {
+    if (member == null) {
+      throw new IllegalStateException(
+          "these AppGroups have started no host, so its groups may run other models: name a group");
+    }
+    return member;
+  }
+
+  private Future<Long> runInAll(MaintenanceStep step, boolean force) {
+    return CallbackThreads.forCaller(CallerFutures.bind(ownHost().runInAllGroups(step, force)));
+  }
+
+  private Future<Long> run(MaintenanceStep step, String groupId, boolean force) {
     AppClient group = group(groupId);
     if (host == null) {
       throw new IllegalStateException(
-          "a remote client cannot check the releases of the nodes: delete on a host, or with raftctl");
+          "a remote client cannot check the releases of the nodes: call this on a host, or use raftctl");
     }
-    Deletion deletion = new Deletion(vertx, model);
+    Maintenance maintenance = new Maintenance(vertx, step);
     return CallbackThreads.forCaller(
-        CallerFutures.bind(deletion.check(host, force).compose(checked -> deletion.run(group))));
+        CallerFutures.bind(
+            maintenance.check(host, force).compose(checked -> maintenance.run(group))));
   }
 
   /**

@@ -19,8 +19,9 @@ import java.lang.annotation.Target;
  * clock where that matters. The removal runs no handler and emits no event. Nothing is removed
  * while the group is read-only.
  *
- * <p><b>Adding this annotation to an existing map deletes its overdue rows,</b> as soon as a member
- * of that release leads.
+ * <p>An expiry that is new or changed for a map with rows removes nothing until it is {@linkplain
+ * RaftApp#confirmExpiry() confirmed}. From then on, a release that has the map without the
+ * deadline's component does not start.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

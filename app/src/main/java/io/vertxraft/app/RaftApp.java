@@ -16,6 +16,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.member.AppMember;
+import io.vertxraft.app.impl.member.MaintenanceStep;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.grpc.GrpcClientChannel;
@@ -291,7 +292,39 @@ public final class RaftApp<S> implements Deployable, AppClient {
    * @throws IllegalStateException before the application is deployed
    */
   public Future<Long> deleteDiscarded(boolean force) {
-    return CallbackThreads.forCaller(CallerFutures.bind(member().deleteDiscarded(node(), force)));
+    return run(new MaintenanceStep.Deletion(model), force);
+  }
+
+  /**
+   * Counts the rows that {@link #confirmExpiry} would remove at once, by this member's clock.
+   *
+   * @throws IllegalStateException before the application is deployed
+   */
+  public Future<Long> countOverdueRows() {
+    return CallbackThreads.forCaller(
+        CallerFutures.bind(member().count(new MaintenanceStep.Confirmation(model), node())));
+  }
+
+  /** Like {@link #confirmExpiry(boolean)}, without force. */
+  public Future<Long> confirmExpiry() {
+    return confirmExpiry(false);
+  }
+
+  /**
+   * Lets each {@link Expires} that is new or changed for a map with rows remove them. <b>This
+   * cannot be undone:</b> no rollback restores the rows. The call is safe to repeat.
+   *
+   * @param force whether to confirm although a member cannot report its release, because it is down
+   * @return the number of overdue rows, which the leader then removes in the background. Fails with
+   *     {@link io.vertxraft.RaftException.Rejected} while a member's release has other expiries
+   * @throws IllegalStateException before the application is deployed
+   */
+  public Future<Long> confirmExpiry(boolean force) {
+    return run(new MaintenanceStep.Confirmation(model), force);
+  }
+
+  private Future<Long> run(MaintenanceStep step, boolean force) {
+    return CallbackThreads.forCaller(CallerFutures.bind(member().run(step, node(), force)));
   }
 
   private AppMember member() {

@@ -4,6 +4,7 @@ import io.vertxraft.cli.impl.certs.CertsCommand;
 import io.vertxraft.cli.impl.cluster.BackupCommand;
 import io.vertxraft.cli.impl.cluster.BootstrapCommand;
 import io.vertxraft.cli.impl.cluster.BundleCommand;
+import io.vertxraft.cli.impl.cluster.ConfirmExpiryCommand;
 import io.vertxraft.cli.impl.cluster.CoordinationCommand;
 import io.vertxraft.cli.impl.cluster.DeleteDiscardedCommand;
 import io.vertxraft.cli.impl.cluster.ElectionCommand;
@@ -56,6 +57,7 @@ final class Commands {
           "settings",
           "finalize-upgrade",
           "delete-discarded",
+          "confirm-expiry",
           "backup",
           "restore",
           "snapshot",
@@ -96,6 +98,7 @@ final class Commands {
       case "settings" -> SettingsCommand.class;
       case "finalize-upgrade" -> FinalizeUpgradeCommand.class;
       case "delete-discarded" -> DeleteDiscardedCommand.class;
+      case "confirm-expiry" -> ConfirmExpiryCommand.class;
       case "backup" -> BackupCommand.class;
       case "restore" -> RestoreCommand.class;
       case "snapshot" -> SnapshotCommand.class;

@@ -23,7 +23,8 @@ public final class Attributes {
           Observation.RECOVERING,
           Observation.UNRECOVERED,
           Observation.RELOCATED,
-          Observation.DISCARDS);
+          Observation.DISCARDS,
+          Observation.EXPIRIES);
 
   private volatile Map<String, String> all = Map.of();
 

@@ -288,6 +288,7 @@ final class Catalogue {
           RaftAlarm.HANDLER_FAILED,
           RaftAlarm.COMPONENT_DROPPED,
           RaftAlarm.INDEX_DUPLICATES,
+          RaftAlarm.EXPIRY_UNCONFIRMED,
           RaftAlarm.CLOCK_SKEW,
           RaftAlarm.STATE_DIVERGED,
           RaftAlarm.STATE_LIMIT,

@@ -7,8 +7,10 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.rows.Schema;
 import io.vertxraft.app.impl.rows.Table;
 import io.vertxraft.app.impl.service.TaskView;
+import io.vertxraft.app.impl.types.TypePath;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.app.testkit.impl.RecordedIndex;
 import io.vertxraft.impl.rows.KeyBytes;
@@ -113,11 +115,28 @@ record ServiceCheck(
             "expiry of " + map,
             format(
                 "%s, which deletes %d of the %d recorded rows at once and %d later, and no rollback"
-                    + " restores them: accept this problem if every overdue row may go",
+                    + " restores them: accept this problem if every overdue row may go, and run"
+                    + " raftctl confirm-expiry after the rollout",
                 change, overdue, table.rows().size(), deadlines.entries().size() - overdue));
+        checkDeadline(map, Schema.pathOfDeadline(map, expiry.definition().deadline()));
       }
     }
     recorded.forEach(this::checkEnd);
+  }
+
+  private void checkDeadline(String map, TypePath deadline) {
+    if (deadline != null
+        && release.types.get(ModelRelease.STATE).keySet().stream()
+            .filter(path -> !path.isEmpty())
+            .noneMatch(path -> TypePath.parse(path).ofComponents().equals(deadline))) {
+      rollback.put(
+          "deadline of " + map,
+          format(
+              "the recorded release lacks the deadline of %s, so it does not start once the expiry"
+                  + " is confirmed, or if the map is empty: add the component in one release, and"
+                  + " @Expires in the next",
+              map));
+    }
   }
 
   private void checkEnd(String map, String by) {
@@ -126,8 +145,8 @@ record ServiceCheck(
       rollback.put(
           "expiry of " + map,
           format(
-              "the recorded release deletes the rows of %s whose %s has passed, which this one"
-                  + " keeps: accept this problem if they may go, or if you will not roll back",
+              "after a rollback, the recorded release removes no rows of %s whose %s has passed until"
+                  + " its expiry is confirmed again: accept this problem if you will then check them",
               map, by));
     }
   }

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.app.Query;
@@ -269,15 +270,33 @@ public final class TestModel<S> {
    *     too large
    */
   public long deleteDiscarded() {
+    requireTransactional("discarded values to delete");
+    return applyUnrecorded(OperatorCalls.Delete.of(model)).getLong("kept");
+  }
+
+  /**
+   * Lets a new or changed expiry remove rows, as {@link io.vertxraft.app.RaftApp#confirmExpiry}
+   * does. They go at the next {@link #advance}.
+   */
+  public TestModel<S> confirmExpiry() {
+    requireTransactional("an expiry to confirm");
+    applyUnrecorded(OperatorCalls.ConfirmExpiry.of(model));
+    return this;
+  }
+
+  private void requireTransactional(String what) {
     if (!model.isTransactional()) {
-      throw new IllegalStateException("only a transactional model has discarded values to delete");
+      throw new IllegalStateException("only a transactional model has " + what);
     }
-    long kept = apply(OperatorCalls.Delete.of(model)).getLong("kept");
+  }
+
+  /** The next release may discard or expire something else, and could not replay the request. */
+  private JsonObject applyUnrecorded(Write<JsonObject> request) {
+    JsonObject report = apply(request);
     if (log != null) {
-      // The next release may discard something else, and could not replay it.
       log.remove(log.size() - 1);
     }
-    return kept;
+    return report;
   }
 
   /** Sets the session of the following writes; 1 at first. */

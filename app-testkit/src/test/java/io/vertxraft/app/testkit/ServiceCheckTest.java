@@ -150,6 +150,19 @@ class ServiceCheckTest {
   }
 
   @Test
+  void anExpiryThatComesWithItsDeadlineMakesARollbackUnsafe() {
+    record Early(Instant idleAt) {}
+    record Before(StateMap<String, Early> logins) {}
+    ModelRelease before = saved(TestModel.of(RaftModel.transactional(Before.class)));
+
+    assertThat(before.check(RaftModel.transactional(ByEnd.class)).rollbackProblems())
+        .singleElement()
+        .asString()
+        .contains("add the component in one release, and @Expires in the next");
+    assertThat(before.check(RaftModel.transactional(ByIdle.class)).rollbackProblems()).isEmpty();
+  }
+
+  @Test
   void soIsAnotherDeadline() {
     UpgradeReport report =
         withLogins(logins(ByIdle.class, ByIdle::logins)).check(logins(ByEnd.class, ByEnd::logins));

@@ -41,6 +41,9 @@ public record Observation(
   /** The status attribute with a digest of the components that an application discards. */
   public static final String DISCARDS = "raft.discards";
 
+  /** The status attribute with a digest of the deadlines by which an application's rows expire. */
+  public static final String EXPIRIES = "raft.expiries";
+
   /** The status attribute with advice that consoles show like a warning, and no check reads. */
   public static final String NOTICE = "raft.notice";
 

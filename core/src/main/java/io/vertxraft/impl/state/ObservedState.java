@@ -84,6 +84,11 @@ public interface ObservedState {
     return null;
   }
 
+  /** Returns the text of the alarm {@code EXPIRY_UNCONFIRMED}, or null if no expiry waits. */
+  default String unconfirmedExpiry() {
+    return null;
+  }
+
   /** Returns advice that the status shows and no health check reads, or null. */
   default String notice() {
     return null;

@@ -728,6 +728,7 @@ final class MemberMonitor {
         "no value has been dropped for ten minutes",
         now);
     report(RaftAlarm.INDEX_DUPLICATES, observed.duplicates(), "no index has duplicates", now);
+    report(RaftAlarm.EXPIRY_UNCONFIRMED, observed.unconfirmedExpiry(), "no expiry waits", now);
     report(RaftAlarm.CLOCK_SKEW, clockSkew.get(), "no wrong clock affects the leader", now);
   }
 

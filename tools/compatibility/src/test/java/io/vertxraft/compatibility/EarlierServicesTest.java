@@ -87,8 +87,13 @@ class EarlierServicesTest {
 
   @ParameterizedTest
   @MethodSource(RELEASES)
-  void only_the_overdue_rows_expire(EarlierRelease release) throws Exception {
+  void only_the_overdue_rows_expire_once_that_is_confirmed(EarlierRelease release)
+      throws Exception {
     JsonObject recorded = open(release);
+    RaftApp<?> app = cluster.apps.get("n2");
+    assertThat(Calls.retried(() -> Calls.result(app.countOverdueRows()))).isPositive();
+
+    Calls.retried(() -> Calls.result(app.confirmExpiry()));
 
     Calls.eventually(
         () ->

@@ -146,7 +146,7 @@ public record RecordedCall(
     for (Buffer piece; (piece = machine.evaluateBackground(at)) != null; ) {
       effects.add(piece);
     }
-    if (write != null && write.tag().equals(OperatorCalls.Delete.TAG)) {
+    if (write != null && OperatorCalls.isRepeated(write.tag())) {
       // Only the repeated request learns the result.
       effects.add(machine.evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
       calls = effects.size();

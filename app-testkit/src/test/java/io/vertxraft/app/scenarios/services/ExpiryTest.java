@@ -15,6 +15,8 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.EventQuery;
+import io.vertxraft.app.impl.model.OperatorCalls;
+import io.vertxraft.app.impl.service.Expiry;
 import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.time.Instant;
@@ -184,7 +186,7 @@ class ExpiryTest {
   record Undecodable(@Expires(by = "expiresAt") StateMap<Long, Refusing> sessions) {}
 
   @Test
-  void onlyAReleaseWithTheAnnotationRemovesRowsAndItDecodesNone() {
+  void aNewExpiryRemovesRowsOnlyOnceItIsConfirmedAndDecodesNone() {
     Member<Plain> before =
         new Member<>(
             RaftModel.transactional(Plain.class)
@@ -195,7 +197,20 @@ class ExpiryTest {
     assertThat(before.state().sessions().size()).isEqualTo(2);
 
     Member<Undecodable> after = before.then(RaftModel.transactional(Undecodable.class));
-    assertThat(after.machine.nextDeadlineMs()).isEqualTo(START.toEpochMilli());
+    pass(after, START);
+    assertThat(after.state().sessions().size()).isEqualTo(2);
+    assertThat(after.machine.nextDeadlineMs()).isEqualTo(Long.MAX_VALUE);
+    assertThat(after.machine.unconfirmedExpiry()).contains("sessions by expiresAt", "--dry-run");
+    Expiry expiry = new Expiry(after.machine.rows());
+    assertThat(expiry.countOverdue(START.minusNanos(1))).isZero();
+    assertThat(expiry.countOverdue(START)).isOne();
+
+    assertThatThrownBy(() -> after.apply(OperatorCalls.ConfirmExpiry.of(leader.model)))
+        .hasMessageContaining("other expiries");
+    after.apply(OperatorCalls.ConfirmExpiry.of(after.model));
+    after.continueDue();
+
+    assertThat(after.machine.unconfirmedExpiry()).isNull();
     pass(after, START);
 
     assertThat(after.state().sessions().keys()).containsExactly(2L);
@@ -217,6 +232,8 @@ class ExpiryTest {
 
   record Web(Instant expiresAt) implements Login {}
 
+  record ByValue(@Expires(by = "value.expiresAt") StateMap<Long, Session> rows) {}
+
   record OfSealed(@Expires(by = "expiresAt") StateMap<Long, Login> rows) {}
 
   @Test
@@ -227,6 +244,9 @@ class ExpiryTest {
     assertRefused(RaftModel.transactional(Misspelt.class), "use one of expiresAt, user");
     assertRefused(RaftModel.transactional(InARow.class), "annotate the StateMap");
     assertRefused(RaftModel.managed(Undecodable.class), "of a transactional model");
+    assertRefused(
+        RaftModel.transactional(ByValue.class).retire(Session.class, "expiresAt"),
+        "name its replacement");
     assertRefused(MODEL.retire(Session.class, "expiresAt"), "name its replacement in @Expires");
     assertRefused(
         RaftModel.transactional(OfSealed.class).retire(Web.class, "expiresAt"),

@@ -261,8 +261,6 @@ class EvolutionTest {
 
   @Test
   void aBackfillStoresWhatAConstructorSupplies() {
-    record Noted(long points, String note) {}
-    record Notes(StateMap<String, Noted> scores) {}
     record All(long points, long total, String note) {}
     record Alls(StateMap<String, All> scores) {}
     record Filling(long points, long total) {
@@ -273,10 +271,8 @@ class EvolutionTest {
     record Fillings(StateMap<String, Filling> scores) {}
 
     Release<Alls> filled =
-        new Release<>(Notes.class)
-            .write(s -> s.scores().put("ada", new Noted(70, "x")))
-            .then(Alls.class)
-            .write(s -> {})
+        new Release<>(Alls.class)
+            .write(s -> s.scores().put("ada", new All(70, 0, "x")))
             .then(Fillings.class)
             .write(s -> s.scores().forEach(s.scores()::put))
             .then(Alls.class);

@@ -117,6 +117,33 @@ class RetireTest {
   }
 
   @Test
+  void aReleaseThatMerelyDropsTheOldNameIsNoRollback() {
+    Release<BothRows> first = new Release<>(OldRows.class).write(s -> {}).then(FIRST);
+
+    assertThatThrownBy(() -> first.then(LastRows.class))
+        .hasMessageContaining("lack .rows[*].points")
+        .hasMessageContaining("have .rows[*].credit, which was added later");
+    assertThatThrownBy(() -> first.then(OldRows.class).then(LastRows.class))
+        .hasMessageContaining("the classes lack .rows[*].points");
+  }
+
+  @Test
+  void aWithdrawnNameStopsNoLaterReleaseAndCountsAsNewWhenItReturns() {
+    record Archived(StateMap<Long, Old> rows, StateMap<Long, Old> archive) {}
+    record Again(StateMap<Long, Both> rows, StateMap<Long, Old> archive) {}
+    Release<OldRows> withdrawn =
+        new Release<>(OldRows.class)
+            .write(s -> s.rows().put(1L, new Old(5)))
+            .then(FIRST)
+            .then(OldRows.class);
+
+    Release<Archived> back =
+        withdrawn.then(Archived.class).then(Archived.class).then(Again.class).then(Archived.class);
+
+    assertThat(back.state().rows().get(1L)).isEqualTo(new Old(5));
+  }
+
+  @Test
   void aRetiredMapRetiresTheComponentsOfItsRows() {
     record Two(StateMap<Long, Both> rows, StateMap<Long, Old> others) {}
     record Reduced(StateMap<Long, Last> rows, StateMap<Long, Old> others) {}

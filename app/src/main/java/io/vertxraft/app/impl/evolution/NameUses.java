@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class NameUses {
   static final NameUses NONE = new NameUses(Map.of());
 
-  private static final String PREFIX = ".(use)";
+  /** Also begins the paths of {@link NameOrder} and {@link RecordedExpiries}. */
+  static final String PREFIX = ".(use)";
 
   /** Has the use of all other names. It sorts after their paths, and so is declared after them. */
   private static final String OTHERS = ".(uses)";
@@ -74,6 +75,10 @@ final class NameUses {
 
   boolean isRetired(TypePath name) {
     return of(name).startsWith(RETIRED);
+  }
+
+  boolean isLacked(TypePath name) {
+    return of(name).equals(LACKED);
   }
 
   boolean isRead(TypePath name) {
@@ -171,7 +176,7 @@ final class NameUses {
 
   private String ofRetired(Schema<?> schema, TypePath name) {
     TypePath replacement = schema.retired().get(name);
-    return replacement != null && isRead(name) && of(replacement).equals(LACKED)
+    return replacement != null && isRead(name) && isLacked(replacement)
         ? format(
             "the classes retire %s for %s, which the last leading release lacks: first deploy the"
                 + " release that writes both and reads %1$s on all members, and run its backfill",

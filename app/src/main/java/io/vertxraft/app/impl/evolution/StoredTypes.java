@@ -10,9 +10,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The types that the rows of a transactional state may hold, compared with one release's classes.
@@ -26,6 +28,8 @@ public final class StoredTypes {
   private final Schema<?> schema;
   private final SortedMap<TypePath, StoredKind> stored;
   private final NameUses uses;
+  private final NameOrder order;
+  private final RecordedExpiries expiries;
   private final SortedMap<String, String> undeclared;
   private final boolean hasInherited;
   private final boolean hasUnknown;
@@ -39,7 +43,11 @@ public final class StoredTypes {
     this.schema = schema;
     this.stored = stored;
     this.uses = uses;
+    this.order = new NameOrder(schema, stored, uses);
+    this.expiries = new RecordedExpiries(schema, uses);
     this.undeclared = uses.undeclared(schema, stored);
+    undeclared.putAll(order.undeclared());
+    undeclared.putAll(expiries.withdrawals());
     this.hasInherited = stored.values().stream().anyMatch(StoredKind::isInherited);
     this.hasUnknown =
         schema.isTruncated()
@@ -131,6 +139,11 @@ public final class StoredTypes {
     return Collections.unmodifiableSortedMap(undeclared);
   }
 
+  /** Returns which expiries of the classes may remove rows. */
+  public RecordedExpiries expiries() {
+    return expiries;
+  }
+
   /** Returns whether the types are those of the log, which a new or just switched state lacks. */
   public boolean areDeclared() {
     return !stored.isEmpty() && !hasInherited;
@@ -215,8 +228,9 @@ public final class StoredTypes {
 
   /**
    * Names a reason why a release with these classes must not start, or returns null: a rename, a
-   * state from before a replacement, a {@link #conflict} or a {@link #skippedStep}. That is
-   * meaningful only for the current types, because a later leader may have declared more.
+   * dropped name or deadline, a state from before a replacement, a {@link #conflict} or a {@link
+   * #skippedStep}. That is meaningful only for the current types, because a later leader may have
+   * declared more.
    *
    * @param hasRows tests the name of a container; nothing is lost with an empty one
    */
@@ -224,7 +238,7 @@ public final class StoredTypes {
     for (TypePath path : stored.keySet()) {
       if (hasValues(path) && (!path.isContainer() || hasRows.test(path.container()))) {
         String problem =
-            isLacked(path) && !schema.discards(path) ? rename(path) : missingReplacement(path);
+            isLacked(path) && !schema.discards(path) ? lack(path) : missingReplacement(path);
         if (problem != null) {
           return problem;
         }
@@ -234,11 +248,18 @@ public final class StoredTypes {
     return conflict != null ? conflict : uses.skippedStep(schema, stored, true);
   }
 
-  private String rename(TypePath lacked) {
+  private String lack(TypePath lacked) {
     // A changed key is a conflict.
-    if (!lacked.isContainer() && !schema.isRecord(lacked.owner())) {
+    if (!lacked.isContainer() && schema.recordAt(lacked.owner()) == null) {
       return null;
     }
+    return Stream.of(rename(lacked), order.drop(lacked), expiries.lackedDeadline(lacked))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private String rename(TypePath lacked) {
     return schema.paths().keySet().stream()
         .filter(added -> added.isBeside(lacked))
         .filter(added -> !stored.containsKey(added) || stored.containsKey(added.replacedBy(lacked)))

@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.index;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
@@ -171,6 +172,11 @@ public final class IndexColumn {
     List<IndexValues.Value> values = new ArrayList<>(1);
     reader.read(isOfKey ? key : json, values);
     return values;
+  }
+
+  /** Returns its name in full, such as {@code value.seat.hall}, however it was declared. */
+  String fullName() {
+    return Stream.concat(Stream.of(isOfKey ? KEY : VALUE), steps.stream()).collect(joining("."));
   }
 
   /** Names each component that it reads, such as {@code seat.hall} and {@code seat.number}. */

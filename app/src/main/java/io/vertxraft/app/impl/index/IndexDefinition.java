@@ -100,6 +100,11 @@ public record IndexDefinition(
         name, map.name(), List.of(by), List.of(column), map.keyType(), false, false, false, 0);
   }
 
+  /** Returns the full name of the deadline of an expiry, such as {@code value.expiresAt}. */
+  public String deadline() {
+    return columns.get(0).fullName();
+  }
+
   /** Returns the values of each column in a row. */
   public IndexValues valuesOf(byte[] key, Object json) {
     List<List<Value>> all = new ArrayList<>(columns.size());

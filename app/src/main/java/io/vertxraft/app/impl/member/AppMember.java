@@ -155,7 +155,7 @@ public final class AppMember {
                         new HostBackend(host(), models::apply, never -> {}, options.getMetrics())))
         .compose(
             serving -> {
-              deletion().advertise(host()::advertise);
+              Maintenance.advertise(model, host()::advertise);
               hostClient = host().client(options.getClient());
               closeFirst(() -> subscriptions.closeAfterWrites(hostClient::close));
               started.complete();
@@ -191,7 +191,7 @@ public final class AppMember {
                     () -> new MemberBackend(node(), options.getMetrics())))
         .compose(
             serving -> {
-              deletion().advertise(node()::advertise);
+              Maintenance.advertise(model, node()::advertise);
               client = new ModelClient(vertx, model, node().client(options.getClient()));
               closeFirst(client::close);
               started.complete();
@@ -243,8 +243,10 @@ public final class AppMember {
       console.enableRows(
           new ConsoleRows(model, options.getConsole().isRowsReadOnly(), this::clientOf));
     }
-    if (model.isTransactional() && !model.schema().discardedPaths().isEmpty()) {
-      console.offer(new DeletionAction(this, String.join(", ", model.schema().discardedPaths())));
+    if (model.isTransactional()) {
+      MaintenanceStep.of(model).stream()
+          .filter(MaintenanceStep::isOffered)
+          .forEach(step -> console.offer(new MaintenanceAction(this, step)));
     }
   }
 
@@ -261,28 +263,40 @@ public final class AppMember {
     return new ModelClient(vertx, model, group, group, group::close, subscriptions.of(groupId));
   }
 
-  private Deletion deletion() {
-    return new Deletion(vertx, model);
-  }
-
-  Future<Void> checkDeletion(boolean force) {
+  Future<Void> check(MaintenanceStep step, boolean force) {
+    Maintenance maintenance = new Maintenance(vertx, step);
     return started
         .future()
         .compose(
             now ->
                 hostClient == null
-                    ? deletion().check(node(), force)
-                    : deletion().check(host(), force));
+                    ? maintenance.check(node(), force)
+                    : maintenance.check(host(), force));
   }
 
-  /** Deletes the discarded values in the group of this member, or of a replica of this host. */
-  public Future<Long> deleteDiscarded(RaftNode replica, boolean force) {
-    return checkDeletion(force).compose(checked -> clientOf(replica)).compose(deletion()::run);
+  /** Counts for a step in the group of this member, or of a replica of this host. */
+  public Future<Long> count(MaintenanceStep step, RaftNode replica) {
+    return clientOf(replica).compose(step::count);
   }
 
-  /** Deletes the discarded values in all groups of this host's cluster. */
-  public Future<Long> deleteInAllGroups(boolean force) {
-    return checkDeletion(force).compose(checked -> deletion().run(host(), force, this::clientOf));
+  /** Counts for a step in all groups of this host's cluster. */
+  public Future<Long> countInAllGroups(MaintenanceStep step) {
+    return new Maintenance(vertx, step).inAllGroups(host(), id -> step.count(clientOf(id)));
+  }
+
+  /** Runs a step in the group of this member, or of a replica of this host. */
+  public Future<Long> run(MaintenanceStep step, RaftNode replica, boolean force) {
+    return check(step, force)
+        .compose(checked -> clientOf(replica))
+        .compose(new Maintenance(vertx, step)::run);
+  }
+
+  /** Runs a step in all groups of this host's cluster, each after a check. */
+  public Future<Long> runInAllGroups(MaintenanceStep step, boolean force) {
+    Maintenance maintenance = new Maintenance(vertx, step);
+    Function<String, Future<Long>> inGroup =
+        id -> check(step, force).compose(checked -> maintenance.run(clientOf(id)));
+    return check(step, force).compose(checked -> maintenance.inAllGroups(host(), inGroup));
   }
 
   /**

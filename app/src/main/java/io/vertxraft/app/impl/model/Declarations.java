@@ -2,14 +2,19 @@ package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.evolution.DiscardedValues;
+import io.vertxraft.app.impl.evolution.RecordedExpiries;
+import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.service.Expiry;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The entries that a leader writes without a call: it declares the types of its release, and
- * carries out a requested deletion of discarded values. Confined to the state machine's context.
+ * The entries that a leader writes without a call: it declares the types and expiries of its
+ * release, and carries out a requested deletion of discarded values. Confined to the state
+ * machine's context.
  */
 final class Declarations {
   /** Every transport carries such an entry. */
@@ -25,13 +30,26 @@ final class Declarations {
     this.rows = fork.managed();
   }
 
+  /** Returns what a leader with these rows must declare before a call; on any thread. */
+  static Map<String, String> due(ManagedState<?> rows) {
+    Map<String, String> types = rows.types().undeclared();
+    List<Placed> expiries = new Expiry(rows).recordable();
+    if (expiries.isEmpty()) {
+      return types;
+    }
+    Map<String, String> all = new TreeMap<>(types);
+    all.putAll(RecordedExpiries.recording(expiries));
+    return all;
+  }
+
   /** Returns the effects of the next entry that must precede a call, or null. */
   byte[] beforeCall() {
-    if (rows.types().undeclared().isEmpty()) {
+    Map<String, String> due = due(rows);
+    if (due.isEmpty()) {
       return null;
     }
     EffectsWriter out = EffectsWriter.unlimited(TAG);
-    declareSome(rows.types().undeclared(), out);
+    declareSome(due, out);
     return out.finish(fork.revisions(), Buffer.buffer(0));
   }
 

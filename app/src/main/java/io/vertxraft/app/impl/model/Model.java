@@ -584,10 +584,8 @@ public final class Model<S> implements RaftModel<S> {
 
   /** Like {@link #registered}, given the class. */
   public Registered<S> registeredClass(Kind kind, Class<?> type) {
-    Registered<S> registered =
-        type == OperatorCalls.Delete.class
-            ? find(OperatorCalls.Delete.TAG)
-            : byClass.get(kind).get(type);
+    String builtIn = OperatorCalls.builtInTag(type);
+    Registered<S> registered = builtIn == null ? byClass.get(kind).get(type) : find(builtIn);
     if (registered == null) {
       throw new IllegalArgumentException(
           format(
@@ -614,9 +612,7 @@ public final class Model<S> implements RaftModel<S> {
 
   private Registered<S> find(String tag) {
     Registered<S> own = byTag.get(tag);
-    return own == null && isTransactional() && tag.equals(OperatorCalls.Delete.TAG)
-        ? OperatorCalls.delete(this)
-        : own;
+    return own == null && isTransactional() ? OperatorCalls.builtIn(this, tag) : own;
   }
 
   boolean has(Kind kind, String tag) {

@@ -291,6 +291,15 @@ public final class ModelStateMachine<S>
     return rows == null ? null : rows.duplicates();
   }
 
+  /** The replay passes the records of earlier releases. */
+  @Override
+  public String unconfirmedExpiry() {
+    ManagedState<?> rows = replica.managed();
+    return rows != null && rows.types() != null && startCheck.isReplayed()
+        ? new Expiry(rows).alarm()
+        : null;
+  }
+
   @Override
   public List<Container> containers() {
     ManagedState<?> rows = replica.managed();

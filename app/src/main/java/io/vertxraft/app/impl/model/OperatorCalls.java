@@ -11,18 +11,22 @@ import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.app.impl.browse.RowCorrection;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.service.Expiry;
 import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The calls with which an operator browses and corrects rows, changes tasks, and deletes discarded
- * values. Only a member with {@code console.rows} registers the first three, so any other rejects
- * them. They have tags that no application can use, and the log holds only their effects.
+ * The calls with which an operator browses and corrects rows, changes tasks, deletes discarded
+ * values and confirms an expiry. Only a member with {@code console.rows} registers the first three,
+ * so any other rejects them. They have tags that no application can use, and the log holds only
+ * their effects.
  */
 public final class OperatorCalls {
   /** The kind of the refusal of an invalid request. */
@@ -54,7 +58,7 @@ public final class OperatorCalls {
 
   /** Has the arguments of {@link ManagedState#deleteDiscarded}. */
   public record Delete(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
-    public static final String TAG = "$delete";
+    static final String TAG = "$delete";
 
     /** Returns a new request for what a model discards. */
     public static Delete of(Model<?> model) {
@@ -64,22 +68,85 @@ public final class OperatorCalls {
     }
   }
 
+  /** Has the argument of {@link ManagedState#confirmExpiry}. */
+  public record ConfirmExpiry(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
+    static final String TAG = "$confirmExpiry";
+
+    /** Returns the request for the expiries of a model. */
+    public static ConfirmExpiry of(Model<?> model) {
+      return new ConfirmExpiry(JsonObject.of("digest", model.schema().digestOfExpiries()));
+    }
+  }
+
+  /** Has the argument of {@link Expiry#countOverdue}. */
+  public record CountOverdue(JsonObject get) implements Query<JsonObject>, Supplier<JsonObject> {
+    static final String TAG = "$countOverdue";
+
+    /** Returns the query for a time of day. */
+    public static CountOverdue at(Instant now) {
+      return new CountOverdue(JsonObject.of("now", now));
+    }
+  }
+
+  private static final Map<Class<?>, String> BUILT_IN =
+      Map.of(
+          Delete.class,
+          Delete.TAG,
+          ConfirmExpiry.class,
+          ConfirmExpiry.TAG,
+          CountOverdue.class,
+          CountOverdue.TAG);
+
   private interface Handler<C> {
     JsonObject handle(ManagedState<?> rows, C call, WriteContext context);
   }
 
   private OperatorCalls() {}
 
-  /** Returns the write that every transactional model has. */
-  static <S> Registered<S> delete(Model<S> model) {
-    return call(
-        model,
-        Kind.WRITE,
-        Delete.TAG,
-        Delete.class,
-        Delete::new,
-        (rows, call, context) ->
-            rows.deleteDiscarded(call.get().getString("digest"), call.get().getLong("request")));
+  /** Returns the tag of a call that every transactional model has, or null for another class. */
+  static String builtInTag(Class<?> type) {
+    return BUILT_IN.get(type);
+  }
+
+  /** Returns a call that every transactional model has, or null for another tag. */
+  static <S> Registered<S> builtIn(Model<S> model, String tag) {
+    return switch (tag) {
+      case Delete.TAG ->
+          call(
+              model,
+              Kind.WRITE,
+              tag,
+              Delete.class,
+              Delete::new,
+              (rows, call, context) ->
+                  rows.deleteDiscarded(
+                      call.get().getString("digest"), call.get().getLong("request")));
+      case ConfirmExpiry.TAG ->
+          call(
+              model,
+              Kind.WRITE,
+              tag,
+              ConfirmExpiry.class,
+              ConfirmExpiry::new,
+              (rows, call, context) ->
+                  JsonObject.of("done", rows.confirmExpiry(call.get().getString("digest"))));
+      case CountOverdue.TAG ->
+          call(
+              model,
+              Kind.QUERY,
+              tag,
+              CountOverdue.class,
+              CountOverdue::new,
+              (rows, query, none) ->
+                  JsonObject.of(
+                      "rows", new Expiry(rows).countOverdue(query.get().getInstant("now"))));
+      default -> null;
+    };
+  }
+
+  /** Returns whether a write starts background work, and is repeated until that is done. */
+  public static boolean isRepeated(String tag) {
+    return tag.equals(Delete.TAG) || tag.equals(ConfirmExpiry.TAG);
   }
 
   /** Returns the calls that a model's kind supports. */

@@ -10,7 +10,7 @@ import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
  * machine's context.
  */
 final class StartCheck {
-  private boolean isReplayed;
+  private volatile boolean isReplayed;
   private volatile boolean isDone;
 
   /** Stops a member whose classes do not fit, if there is a problem. */

@@ -43,7 +43,7 @@ final class Transactions {
     Evaluator<?> current = evaluator;
     ManagedState<?> rows = replica.managed();
     return (current != null && current.deletion() != null)
-        || (rows != null && !rows.types().undeclared().isEmpty());
+        || (rows != null && !Declarations.due(rows).isEmpty());
   }
 
   /** Returns what an operator should know; may be called on any thread. */

@@ -65,6 +65,9 @@ public final class ManagedState<S> implements RowChanges {
   /** The latest deletion that was requested from this fork, or null. */
   private volatile DiscardedValues deletion;
 
+  /** Whether this fork has been asked to record the expiries of its classes. */
+  private volatile boolean isExpiryConfirmed;
+
   /** Receives the changes of the current write, or is null. */
   private RowChanges recorder;
 
@@ -223,6 +226,25 @@ public final class ManagedState<S> implements RowChanges {
   public DiscardedValues runningDeletion() {
     DiscardedValues latest = deletion;
     return latest != null && latest.isRunning() ? latest : null;
+  }
+
+  /**
+   * Has the expiries of the classes recorded before the next call.
+   *
+   * @param digest that of the expiries which the caller means
+   * @return whether they are recorded already
+   */
+  public boolean confirmExpiry(String digest) {
+    if (!schema.digestOfExpiries().equals(digest)) {
+      throw new IllegalArgumentException("its release has other expiries");
+    }
+    isExpiryConfirmed = true;
+    return types.expiries().unconfirmed().isEmpty();
+  }
+
+  /** Returns whether {@link #confirmExpiry} has been called on this fork. */
+  public boolean isExpiryConfirmed() {
+    return isExpiryConfirmed;
   }
 
   /** See {@link StoredTypes#misfit}. */

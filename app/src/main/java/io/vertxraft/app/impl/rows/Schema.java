@@ -12,6 +12,7 @@ import io.vertxraft.Codec;
 import io.vertxraft.app.Expires;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
+import io.vertxraft.app.impl.evolution.RecordedExpiries;
 import io.vertxraft.app.impl.evolution.Removal;
 import io.vertxraft.app.impl.evolution.Removal.Step;
 import io.vertxraft.app.impl.index.DeclaredIndexes;
@@ -106,16 +107,26 @@ public final class Schema<S> {
 
   /** The next release stops renewing a retired deadline, and a rollback would then remove rows. */
   private void requireRead(IndexDefinition expiry) {
-    String map = "." + expiry.map();
-    String deadline = expiry.by().get(0);
-    TypePath path = TypePath.parse(map + "." + deadline);
-    if (retired.keySet().stream().map(TypePath::ofComponents).anyMatch(path::isWithin)
-        && !retires(TypePath.parse(map))) {
+    TypePath path = pathOfDeadline(expiry.map(), expiry.deadline());
+    if (path != null
+        && retired.keySet().stream().map(TypePath::ofComponents).anyMatch(path::isWithin)
+        && !retires(TypePath.parse("." + expiry.map()))) {
       throw new IllegalArgumentException(
           format(
               "%s expires by '%s', which this release retires: name its replacement in @Expires",
-              expiry.map(), deadline));
+              expiry.map(), expiry.by().get(0)));
     }
+  }
+
+  /**
+   * Returns the path of a {@linkplain IndexDefinition#deadline deadline} in the form of {@link
+   * TypePath#ofComponents}, or null if it is no component of the values.
+   */
+  public static TypePath pathOfDeadline(String map, String deadline) {
+    String value = "value.";
+    return deadline.startsWith(value)
+        ? TypePath.parse("." + map + "." + deadline.substring(value.length()))
+        : null;
   }
 
   private void add(Removal removal) {
@@ -316,7 +327,21 @@ public final class Schema<S> {
 
   /** Returns a text that is equal for releases that discard the same paths in the same way. */
   public String digestOfDiscards() {
-    return Digests.sha256Hex(discards.toString().getBytes(UTF_8)).substring(0, 16);
+    return digestOf(discards);
+  }
+
+  /** Returns a text that is equal for releases whose maps expire by the same deadlines. */
+  public String digestOfExpiries() {
+    return digestOf(RecordedExpiries.recording(expiries()));
+  }
+
+  /** Returns a text that is equal for releases with the same components and containers. */
+  public String digestOfPaths() {
+    return digestOf(paths);
+  }
+
+  private static String digestOf(Map<?, ?> sorted) {
+    return Digests.sha256Hex(sorted.toString().getBytes(UTF_8)).substring(0, 16);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.vertxraft.cli.impl.cluster;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Option;
     description = {
       "Deletes the stored values that the application's release discards. This cannot be undone.",
       "Every member must run that release. On a host's console it covers all groups, unless --group names one.",
-      "Repeating the command continues an interrupted deletion."
+      "Repeating the command continues an interrupted deletion. It exits with 1 if it has kept values."
     },
     mixinStandardHelpOptions = true)
 public final class DeleteDiscardedCommand extends ActionCommand {
@@ -31,6 +32,13 @@ public final class DeleteDiscardedCommand extends ActionCommand {
   @Override
   JsonObject parameters() {
     return JsonObject.of("force", force);
+  }
+
+  @Override
+  int exitCodeDone(JsonObject answer) {
+    return answer.getJsonObject("result", new JsonObject()).getLong("kept", 0L) == 0
+        ? ExitCodes.OK
+        : ExitCodes.UNHEALTHY;
   }
 
   /** The leader reports its progress as a notice. */

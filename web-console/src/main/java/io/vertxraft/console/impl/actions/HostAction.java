@@ -31,7 +31,7 @@ record HostAction(
         "node",
         action.parameters(),
         given -> action.effectOnAll(given).map(HostAction::allow),
-        given -> action.runOnAll(given).map(text -> new ReportingAction.Report(text, null)));
+        action::reportOnAll);
   }
 
   static ActionRuns.Preview allow(String text) {

@@ -6,7 +6,7 @@ import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ConsoleAction;
 
 /** An action whose reply has structured data besides its sentence. */
-interface ReportingAction extends ToolkitAction {
+public interface ReportingAction extends ToolkitAction {
   /**
    * The outcome of a successful run.
    *

@@ -17,9 +17,8 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.app.AppClient;
+import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Model;
-import io.vertxraft.app.impl.model.OperatorCalls;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -29,21 +28,21 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The step that deletes the values which a release discards. Each process advertises a digest of
- * its discards. The step requires that of this model from all of them, and the leader compares it
- * once more, so only what the caller's release discards is deleted. Thread-safe.
+ * Runs a {@link MaintenanceStep}. Each process advertises a digest of what its release would
+ * remove. The step requires that of this model from all of them, and the leader compares it once
+ * more, so only what the caller's release means is removed. Thread-safe.
  */
-public record Deletion(Vertx vertx, Model<?> model) {
+public record Maintenance(Vertx vertx, MaintenanceStep step) {
   private static final long PAUSE_MS = 100;
 
-  /** Advertises the digest of a transactional model. */
-  public void advertise(BiConsumer<String, String> attributes) {
+  /** Advertises the digests of a transactional model. */
+  public static void advertise(Model<?> model, BiConsumer<String, String> attributes) {
     if (model.isTransactional()) {
-      attributes.accept(Observation.DISCARDS, model.schema().digestOfDiscards());
+      MaintenanceStep.of(model).forEach(each -> attributes.accept(each.attribute(), each.digest()));
     }
   }
 
-  /** Fails with {@link Rejected} unless all data members of a group permit the deletion. */
+  /** Fails with {@link Rejected} unless all data members of a group permit the step. */
   public Future<Void> check(RaftNode node, boolean force) {
     return node.status()
         .compose(
@@ -70,14 +69,13 @@ public record Deletion(Vertx vertx, Model<?> model) {
 
   private Future<Void> check(
       List<String> ids, Function<String, Future<Map<String, String>>> attributes, boolean force) {
-    if (!model.isTransactional()) {
-      throw new IllegalStateException("only a transactional model has discarded values to delete");
+    if (!step.model().isTransactional()) {
+      throw new IllegalStateException(
+          "only a transactional model has " + step.words().differences());
     }
     List<Future<String>> digests =
         ids.stream()
-            .map(
-                id ->
-                    attributes.apply(id).map(all -> all.get(Observation.DISCARDS)).otherwiseEmpty())
+            .map(id -> attributes.apply(id).map(all -> all.get(step.attribute())).otherwiseEmpty())
             .toList();
     return Future.all(digests)
         .map(
@@ -89,7 +87,7 @@ public record Deletion(Vertx vertx, Model<?> model) {
 
   /** A digest is null if its member cannot say. */
   private void judge(List<String> ids, List<String> digests, boolean force) {
-    String own = model.schema().digestOfDiscards();
+    String own = step.digest();
     List<String> different = new ArrayList<>();
     List<String> silent = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
@@ -101,44 +99,42 @@ public record Deletion(Vertx vertx, Model<?> model) {
       throw new Rejected(
           Rejected.Reason.VERSION_UNSUPPORTED,
           format(
-              "a release with other discards runs on %s, and may still have the components: deploy"
-                  + " one release on all members first",
-              Words.list(different)),
+              "a release with other %s runs on %s: deploy one release on all members first",
+              step.words().differences(), Words.list(different)),
           null);
     } else if (!silent.isEmpty() && !force) {
       throw new Rejected(
           Rejected.Reason.NODE_UNAVAILABLE,
           format(
-              "the release on %s is unknown, because it is down: start it, or"
-                  + " force the deletion if that release lacks the components",
-              Words.list(silent)),
+              "the release on %s is unknown, because it is down or has an earlier library: start or"
+                  + " upgrade it, or force the %s if that release %s",
+              Words.list(silent), step.words().noun(), step.words().safeRelease()),
           null);
     }
   }
 
-  /** Deletes in one group, after a check, and returns the number of values that are kept. */
+  /** Runs the step in one group, after a check, and returns its number. */
   public Future<Long> run(AppClient group) {
-    Promise<Long> kept = Promise.promise();
-    poll(group, OperatorCalls.Delete.of(model), kept);
-    return kept.future();
+    return step.run(group, request -> Future.future(done -> poll(group, request, done)))
+        .recover(cause -> Future.failedFuture(explained(cause)));
   }
 
-  /** The request also begins the deletion on a new leader. */
-  private void poll(AppClient group, OperatorCalls.Delete request, Promise<Long> kept) {
+  /** The request also begins the step on a new leader. */
+  private void poll(AppClient group, Write<JsonObject> request, Promise<JsonObject> done) {
     group
         .apply(request)
         .onComplete(
             (JsonObject report) -> {
               if (report.getBoolean("done")) {
-                kept.complete(report.getLong("kept"));
+                done.complete(report);
               } else {
-                vertx.setTimer(PAUSE_MS, timer -> poll(group, request, kept));
+                vertx.setTimer(PAUSE_MS, timer -> poll(group, request, done));
               }
             },
-            cause -> kept.fail(explained(cause)));
+            done::fail);
   }
 
-  private static Throwable explained(Throwable cause) {
+  private Throwable explained(Throwable cause) {
     boolean isOfOtherRelease =
         cause instanceof CommandRefusedException
             || (cause instanceof Rejected rejected
@@ -147,19 +143,17 @@ public record Deletion(Vertx vertx, Model<?> model) {
         ? new Rejected(
             Rejected.Reason.VERSION_UNSUPPORTED,
             format(
-                "the leader has not deleted the values (%s): let a member of this release lead",
-                cause.getMessage()),
+                "the leader has not run the %s (%s): let a member of this release lead",
+                step.words().noun(), cause.getMessage()),
             null)
         : cause;
   }
 
   /**
-   * Deletes in all groups, one after another and each after a check. A group that fails does not
-   * stop the others.
+   * Adds up the numbers of all groups, one after another. A group that fails does not stop the
+   * others.
    */
-  Future<Long> run(RaftHost host, boolean force, Function<String, AppClient> groups) {
-    Function<String, Future<Long>> inGroup =
-        id -> check(host, force).compose(checked -> run(groups.apply(id)));
+  Future<Long> inAllGroups(RaftHost host, Function<String, Future<Long>> inGroup) {
     return idsOf(host, null, new ArrayList<>())
         .compose(ids -> new Sweep(ids.iterator(), inGroup).start());
   }
@@ -179,7 +173,7 @@ public record Deletion(Vertx vertx, Model<?> model) {
     private final Iterator<String> ids;
     private final Function<String, Future<Long>> inGroup;
     private final Promise<Long> done = Promise.promise();
-    private long kept;
+    private long sum;
     private int failures;
     private String firstFailure;
 
@@ -198,16 +192,16 @@ public record Deletion(Vertx vertx, Model<?> model) {
         String id = ids.next();
         inGroup
             .apply(id)
-            .onComplete(count -> kept += count, cause -> failed(id, cause))
+            .onComplete(count -> sum += count, cause -> failed(id, cause))
             .onComplete(ended -> vertx.runOnContext(later -> next()));
       } else if (failures == 0) {
-        done.complete(kept);
+        done.complete(sum);
       } else {
         done.fail(
             new IllegalStateException(
                 format(
-                    "the deletion has not ended in %d groups, so repeat it; the first is %s",
-                    failures, firstFailure)));
+                    "the %s has not ended in %d groups, so repeat it; the first is %s",
+                    step.words().noun(), failures, firstFailure)));
       }
     }
 
