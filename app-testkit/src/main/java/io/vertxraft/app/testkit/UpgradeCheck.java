@@ -285,7 +285,13 @@ final class UpgradeCheck {
             change
                 + ", which waiting tasks lack, and with which the recorded release fails a task:"
                 + " set it only in the release after this one, and accept this problem if this one"
-                + " neither sets nor requires it");
+                + " neither sets nor requires it"
+                + unsetUntil(path));
+      } else if (isCall(type) && AddedComponent.ownerOf(path) != null) {
+        changes.add(
+            format(
+                "notice: the recorded release rejects %s if %s is set%s",
+                type, path, unsetUntil(path)));
       }
       return;
     }
@@ -293,7 +299,8 @@ final class UpgradeCheck {
       both(
           name,
           change
-              + ", which stops the members that do not know it once it is set: send it only after all are upgraded, and accept this problem");
+              + ", which stops the members that do not know it once it is set: send it only after all are upgraded, and accept this problem"
+              + unsetUntil(path));
     } else if (type.startsWith(Kind.WRITE.toString())) {
       both(
           name,
@@ -311,6 +318,18 @@ final class UpgradeCheck {
           change
               + ", so the two releases cannot load each other's snapshots: convert the state with after");
     }
+  }
+
+  private static boolean isCall(String type) {
+    return type.startsWith(Kind.WRITE.toString()) || type.startsWith(Kind.QUERY.toString());
+  }
+
+  /** Returns the sentence that follows the text about a new component; none for another path. */
+  private static String unsetUntil(String path) {
+    return AddedComponent.ownerOf(path) == null
+        ? ""
+        : ". A boxed false or 0, an empty text and an empty collection are values: send null, or the"
+            + " zero of a primitive type, until the rollout has ended";
   }
 
   /** Returns whether no shorter path of {@code own} is missing from {@code other} too. */

@@ -19,7 +19,8 @@ export function scheduledWrite(row) {
   try {
     const json = new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.from(atob(payload), (byte) => byte.charCodeAt(0)));
     JSON.parse(json);
-    return `${tag} ${json.trim().replace(/\p{C}/gu, escaped)}`;
+    // In valid JSON, these characters are marks between the tokens.
+    return `${tag} ${json.replace(/[\t\r]/g, '').trim().replace(/\p{C}/gu, escaped)}`;
   } catch {
     return tag;
   }

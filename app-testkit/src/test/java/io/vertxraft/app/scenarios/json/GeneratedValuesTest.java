@@ -1,5 +1,6 @@
 package io.vertxraft.app.scenarios.json;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,13 +59,18 @@ class GeneratedValuesTest {
       writes.write(JSON.describe(type).types().toString().getBytes(UTF_8));
       try {
         Buffer sent = codec.encode(value);
-        writes.write(sent.getBytes());
-        writes.write(codec.encode(codec.decode(sent)).getBytes());
+        writes.write(withoutSetMarks(sent));
+        writes.write(withoutSetMarks(codec.encode(codec.decode(sent))));
       } catch (JsonMappingException | IllegalArgumentException cannotArrive) {
         refused++;
       }
     }
 
     assertThat(List.of((long) refused, writes.value())).containsExactly(29L, 4090799787817414437L);
+  }
+
+  /** That white space means nothing to a member that has the sender's classes. */
+  private static byte[] withoutSetMarks(Buffer json) {
+    return json.toString(ISO_8859_1).replace("\r", "").getBytes(ISO_8859_1);
   }
 }

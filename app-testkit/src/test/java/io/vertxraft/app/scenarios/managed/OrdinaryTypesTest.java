@@ -323,11 +323,11 @@ class OrdinaryTypesTest {
             new Label(new Tag("t")),
             "{'tag':{'text':'t'}}",
             POST,
-            "{'tag':{'text':'t'},'one':'CgFh','maybe':'','many':{'c':'CgFj'}}",
+            "{'tag':{'text':'t'},'one':'CgFh','maybe':\r'','many':{'c':'CgFj'}}",
             new Count(Map.of(new Name("a"), 1L)),
             "{'counts':{'a':1}}",
             new Rename(new Name("a"), Set.of(new Between(List.of(), 1, 2)), OptionalLong.of(3)),
-            "{'name':{'text':'a'},'rules':[{'high':2,'users':[],'min':1}],'limit':3}")
+            "{'name':{'text':'a'},'rules':[{'high':2,'users':\r[],'min':1}],'limit':3}")
         .forEach(
             (write, json) ->
                 assertThat(Model.of(MESSAGES).registered(Kind.WRITE, write).encode(write))

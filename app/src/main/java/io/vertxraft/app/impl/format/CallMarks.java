@@ -1,14 +1,20 @@
 package io.vertxraft.app.impl.format;
 
 /**
- * The marks in the calls of a transactional model. The calls of a managed model and the timers of
- * release 0.0.7 have none, and Jackson's annotations and settings may have omitted components of
- * their stored classes.
+ * The marks in calls. Those of a managed model have only {@link #SET}, and the timers of release
+ * 0.0.7 have none. Jackson's annotations and settings may have omitted components of their stored
+ * classes.
  */
 public final class CallMarks {
   /**
-   * Ends JSON that has every component of its stored classes, so that an absent one is missing from
-   * the caller's class. It is white space to a JSON parser.
+   * Precedes the value of a property that is false, 0 or empty, and is not the zero of a primitive
+   * type. It is white space to a JSON parser.
+   */
+  public static final byte SET = '\r';
+
+  /**
+   * Ends a transactional model's JSON that has every component of its stored classes, so that an
+   * absent one is missing from the caller's class. It is white space to a JSON parser.
    */
   public static final byte ALL_WRITTEN = '\n';
 

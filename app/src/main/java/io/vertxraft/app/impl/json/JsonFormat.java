@@ -86,6 +86,7 @@ public final class JsonFormat {
   private final Map<String, JsonMapping<Object>> others = new ConcurrentHashMap<>();
 
   private final WriteLimits limits = new WriteLimits();
+  private final EmptyValues emptyValues = new EmptyValues(this::withoutPrimitives);
 
   private ObjectReader sortingReader;
   private WriteContent content;
@@ -262,14 +263,27 @@ public final class JsonFormat {
     Codec.Step<Buffer, Object> sorting =
         redacted(type, bytes -> SortedInputs.read(sortingReader().forType(type), bytes.getBytes()));
     return Codec.of(
-        plain::encode,
-        bytes -> SortedInputs.hasMarks(bytes) ? sorting.apply(bytes) : plain.decode(bytes));
+        value -> emptyValues.mark(value, plain.encode(value)),
+        bytes ->
+            UnsetProperties.decode(bytes, SortedInputs.hasMarks(bytes) ? sorting : plain::decode));
   }
 
   /** Returns the encoder of a caller's write, given a size limit; see {@link WriteLimits}. */
   public IntFunction<Codec.Step<Object, Buffer>> limitedEncoder(JavaType type) {
     JsonMapping<Object> checked = inputs.forType(type);
-    return bytesMax -> value -> checked.encode(value, limits.output(bytesMax));
+    return bytesMax ->
+        value -> emptyValues.mark(value, checked.encode(value, limits.output(bytesMax)));
+  }
+
+  private ObjectMapper withoutPrimitives() {
+    return others
+        .computeIfAbsent(
+            "without primitives",
+            name ->
+                mapping(
+                    current(StoredAnnotations.writingUnset(base.copy(), stored)),
+                    EmptyValues.withoutPrimitives()))
+        .extendedMapper();
   }
 
   /** Returns a text that is equal for equal writes; see {@link WriteContent}. */

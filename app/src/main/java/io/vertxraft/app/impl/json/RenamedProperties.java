@@ -68,10 +68,19 @@ final class RenamedProperties {
     return (JsonNode) SurrogateReader.readValue(writer.readerFor(JsonNode.class), json);
   }
 
-  private static boolean isSet(JsonNode value) {
-    return !(value.isNull()
-        || value.equals(BooleanNode.FALSE)
-        || (value.isNumber() && value.doubleValue() == 0));
+  private static boolean isZero(JsonNode value) {
+    return value.equals(BooleanNode.FALSE) || (value.isNumber() && value.doubleValue() == 0);
+  }
+
+  /**
+   * Returns whether an unknown value may belong to a property that the JSON lacks, and that was
+   * read as another value. An equal one would have been read through an alias.
+   */
+  private static boolean mayBeLost(List<JsonNode> unknown, JsonNode read) {
+    // A primitive that is read as its zero has lost no false or 0, but a null has.
+    List<JsonNode> values =
+        unknown.stream().filter(each -> !each.isNull() && !(isZero(each) && isZero(read))).toList();
+    return !values.isEmpty() && !values.contains(read);
   }
 
   private static void compare(JsonNode received, JsonNode own) {
@@ -84,13 +93,11 @@ final class RenamedProperties {
           received.properties().stream()
               .filter(each -> !own.has(each.getKey()))
               .map(Map.Entry::getValue)
-              .filter(RenamedProperties::isSet)
               .toList();
       for (Map.Entry<String, JsonNode> each : own.properties()) {
         if (received.has(each.getKey())) {
           compare(received.get(each.getKey()), each.getValue());
-        } else if (!unknown.isEmpty() && !unknown.contains(each.getValue())) {
-          // An equal value would have been read through an alias.
+        } else if (mayBeLost(unknown, each.getValue())) {
           throw new IllegalArgumentException(
               format(
                   "it lacks the property %s and has an unknown one, so another release has written"

@@ -62,7 +62,7 @@ final class WriteContent {
     }
   }
 
-  /** Omits what {@link UnsetProperties} lets an earlier release ignore. */
+  /** Omits what is null, 0, false or empty. */
   private static final class IfSet extends BeanPropertyWriter {
     private static final List<Object> EMPTY =
         List.of(

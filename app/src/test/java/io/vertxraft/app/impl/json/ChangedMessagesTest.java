@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import java.util.List;
@@ -50,15 +53,55 @@ class ChangedMessagesTest {
         .hasMessageContaining("Place");
   }
 
+  record Labelled(
+      String customer,
+      List<String> topics,
+      Map<String, String> labels,
+      String note,
+      Boolean gift,
+      Long limit) {}
+
+  @Test
+  void aCallWithoutMarksReplaysAsItWasApplied() throws Exception {
+    Buffer marked = sent(new Labelled("", List.of(), Map.of(), "", false, 0L));
+    Buffer logged = Buffer.buffer(marked.toString().replace("\r", ""));
+
+    assertThat(marked.toString())
+        .isEqualTo(
+            "{'customer':\r'','topics':\r[],'labels':\r{},'note':\r'','gift':\rfalse,'limit':\r0}"
+                .replace('\'', '"'));
+    assertThatThrownBy(() -> input(Order.class).decode(marked)).hasMessageContaining("topics");
+    assertThat(input(Order.class).decode(logged)).isEqualTo(new Order(""));
+  }
+
+  @Test
+  void theZeroOfAPrimitiveHasNoMark() throws Exception {
+    assertThat(sent(new WiderOrder("ada", null, 0, false, Optional.empty())).toString())
+        .doesNotContain("\r");
+  }
+
+  @Test
+  void aMarkIsFoundWhateverTheLayoutAndTheName() throws Exception {
+    record Named(
+        String customer, @JsonProperty("\"\u00e9\ud83d\ude00") List<String> odd, int rank) {}
+    JsonFormat indenting =
+        new JsonFormat(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT));
+    Codec<Object> named = indenting.inputCodec(indenting.typeOf(Named.class), "the write");
+
+    assertThat(input(Order.class).decode(named.encode(new Named("", null, 0))))
+        .isEqualTo(new Order(""));
+    Buffer set = named.encode(new Named("", List.of(), 0));
+    assertThatThrownBy(() -> input(Order.class).decode(set))
+        .hasMessageContaining("has no property");
+  }
+
   static final class Subscribe {
     boolean newsletter;
   }
 
   static final class SubscribeByDefault {
     boolean newsletter = true;
-    List<String> topics = List.of();
-    Map<String, String> labels = Map.of();
-    String note = "";
+    int issues;
   }
 
   @Test
@@ -90,6 +133,20 @@ class ChangedMessagesTest {
     record Failing(String player, long points, long fails) {}
     assertThatThrownBy(() -> replyAs(Renamed.class, new Failing("ada", 70, 0)))
         .hasMessageContaining("lacks the property total");
+  }
+
+  @Test
+  void aRenamedComponentOfAReplyIsAnErrorAlsoIfItIsABoxedFalse() throws Exception {
+    record Enabled(String name, Boolean enabled) {}
+    record Active(String name, Boolean active) {}
+    record Aliased(String name, @JsonAlias("enabled") Boolean active) {}
+    record Wider(String name, Boolean enabled, long logins) {}
+
+    assertThatThrownBy(() -> replyAs(Active.class, new Enabled("ada", false)))
+        .hasMessageContaining("lacks the property active");
+    assertThat(replyAs(Active.class, new Enabled("ada", null))).isEqualTo(new Active("ada", null));
+    assertThat(replyAs(Aliased.class, new Wider("ada", false, 0)))
+        .isEqualTo(new Aliased("ada", false));
   }
 
   @Test
