@@ -3,8 +3,10 @@ package io.vertxraft.app.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Future;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Idempotent;
+import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
@@ -12,6 +14,7 @@ import io.vertxraft.app.WriteHandler;
 import io.vertxraft.tools.harness.Await;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,8 +30,28 @@ class TestClusterClocksTest {
 
   record Note(String text) implements Write<Void> {}
 
+  record Post() implements Write<Void> {}
+
+  record Send() {}
+
+  record Sent() implements Write<Void> {}
+
+  record IsSent() implements Query<Boolean> {}
+
+  private static final AtomicInteger REPORTS = new AtomicInteger();
+
   private static final RaftModel<State> MODEL =
       RaftModel.transactional(State.class)
+          .task("send", Send.class)
+          .writeVoid("post", Post.class, (s, w, ctx) -> ctx.enqueue(new Send()))
+          .writeVoid(
+              "sent",
+              Sent.class,
+              (s, w, ctx) -> {
+                REPORTS.incrementAndGet();
+                s.notes().put("sent", ctx.now().toString());
+              })
+          .query("isSent", IsSent.class, (s, q) -> s.notes().containsKey("sent"))
           .write("now", Now.class, (s, w, ctx) -> ctx.now())
           .writeVoid("note", Note.class, (s, w, ctx) -> s.notes().put(w.text(), ""));
 
@@ -82,5 +105,31 @@ class TestClusterClocksTest {
         "the third clock",
         () -> cluster.client().apply(new Now()).otherwiseEmpty().await() != null);
     assertTrueTime(keyed);
+  }
+
+  @Test
+  void aWorkersWriteWaitsForTheTimeAndItsTaskRunsOnce() {
+    AtomicInteger deliveries = new AtomicInteger();
+    String down = cluster.follower().node().nodeId();
+    for (String id : cluster.nodeIds()) {
+      cluster
+          .member(id)
+          .worker(
+              Send.class,
+              task -> {
+                deliveries.incrementAndGet();
+                return Future.succeededFuture(new Sent());
+              });
+    }
+    cluster.kill(down);
+    String leader = cluster.leader().node().nodeId();
+    cluster.skewClock(leader, Duration.ofHours(-2));
+
+    cluster.client().apply(new Post()).await();
+    Await.until("a repeated report", () -> REPORTS.get() > 1);
+    cluster.skewClock(leader, Duration.ZERO);
+
+    Await.until("the result", () -> cluster.client().read(new IsSent()).await());
+    assertThat(deliveries).hasValue(1);
   }
 }

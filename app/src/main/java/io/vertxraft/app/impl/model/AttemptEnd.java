@@ -17,6 +17,9 @@ import java.util.List;
 public record AttemptEnd(String key, int attempt, long backoffMs, String error, Frame result) {
   static final String TAG = "$task";
 
+  /** The kind of a refusal after which the report is repeated, and not the attempt. */
+  public static final String DEFERRED = "REPORT_DEFERRED";
+
   private static final int ERROR_CHARS_MAX = 300;
 
   public static boolean isIn(Frame frame) {

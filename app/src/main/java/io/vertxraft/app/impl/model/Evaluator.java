@@ -287,6 +287,10 @@ final class Evaluator<S> {
     CommandRefusedException refusal = refusalIn(outcome, at);
     if (refusal == null) {
       return pending(outcome.effects().array());
+    } else if (outcome.cause() instanceof DisputedTime) {
+      Buffer later =
+          new CommandRefusedException(AttemptEnd.DEFERRED, refusal.getMessage()).toReply();
+      return onlyReply(later, at, bytesMax);
     } else if (end.error() != null && StateSize.isFull(refusal)) {
       return evaluate(end.failed(""), at, bytesMax);
     } else if (end.error() != null) {

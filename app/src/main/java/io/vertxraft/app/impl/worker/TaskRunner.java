@@ -313,6 +313,7 @@ public final class TaskRunner {
         forget();
         release();
       } else if (failure instanceof CommandRefusedException refusal
+          && !refusal.kind().equals(AttemptEnd.DEFERRED)
           && !(Replies.forCaller(refusal) instanceof Rejected)) {
         // The task is still due, and must neither hold up the others nor run again at once.
         String text = format("the failure of the task %s cannot be recorded", task.key());
