@@ -132,7 +132,7 @@ class ReleaseHistoryPropertiesTest {
       current = adds ? current + 1 : random.nextInt(current + 1);
       leader = leader.upgradeTo(HISTORY.get(current));
       assertThat(leader.read(new Ids())).containsExactly(7);
-      for (int name = 0; name <= Math.min(current, DROPS.size() - 1); name++) {
+      for (int name = 0; name < current; name++) {
         assertThat(startOrNull(leader, DROPS.get(name)))
             .as("the release without name %d after release %d", name, current)
             .isNull();

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -214,6 +215,18 @@ class ExpiryTest {
     pass(after, START);
 
     assertThat(after.state().sessions().keys()).containsExactly(2L);
+  }
+
+  @Test
+  void aLeaderOfAnEarlierLibraryVoidsTheRecords() {
+    leader.apply(new Open(1, START));
+    leader.apply(new Take("a", new Lease(Optional.of(START.atOffset(ZoneOffset.UTC)))));
+    // As 0.0.10 does for each recorded name that its classes lack.
+    assertThat(leader.machine.rows().types().saved()).containsEntry(".raft-expiries", "discarded");
+    leader.machine.rows().declare(Map.of(".(use).raft-expiries", "lacked"));
+
+    assertThat(remainingAt(START)).containsExactly(1L);
+    assertThat(leader.machine.unconfirmedExpiry()).contains("sessions by", "leases by");
   }
 
   record OfText(@Expires(by = "user") StateMap<Long, Session> sessions) {}

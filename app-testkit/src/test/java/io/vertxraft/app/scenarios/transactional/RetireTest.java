@@ -144,6 +144,23 @@ class RetireTest {
   }
 
   @Test
+  void aReleaseThatDropsAnEmptyMapAndAddsANameCanBeRolledBack() {
+    record Unused(StateMap<Long, Old> rows, StateMap<Long, Old> unused) {}
+    Release<Unused> first = new Release<>(Unused.class).write(s -> s.rows().put(1L, new Old(5)));
+
+    Release<Unused> back = first.then(FIRST).then(Unused.class).then(FIRST).then(Unused.class);
+
+    assertThat(back.state().rows().get(1L)).isEqualTo(new Old(5));
+  }
+
+  @Test
+  void aGroupThatARetiringReleaseHasCreatedFollowsTwoRollbacks() {
+    Release<BothRows> second = new Release<>(SECOND).write(s -> s.rows().put(1L, new Both(5, 5)));
+
+    assertThat(second.then(FIRST).then(OldRows.class).state().rows().get(1L)).isEqualTo(new Old(5));
+  }
+
+  @Test
   void aRetiredMapRetiresTheComponentsOfItsRows() {
     record Two(StateMap<Long, Both> rows, StateMap<Long, Old> others) {}
     record Reduced(StateMap<Long, Last> rows, StateMap<Long, Old> others) {}

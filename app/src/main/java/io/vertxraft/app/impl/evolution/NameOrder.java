@@ -48,7 +48,9 @@ record NameOrder(Schema<?> schema, Map<TypePath, StoredKind> stored, NameUses us
       return null;
     }
     return names()
-        .filter(name -> isAdded(name) || (rankOf(name) != null && rankOf(name) > rank))
+        // The rollback of a removal has the retired name again.
+        .filter(name -> !schema.retires(name))
+        .filter(name -> isNewBeside(name, lacked) || (rankOf(name) != null && rankOf(name) > rank))
         .findFirst()
         .map(
             later ->
@@ -60,15 +62,22 @@ record NameOrder(Schema<?> schema, Map<TypePath, StoredKind> stored, NameUses us
         .orElse(null);
   }
 
-  /** Omits the retired names, which the rollback of a removal adds again. */
   private Stream<TypePath> names() {
-    return schema.paths().keySet().stream()
-        .filter(path -> path.owner() != null && !schema.retires(path));
+    return schema.paths().keySet().stream().filter(path -> path.owner() != null);
   }
 
   /** A name that returns after a rollback counts as new. */
   private boolean isAdded(TypePath name) {
-    return !stored.getOrDefault(name, StoredKind.DISCARDED).hasValues() || uses.isLacked(name);
+    return !hasValues(name) || uses.isLacked(name);
+  }
+
+  /** Outside the same record, the last leader may have dropped an empty map or a subtype. */
+  private boolean isNewBeside(TypePath name, TypePath lacked) {
+    return name.isBeside(lacked) && !name.isContainer() ? isAdded(name) : !hasValues(name);
+  }
+
+  private boolean hasValues(TypePath name) {
+    return stored.getOrDefault(name, StoredKind.DISCARDED).hasValues();
   }
 
   private Long rankOf(TypePath name) {

@@ -51,7 +51,7 @@ final class NameUses {
 
   /** Returns whether a declared path has a use instead of a type. */
   static boolean isUse(String path) {
-    return path.startsWith(PREFIX) || path.equals(OTHERS);
+    return path.startsWith(PREFIX) || path.equals(OTHERS) || path.equals(RecordedExpiries.SEAL);
   }
 
   NameUses with(Map<String, String> declared) {

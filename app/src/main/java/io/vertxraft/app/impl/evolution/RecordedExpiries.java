@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.rows.Schema;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.TypePath;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,7 +21,17 @@ public final class RecordedExpiries {
   private static final String PREFIX = NameUses.PREFIX + "(expiry).";
   private static final String NONE = "none";
 
+  /**
+   * Looks like a discarded container to a library that does not obey the records. Such a leader
+   * replaces its use before it writes, which voids them.
+   */
+  static final String SEAL = ".raft-expiries";
+
+  private static final Map<String, String> SEALED =
+      Map.of(SEAL, StoredKind.DISCARDED.text(), NameUses.PREFIX + SEAL, "obeyed");
+
   private final Schema<?> schema;
+  private final boolean isSealed;
   private final NameUses uses;
   private final List<Placed> confirmed;
   private final List<Placed> unconfirmed;
@@ -28,6 +39,7 @@ public final class RecordedExpiries {
   RecordedExpiries(Schema<?> schema, NameUses uses) {
     this.schema = schema;
     this.uses = uses;
+    this.isSealed = uses.saved().entrySet().containsAll(SEALED.entrySet());
     this.confirmed = schema.expiries().stream().filter(this::isRecorded).toList();
     this.unconfirmed = schema.expiries().stream().filter(each -> !isRecorded(each)).toList();
   }
@@ -37,7 +49,7 @@ public final class RecordedExpiries {
   }
 
   private String deadlineOf(String map) {
-    return uses.saved().getOrDefault(PREFIX + map, NONE);
+    return isSealed ? uses.saved().getOrDefault(PREFIX + map, NONE) : NONE;
   }
 
   /** Returns the expiries of the classes that are recorded. Only these remove rows. */
@@ -58,9 +70,22 @@ public final class RecordedExpiries {
     return declarations;
   }
 
-  /** Returns the declarations that withdraw the expiries which the classes do not share. */
-  SortedMap<String, String> withdrawals() {
+  /**
+   * Returns the declarations that withdraw the records which are void, or which the classes do not
+   * share. The seal sorts after them.
+   */
+  SortedMap<String, String> undeclared() {
     SortedMap<String, String> declarations = new TreeMap<>();
+    if (!isSealed && !unconfirmed.isEmpty()) {
+      uses.saved()
+          .forEach(
+              (path, deadline) -> {
+                if (path.startsWith(PREFIX) && !deadline.equals(NONE)) {
+                  declarations.put(path, NONE);
+                }
+              });
+      declarations.putAll(SEALED);
+    }
     for (Container map : schema.containers()) {
       if (!deadlineOf(map.name()).equals(NONE)) {
         declarations.put(PREFIX + map.name(), NONE);

@@ -47,7 +47,7 @@ public final class StoredTypes {
     this.expiries = new RecordedExpiries(schema, uses);
     this.undeclared = uses.undeclared(schema, stored);
     undeclared.putAll(order.undeclared());
-    undeclared.putAll(expiries.withdrawals());
+    undeclared.putAll(expiries.undeclared());
     this.hasInherited = stored.values().stream().anyMatch(StoredKind::isInherited);
     this.hasUnknown =
         schema.isTruncated()
