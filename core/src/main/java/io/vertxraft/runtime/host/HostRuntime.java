@@ -264,7 +264,7 @@ public final class HostRuntime
                       cluster,
                       calls,
                       nodes,
-                      new UnknownHosts(nodeId(), nodes, cluster, replicas::hasHistory),
+                      new UnknownHosts(nodeId(), scheduler, nodes, cluster, replicas::hasHistory),
                       liveness,
                       replicas,
                       factory,
@@ -273,6 +273,8 @@ public final class HostRuntime
               GroupLifecycle lifecycle = new GroupLifecycle(parts, router);
               HostOperations operations = new HostOperations(parts, lifecycle, attributes);
               HostHandlers.register(parts, router, lifecycle, operations);
+              // After the registry's listener, which takes the roster's addresses first.
+              cluster.onChange(() -> parts.unknown().release(liveness::receive));
               running = new Running(parts, router, lifecycle, operations);
               return running;
             });

@@ -117,7 +117,7 @@ public final class RegistryFounding {
         throw LifecycleErrors.rejected(
             Rejected.Reason.NODE_UNAVAILABLE,
             format(
-                "the cluster's registry is built from all nodes, and there is no answer from %s: start it. To go on without it, use `raftctl bootstrap --without` in a new cluster, and otherwise rebuild the registry",
+                "the cluster's registry is built from all nodes, and there is no answer from %s: start it. If it runs, add this node to its option members (nodes of a RaftHost). To go on without it, use `raftctl bootstrap --without` in a new cluster, and otherwise rebuild the registry",
                 String.join(", ", silent)));
       }
     }
@@ -393,7 +393,9 @@ public final class RegistryFounding {
   String bootstrapAdvice() {
     // A node that knows no other needs no survey to tell.
     boolean waits = needsRequest() && (isUnrequested || parts.liveness().peers().isEmpty());
-    return waits && parts.unknown().obstacle() == null ? request.advice() : null;
+    return waits && parts.unknown().obstacle() == null
+        ? parts.unknown().explain(request.advice())
+        : null;
   }
 
   /** Returns whether this host has no trace of a cluster, and does not request one by itself. */

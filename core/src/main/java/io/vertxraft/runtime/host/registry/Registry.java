@@ -113,7 +113,7 @@ public final class Registry {
       return parts.unknown().obstacle();
     }
     if (!parts.roster().exists()) {
-      return obstacle;
+      return parts.unknown().explain(obstacle);
     }
     Replica own = parts.replicas().get(Roster.REGISTRY);
     if (own != null && isOfOtherHistory(own)) {
