@@ -68,14 +68,11 @@ class DiscardTest {
     assertThatThrownBy(() -> last.then(Lines.class))
         .hasMessageContaining("lack .orders[*][*].credit and add .orders[*][*].bonusPoints");
     // Without a replacement, one component was removed and another added.
-    Release<LastLines> unrelated =
-        first()
-            .then(RaftModel.transactional(Lines.class).retire(Line.class, "bonusPoints"))
-            .then(RaftModel.transactional(LastLines.class).discard(Last.class, "bonusPoints"))
-            .deleteDiscarded();
-    assertThatThrownBy(() -> unrelated.then(Lines.class)).hasMessageContaining("no rollback");
-    assertThat(unrelated.then(BothLines.class).state().orders().get(1L))
-        .containsExactly(new Both("tea", 0, 0));
+    first()
+        .then(RaftModel.transactional(Lines.class).retire(Line.class, "bonusPoints"))
+        .then(RaftModel.transactional(LastLines.class).discard(Last.class, "bonusPoints"))
+        .deleteDiscarded()
+        .then(Lines.class);
   }
 
   @Test

@@ -71,9 +71,13 @@ record NameOrder(Schema<?> schema, Map<TypePath, StoredKind> stored, NameUses us
     return !hasValues(name) || uses.isLacked(name);
   }
 
-  /** Outside the same record, the last leader may have dropped an empty map or a subtype. */
+  /**
+   * Returns whether a name has never been declared, or was withdrawn from the same record.
+   * Elsewhere, the last leader may instead have dropped an empty map or a subtype.
+   */
   private boolean isNewBeside(TypePath name, TypePath lacked) {
-    return name.isBeside(lacked) && !name.isContainer() ? isAdded(name) : !hasValues(name);
+    return !stored.containsKey(name)
+        || (name.isBeside(lacked) && !name.isContainer() && hasValues(name) && uses.isLacked(name));
   }
 
   private boolean hasValues(TypePath name) {
