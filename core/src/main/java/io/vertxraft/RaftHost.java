@@ -274,10 +274,13 @@ public interface RaftHost {
 
   /**
    * Drains a node and moves its replicas, four at a time, to the nodes with the fewest replicas
-   * among those with disk space in suitable {@linkplain RaftHostOptions#getZone() zones}. The node
-   * may be down, provided that its groups have a quorum without it. The operation continues
-   * whichever node is lost. It is refused if a replica has no node to go to. The empty node leaves
-   * the node list once it is down.
+   * among those with disk space in suitable {@linkplain RaftHostOptions#getZone() zones}. The
+   * operation continues whichever node is lost. It is refused if a replica has no node to go to.
+   * The empty node leaves the node list once it is down.
+   *
+   * <p>If the node is down, the call is refused while a group has no replica on a node that
+   * answers, and the operation waits while a group has no quorum on such nodes. Start the nodes,
+   * recover the group, or give it up with {@link #forceDestroyGroup(String)}.
    */
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> decommission(DrainOptions options);

@@ -217,7 +217,7 @@ class ReconciliationTest {
   }
 
   @Test
-  void onlyCopiesOnANodeThatFailsDuringItsDecommissionAreGivenUpOnlyOnRequest() {
+  void onlyCopiesOnANodeThatFailsDuringItsDecommissionAreGivenUpOnlyByTheirDestruction() {
     startFilled("----", 0);
     hosts.create("alone", "n4");
     List.of("n1", "n2", "n3").forEach(id -> heap(id, 70));
@@ -229,12 +229,13 @@ class ReconciliationTest {
     hosts.run(60_000);
 
     assertThat(report.isComplete()).isFalse();
-    assertThat(steps())
-        .singleElement()
-        .extracting(Step::problem)
-        .asString()
-        .contains("only copies");
-    assertThat(hosts.await(hosts.api("n2").decommission(options)).finished()).isTrue();
+    assertThat(steps()).singleElement().extracting(Step::problem).asString().contains("only copy");
+    Future<DrainReport> repeated = hosts.api("n2").decommission(options);
+    hosts.run(20_000);
+    assertThat(repeated.isComplete()).isFalse();
+
+    hosts.await(hosts.api("n2").forceDestroyGroup("alone"));
+    assertThat(hosts.await(report).finished()).isTrue();
   }
 
   @ParameterizedTest

@@ -122,7 +122,7 @@ class RestoredReplicasTest {
     assertRejected(
         hosts, hosts.api("n4").forceDestroyGroup("g"), Rejected.Reason.NODE_UNAVAILABLE, "n2");
 
-    hosts.await(hosts.api("n1").decommission(new DrainOptions().setNodeId("n2")));
+    hosts.await(hosts.api("n1").decommission(new DrainOptions().setNodeId("n2").setWaitMs(0)));
     hosts.await(hosts.api("n1").forceDestroyGroup("g"));
     requireGone(hosts, "g");
   }

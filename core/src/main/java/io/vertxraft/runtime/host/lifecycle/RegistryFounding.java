@@ -487,7 +487,8 @@ public final class RegistryFounding {
                     throw LifecycleErrors.rejected(
                         Rejected.Reason.MEMBERSHIP_REFUSED, request.advice());
                   }
-                  if (!found.any(SurveyAnswer::leads)) {
+                  if (!found.any(SurveyAnswer::leads)
+                      || lost.stream().anyMatch(parts.roster().awaited()::contains)) {
                     return build(found, lost);
                   }
                   if (lost.stream().allMatch(parts.roster()::excludes)) {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -91,14 +92,23 @@ public final class Mover {
 
   /** Plans an operation without starting it; see {@link Survey#plan}. */
   Future<Operation> survey(Operation operation, int replicas) {
+    Predicate<String> isNew = createdFromNowOn();
     return census
         .take()
         .map(
             groups -> {
-              Survey survey = new Survey(parts, lifecycle.registry(), groups, Map.of());
+              Survey survey = new Survey(parts, lifecycle.registry(), groups, Map.of(), isNew);
               operation.follow(survey.plan(operation, replicas));
               return operation;
             });
+  }
+
+  /** Only a complete registry can tell a new group from one that it learns of. */
+  private Predicate<String> createdFromNowOn() {
+    if (!lifecycle.registry().hasAppliedRoster() || !parts.roster().isComplete()) {
+      return id -> false;
+    }
+    return Predicate.not(Set.copyOf(lifecycle.registry().groupIds())::contains);
   }
 
   void start(Operation operation) {
@@ -128,11 +138,13 @@ public final class Mover {
       recent.clear();
       Roster roster = parts.roster();
       List<Operation> due = List.copyOf(operations);
-      census.take().onSuccess(groups -> planned(groups, due, roster));
+      Predicate<String> isNew = createdFromNowOn();
+      census.take().onSuccess(groups -> planned(groups, due, roster, isNew));
     }
   }
 
-  private void planned(GroupCensus.Result groups, List<Operation> due, Roster roster) {
+  private void planned(
+      GroupCensus.Result groups, List<Operation> due, Roster roster, Predicate<String> isNew) {
     Map<String, List<Step>> begun = new TreeMap<>();
     List<Change> changes = Stream.concat(recent.stream(), inFlight.values().stream()).toList();
     changes.forEach(
@@ -140,7 +152,7 @@ public final class Mover {
             begun
                 .computeIfAbsent(change.groupId(), id -> new ArrayList<>())
                 .addAll(change.steps()));
-    Survey survey = new Survey(parts, lifecycle.registry(), groups, begun);
+    Survey survey = new Survey(parts, lifecycle.registry(), groups, begun, isNew);
     settling.values().removeIf(at -> parts.scheduler().nanoTime() - at > SETTLING_NANOS);
     settling.keySet().stream()
         .filter(step -> !begun.containsKey(step.groupId()))

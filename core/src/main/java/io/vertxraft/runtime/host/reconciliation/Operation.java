@@ -11,7 +11,6 @@ import io.vertxraft.runtime.host.listing.ReplicaRow;
 import io.vertxraft.runtime.host.model.Roster;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -29,14 +28,11 @@ public final class Operation {
   /** Records the end. It receives the roster from before the census that has found no work. */
   Function<Roster, Future<?>> onDone = planned -> Future.succeededFuture();
 
-  /** Returns whether groups that only the decommissioned node holds may be given up. */
-  BooleanSupplier isLost = () -> true;
-
   Future<?> ending = Future.succeededFuture();
   List<Step> waiting = new ArrayList<>();
 
-  /** The groups for whose replica the latest plan has no node. */
-  private List<String> homeless = List.of();
+  /** Why a decommission could not finish, by the latest plan. */
+  private List<String> refusals = List.of();
 
   /** Whether the latest plan has found nothing to do. */
   boolean isDone;
@@ -57,7 +53,7 @@ public final class Operation {
   /** Replaces the waiting steps. */
   void follow(Survey.Plan plan) {
     waiting = new ArrayList<>(plan.steps());
-    homeless = plan.homeless();
+    refusals = plan.refusals();
     isDone = plan.isDone();
   }
 
@@ -70,14 +66,12 @@ public final class Operation {
     return !emptiesNode() || ReplicaRow.hasMember(group, nodeId);
   }
 
-  /** Refuses a decommission whose plan has no node for a replica. */
-  void requireTargets() {
-    if (!homeless.isEmpty()) {
+  /** Refuses a decommission that could not finish. */
+  void requireFeasible() {
+    if (!refusals.isEmpty()) {
       throw new Rejected(
           Rejected.Reason.MEMBERSHIP_REFUSED,
-          format(
-              "%s cannot be decommissioned, because no node can take %d of its replicas, such as that of '%s': %s. Add a node first",
-              nodeId, homeless.size(), homeless.get(0), MovePlan.NO_TARGET),
+          format("%s cannot be decommissioned, because %s", nodeId, refusals.get(0)),
           null);
     }
   }

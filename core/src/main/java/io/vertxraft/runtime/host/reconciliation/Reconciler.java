@@ -18,12 +18,10 @@ import io.vertxraft.runtime.host.wire.OperationMessages.Duty;
 import io.vertxraft.runtime.host.wire.OperationMessages.Proposal;
 import java.lang.System.Logger;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -50,12 +48,6 @@ public final class Reconciler {
   /** The decommissions and the rebalance that have ended, for their last reports. */
   private final Map<Duty, Operation> ended = new LinkedHashMap<>();
 
-  /**
-   * The nodes that were down when an operator decommissioned them. A later leader does not know
-   * that, so it waits for their groups until the call is repeated.
-   */
-  private final Set<String> declaredLost = new HashSet<>();
-
   public Reconciler(HostParts parts, Registry registry, Gaps gaps, Mover mover) {
     this.parts = parts;
     this.registry = registry;
@@ -71,7 +63,6 @@ public final class Reconciler {
 
   /** Runs once per election timeout. */
   public void tick(long now) {
-    declaredLost.removeIf(parts.liveness()::isUp);
     repairs.tick(now);
     reconcile();
   }
@@ -124,7 +115,7 @@ public final class Reconciler {
     return due;
   }
 
-  /** A node that has left while it was down may hold groups that had no other replica. */
+  /** A node that a rebuild has named as lost may return with groups that had no other replica. */
   private boolean hasReturnedWithReplicas(String nodeId) {
     PeerHost peer = parts.liveness().peer(nodeId);
     return parts.roster().excludes(nodeId) && peer != null && peer.isUp() && peer.replicas() > 0;
@@ -135,7 +126,6 @@ public final class Reconciler {
     Operation operation = new Operation(duty.kind(), id);
     operation.askedAt = parts.scheduler().nanoTime();
     if (duty.kind() == Kind.DECOMMISSION) {
-      operation.isLost = () -> declaredLost.contains(id);
       operation.onDone = planned -> registry.client().retire(id, planned.nodes().get(id));
     } else if (duty.kind() == Kind.REBALANCE) {
       operation.onDone = planned -> registry.client().finish(planned.intent().rebalance());
@@ -171,12 +161,7 @@ public final class Reconciler {
         .map(
             planned -> {
               if (!duty.isDryRun() && !running.containsKey(duty)) {
-                planned.requireTargets();
-              }
-              if (!duty.isDryRun()
-                  && duty.kind() == Kind.DECOMMISSION
-                  && !parts.liveness().isUp(duty.nodeId())) {
-                declaredLost.add(duty.nodeId());
+                planned.requireFeasible();
               }
               return mover.report(planned, duty.isDryRun(), false);
             });

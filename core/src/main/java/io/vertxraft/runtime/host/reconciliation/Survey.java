@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.DrainReport.Step;
-import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.impl.host.Placement;
 import io.vertxraft.runtime.host.listing.GroupCensus;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -27,24 +27,35 @@ final class Survey {
   /**
    * The remaining work of an operation.
    *
-   * @param homeless the groups for whose replica a decommission has no node
+   * @param refusals the reasons why a decommission could not finish
    * @param isDone whether the census proves that nothing is left to do
    */
-  record Plan(List<Step> steps, List<String> homeless, boolean isDone) {}
+  record Plan(List<Step> steps, List<String> refusals, boolean isDone) {}
+
+  /** Bounds the groups that a refusal names; a dry run lists more. */
+  private static final int NAMED_MAX = 20;
 
   private final HostParts parts;
   private final Registry registry;
   private final GroupCensus.Result groups;
   private final Map<String, List<Step>> begun;
+  private final Predicate<String> isNew;
   private final Capacity capacity;
   private final MovePlan moves;
 
-  /** Takes the steps, by group, that the census may not show yet. */
+  /**
+   * Takes what the census may not show yet.
+   *
+   * @param begun the steps, by group
+   * @param isNew whether a group was created after the census had begun
+   */
   Survey(
       HostParts parts,
       Registry registry,
       GroupCensus.Result groups,
-      Map<String, List<Step>> begun) {
+      Map<String, List<Step>> begun,
+      Predicate<String> isNew) {
+    this.isNew = isNew;
     this.parts = parts;
     this.registry = registry;
     this.groups = groups;
@@ -80,11 +91,23 @@ final class Survey {
   Plan plan(Operation operation, int replicas) {
     String nodeId = operation.nodeId;
     List<Step> steps = new ArrayList<>();
-    List<String> homeless = List.of();
+    List<String> refusals = new ArrayList<>();
     if (operation.kind == Kind.DECOMMISSION) {
       steps.addAll(moves.empty(nodeId));
-      homeless = steps.stream().filter(step -> step.to() == null).map(Step::groupId).toList();
-      steps.addAll(steps.isEmpty() ? leftovers(operation) : List.of());
+      List<String> homeless =
+          steps.stream().filter(step -> step.to() == null).map(Step::groupId).toList();
+      ReplicaMirror source = groups.answered().get(nodeId);
+      if (source == null) {
+        awaitOtherCopies(nodeId, steps, refusals);
+      } else if (steps.isEmpty()) {
+        steps.addAll(leftovers(nodeId, source));
+      }
+      if (!homeless.isEmpty()) {
+        refusals.add(
+            format(
+                "no node can take %d of its replicas, such as that of '%s': %s. Add a node first",
+                homeless.size(), homeless.get(0), MovePlan.NO_TARGET));
+      }
     } else if (operation.emptiesNode()) {
       steps.addAll(moves.replace(nodeId));
     } else {
@@ -102,7 +125,7 @@ final class Survey {
                 .noneMatch(
                     group ->
                         group.state() == GroupState.MOVING || begun.containsKey(group.groupId()));
-    return new Plan(steps, homeless, isDone);
+    return new Plan(steps, refusals, isDone);
   }
 
   /** Counts the membership changes that concern the operations, and that someone else has begun. */
@@ -122,15 +145,6 @@ final class Survey {
         .groups()
         .forEach(group -> voters.put(group.groupId(), group.quorum().nextVoters().size()));
     return voters;
-  }
-
-  /** Returns whether every group that the registry records has a replica that has answered. */
-  private boolean showsAllGroups() {
-    Set<String> shown =
-        groups.groups().stream().map(GroupInfo::groupId).collect(Collectors.toSet());
-    return registry.leads()
-        && parts.roster().isComplete()
-        && shown.containsAll(registry.groupIds());
   }
 
   /** Returns whether an empty plan means that the work is done, and not that groups were missed. */
@@ -154,30 +168,40 @@ final class Survey {
             row -> row.info().state() == GroupState.NO_LEADER && row.info().voters().isEmpty());
   }
 
-  /** Returns what remains to be waited for when no known group has the node as a member. */
-  private List<Step> leftovers(Operation operation) {
-    String nodeId = operation.nodeId;
-    ReplicaMirror source = groups.answered().get(nodeId);
-    if (source == null) {
-      List<Step> unknown = unopened(nodeId);
-      if (showsAllGroups()) {
-        return unknown;
-      }
-      // A group that has a quorum without the node has two more voters, of which one must answer.
-      List<String> others = groups.unreachable().stream().filter(id -> !id.equals(nodeId)).toList();
-      String problem =
-          format("the nodes %s are down and may hold further groups: start them", others);
-      if (others.size() >= 2) {
-        unknown.add(new Step(Operation.ALL, nodeId, null, problem));
-      } else if (!operation.isLost.getAsBoolean()) {
-        String onlyCopies =
-            format(
-                "%s is down, and may hold the only copies of groups: start it, or repeat the decommission to give them up",
-                nodeId);
-        unknown.add(new Step(Operation.ALL, nodeId, null, onlyCopies));
-      }
-      return unknown;
+  /** Adds the groups that may need a node that does not answer; see {@link OtherCopies}. */
+  private void awaitOtherCopies(String nodeId, List<Step> steps, List<String> refusals) {
+    if (!registry.leads()) {
+      refusals.add("the registry's leader has changed: retry");
+      steps.add(new Step(Operation.ALL, nodeId, null, "the registry's leader has changed"));
+      return;
     }
+    if (parts.roster().awaited().contains(nodeId)) {
+      String problem =
+          format(
+              "it does not answer, and the registry does not know its groups yet: start it, or give them up with `raftctl nodes rebuild-registry --lost %s`",
+              nodeId);
+      refusals.add(problem);
+      steps.add(new Step(Operation.ALL, nodeId, null, problem));
+    }
+    List<String> groupIds = registry.groupIds().stream().filter(isNew.negate()).toList();
+    OtherCopies copies = OtherCopies.of(nodeId, groupIds, registry, groups.answered());
+    Set<String> planned = steps.stream().map(Step::groupId).collect(Collectors.toSet());
+    copies.steps().stream()
+        .filter(step -> !planned.contains(step.groupId()) && !begun.containsKey(step.groupId()))
+        .forEach(steps::add);
+    List<String> unheld = copies.unheld();
+    if (!unheld.isEmpty()) {
+      refusals.add(
+          format(
+              "it does not answer, and no other node reports a replica of the groups %s%s: start %s, or give up each group with `raftctl groups destroy ID --confirm ID --force` (forceDestroyGroup)",
+              unheld.stream().limit(NAMED_MAX).toList(),
+              unheld.size() > NAMED_MAX ? format(" and %d more", unheld.size() - NAMED_MAX) : "",
+              String.join(", ", groups.unreachable())));
+    }
+  }
+
+  /** Returns what remains to be waited for when no known group has the node as a member. */
+  private List<Step> leftovers(String nodeId, ReplicaMirror source) {
     List<Step> steps = new ArrayList<>();
     source
         .rows()
@@ -192,19 +216,6 @@ final class Survey {
                 steps.add(new Step(id, nodeId, null, problem));
               }
             });
-    return steps;
-  }
-
-  /** Returns the groups that may list the node, because no replica has read its log. */
-  private List<Step> unopened(String nodeId) {
-    String problem =
-        "no replica runs, so the members are unknown: start one, or destroy the group by force";
-    List<Step> steps = new ArrayList<>();
-    for (GroupInfo group : groups.groups()) {
-      if (group.voters().isEmpty() && !isHeldElsewhere(group.groupId())) {
-        steps.add(new Step(group.groupId(), nodeId, null, problem));
-      }
-    }
     return steps;
   }
 

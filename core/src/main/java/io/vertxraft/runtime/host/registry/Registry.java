@@ -7,6 +7,7 @@ import io.vertxraft.RegistryStatus;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.model.Registration;
 import io.vertxraft.runtime.host.model.Registration.Phase;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.model.Tombstone;
@@ -205,6 +206,14 @@ public final class Registry {
   /** Returns the ids of the groups that the local replica records, in order. */
   public List<String> groupIds() {
     return server.state().table().occupied();
+  }
+
+  /** Returns the identities of an id's groups whose destruction is not decided. */
+  public List<Long> liveIdentities(String groupId) {
+    return server.state().table().occupants(groupId).stream()
+        .filter(group -> group.phase() != Phase.ENDING)
+        .map(Registration::identity)
+        .toList();
   }
 
   /** Returns how many voters a group should have, by the local replica; 0 if that is not known. */

@@ -325,7 +325,7 @@ public final class RegistryClient {
                         throw LifecycleErrors.rejected(
                             Rejected.Reason.NODE_UNAVAILABLE,
                             format(
-                                "the registry is being built, and waits for the groups of %s: start those nodes, or decommission them if they are lost",
+                                "the registry is being built, and waits for the groups of %s: start those nodes, or rebuild the registry without them if they are lost",
                                 parts.roster().awaited()));
                       }
                       return status.isComplete() ? status : null;

@@ -41,8 +41,8 @@
  *   <li><b>Invariant.</b> No node stores a replica for a host that knows a registry before it has
  *       stored that registry's roster. Replicas without a roster therefore prove an earlier
  *       release, and only such proof lets a host create groups without a registry.
- *   <li><b>Limits.</b> Nodes that are declared lost, or were decommissioned, are not waited for. If
- *       they return with a group whose id has been reused, both groups are registered and raise an
+ *   <li><b>Limits.</b> Nodes that are declared lost, or have left, are not waited for. If they
+ *       return with a group whose id has been reused, both groups are registered and raise an
  *       alarm. Empty nodes that list only each other cannot be told from a new cluster, so only a
  *       request founds one. A node that only emptied nodes knew is not waited for either. A rebuild
  *       forgets a forced destruction that no replica has learned of. A forced recovery passes the

@@ -333,10 +333,7 @@ final class HostOperator {
     String nodeId = HostRun.pick(random, HostRun.NODES);
     DrainOptions options = new DrainOptions().setNodeId(nodeId);
     long draw = random.below(10);
-    // While a registry is being built, a decommission frees the ids of groups that only its node
-    // holds.
-    boolean mayDecommission = !run.hasRegistry || host.api().parts().roster().isComplete();
-    if (draw < 6 || (draw < 8 && !mayDecommission)) {
+    if (draw < 6) {
       run.note(host.nodeId() + " drains " + nodeId, host.api().drain(options))
           .onSuccess(report -> run.reached(HostMark.NODE_DRAINED));
     } else if (draw < 8) {
