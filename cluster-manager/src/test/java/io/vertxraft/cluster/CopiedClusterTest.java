@@ -6,19 +6,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.VertxOptions;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
+import io.vertxraft.RaftNode;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.leveldb.ForcedMembers;
+import io.vertxraft.leveldb.SnapshotImport;
+import io.vertxraft.leveldb.SnapshotInspector;
+import io.vertxraft.leveldb.StorageInspector;
+import io.vertxraft.protocol.CopyCause;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.spi.Survivor;
 import io.vertxraft.testkit.FreePorts;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "copies the locked files of a running voter")
 class CopiedClusterTest {
@@ -54,27 +65,19 @@ class CopiedClusterTest {
     return node;
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aCopyJoinsOnlyAfterTheNodesOfTheOriginalHaveExpiredInIt(boolean hasRunBefore) {
-    TestNode original = start("original", 4_000);
+  /** Copies the directory of a running cluster that has a consumer and a map. */
+  private void copyCluster(long sessionTimeoutMs) {
+    TestNode original = start("original", sessionTimeoutMs);
     Outcomes.await(original.consume("orders").completion());
     Outcomes.await(original.vertx.sharedData().getAsyncMap("m").compose(map -> map.put("k", "v")));
+    Outcomes.await(original.host.voter().compose(RaftNode::snapshot));
     original
         .vertx
         .fileSystem()
         .copyRecursiveBlocking(directory + "/original", directory + "/copy", true);
+  }
 
-    CoordinationOptions copied = options("copy", 30_000);
-    if (hasRunBefore) {
-      // The voter then has its own address in the log.
-      CoordinationHost earlier = CoordinationHost.create(copied, false);
-      Outcomes.await(earlier.start());
-      Outcomes.await(earlier.close());
-    }
-
-    TestNode copy = start(copied);
-
+  private static void assertIsAlone(TestNode copy) {
     assertThat(copy.manager.getNodes()).containsExactly(copy.id());
     assertThat(copy.consumersOf("orders")).isEmpty();
     Object value =
@@ -83,28 +86,60 @@ class CopiedClusterTest {
   }
 
   @Test
-  void aNodeWithoutAVoterJoinsOnlyAfterTheNodesOfAnotherClusterIdHaveExpired() {
-    CoordinationOptions group = options("restored", 30_000);
+  void aNodeWithAVoterDoesNotSeeTheOriginal() {
+    copyCluster(4_000);
+
+    assertIsAlone(start("copy", 30_000));
+  }
+
+  @Test
+  void aNodeWithoutAVoterDoesNotSeeTheOriginal() {
+    copyCluster(4_000);
+    CoordinationOptions group = options("copy", 30_000);
     CoordinationHost voter = CoordinationHost.create(group, false);
     try {
-      Outcomes.await(voter.start());
-      CoordinationOptions client = new CoordinationOptions().setMembers(group.getMembers());
-      // It registers as it would have in the group that the backup is from.
-      CoordinationOptions original = new CoordinationOptions(client).setSessionTimeoutMs(3_000);
-      original.getRaft().setClusterId("original");
-      TestNode inherited = new TestNode(original, client, new VertxOptions());
-      nodes.add(inherited);
-      Outcomes.await(inherited.consume("orders").completion());
+      voter.start();
+      Outcomes.await(voter.voter());
 
-      assertThatThrownBy(() -> start(new CoordinationOptions(client).setJoinTimeoutMs(3_000)))
-          .hasMessageContaining("nodes of another clusterId");
-
-      inherited.channel.partition(true);
-      assertThat(start(client).consumersOf("orders")).isEmpty();
-      inherited.channel.partition(false);
+      assertIsAlone(start(new CoordinationOptions().setMembers(group.getMembers())));
     } finally {
       close();
       Outcomes.await(voter.close());
+    }
+  }
+
+  private CoordinationOptions copyBy(CopyCause cause) throws IOException {
+    CoordinationOptions copied = options(cause == CopyCause.RESTORE ? "restored" : "copy", 30_000);
+    Path data = directory.resolve("copy");
+    String group = copied.getRaft().getGroupId();
+    if (cause == CopyCause.RESTORE) {
+      Path backup = directory.resolve("backup.zip");
+      try (SnapshotInspector storage = SnapshotInspector.open(data)) {
+        storage.export(storage.snapshots().get(0), backup);
+      }
+      copied.getRaft().setClusterId("restored");
+      GroupIdentity identity = new GroupIdentity("restored", group, "n1");
+      SnapshotImport.run(backup, directory.resolve("restored"), identity, Set.of("n1"));
+    } else if (cause == CopyCause.RECOVERY) {
+      Survivor survivor;
+      try (StorageInspector storage = StorageInspector.open(data)) {
+        survivor = storage.survivor(group);
+      }
+      int port = copied.getMembers().get(0).getPort();
+      ForcedMembers.force(data, survivor, new PeerAddress("n1", "127.0.0.1", port));
+    }
+    return copied;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyStartFailsWhileTheSessionsOfTheOriginalLast(CopyCause cause) throws IOException {
+    copyCluster(600_000);
+    CoordinationOptions copied = copyBy(cause).setJoinTimeoutMs(3_000);
+
+    // At the second start, the voter has its own address in the log.
+    for (int i = 0; i < 2; i++) {
+      assertThatThrownBy(() -> start(copied)).hasMessageContaining("inherited sessions");
     }
   }
 }

@@ -22,23 +22,18 @@ final class TestNode {
   volatile CoordinationHost host;
 
   TestNode(CoordinationOptions options, VertxOptions vertxOptions) {
-    this(options, options, vertxOptions);
-  }
-
-  /** Starts a node whose channel has other options. */
-  TestNode(CoordinationOptions options, CoordinationOptions ofChannel, VertxOptions vertxOptions) {
-    manager = new RaftClusterManager(() -> createHost(options, ofChannel));
+    manager = new RaftClusterManager(() -> createHost(options));
     vertx =
         Outcomes.await(
             Vertx.builder().with(vertxOptions).withClusterManager(manager).buildClustered());
   }
 
-  private CoordinationHost createHost(CoordinationOptions options, CoordinationOptions ofChannel) {
+  private CoordinationHost createHost(CoordinationOptions options) {
     host =
         CoordinationHost.create(
             options,
             true,
-            own -> channel.around(GrpcClientChannel.create(own, Voter.channelOptions(ofChannel))));
+            own -> channel.around(GrpcClientChannel.create(own, Voter.channelOptions(options))));
     return host;
   }
 

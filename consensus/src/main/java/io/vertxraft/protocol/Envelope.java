@@ -190,6 +190,14 @@ public record Envelope(
     return allocate(Kind.KEEP_ALIVE, false, false, 0, wakesUp ? 1 : 0, 0, 0);
   }
 
+  /**
+   * Returns an unsealed {@linkplain #tick tick} with which the leader of a term records a copy that
+   * stays writable. Its fields are those of {@link #readOnlyCopy}; earlier releases ignore them.
+   */
+  public static byte[] writableCopy(CopyCause cause, long term) {
+    return allocate(Kind.KEEP_ALIVE, false, false, 0, cause.code(), term, 0);
+  }
+
   /** Returns whether this is a {@linkplain #tick tick}. */
   public boolean isTick() {
     return kind == Kind.KEEP_ALIVE && sessionId == 0;

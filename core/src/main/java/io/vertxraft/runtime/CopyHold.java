@@ -5,6 +5,7 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.state.PresenceState;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.runtime.command.AppendPolicy;
@@ -18,12 +19,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Makes the copy of a group read-only before its state machine {@linkplain TimedState#actsByItself
- * acts by itself}. Confined to the node's context, except for {@link #notice}.
+ * Records in the log that a group is a copy. That makes it read-only if its state machine
+ * {@linkplain TimedState#actsByItself acts by itself}, and delays the new sessions of a {@link
+ * PresenceState}. Confined to the node's context, except for {@link #notice}.
  *
  * <p>A member that starts with copied data <em>marks</em> the end of its log in its directory,
  * before its first write. While it has the mark, it leads only by first appending an entry that
- * turns read-only mode on. It drops the mark when it has applied such an entry that its copied log
+ * records the copy. It drops the mark when it has applied such an entry that its copied log
  * did not have. A member that starts late therefore does not repeat what an operator has ended.
  *
  * <p>A member that starts empty has no mark, and needs none: the copy's first leader appends the
@@ -37,6 +39,11 @@ final class CopyHold implements AppendPolicy.Copy {
   private final MemberRecovery.Opened opened;
   private final AppliedState applied;
   private final Consumer<Throwable> storageFailed;
+
+  /** Null unless the state machine has timers. */
+  private final TimedState timed;
+
+  private final boolean hasPresence;
 
   private CopyRecord mark = CopyRecord.NONE;
 
@@ -56,6 +63,8 @@ final class CopyHold implements AppendPolicy.Copy {
     this.opened = opened;
     this.applied = applied;
     this.storageFailed = storageFailed;
+    this.timed = Wrapped.find(parts.stateMachine(), TimedState.class);
+    this.hasPresence = Wrapped.find(parts.stateMachine(), PresenceState.class) != null;
   }
 
   /**
@@ -64,8 +73,7 @@ final class CopyHold implements AppendPolicy.Copy {
    * @param isRelocated the result of {@link Relocation#check}; false on a host
    */
   void start(boolean isRelocated) {
-    TimedState state = Wrapped.find(parts.stateMachine(), TimedState.class);
-    if (state == null) {
+    if (timed == null && !hasPresence) {
       return;
     }
     MemberMetadata metadata = opened.metadata();
@@ -74,7 +82,7 @@ final class CopyHold implements AppendPolicy.Copy {
         place != 0 && place != metadata.place() && Relocation.isElsewhere(parts, opened);
     mark = metadata.copyMark();
     CopyCause cause = causeAtStart(hasMoved);
-    if (cause != null && state.actsByItself()) {
+    if (cause != null && (hasPresence || timed.actsByItself())) {
       store(new CopyRecord(cause, core.log().lastIndex(), core.log().lastTerm()));
     }
     metadata.place(place).onFailure(storageFailed::accept);
@@ -120,6 +128,16 @@ final class CopyHold implements AppendPolicy.Copy {
   @Override
   public boolean isMarked() {
     return mark.isOpen() && !applied.copy().follows(mark);
+  }
+
+  @Override
+  public boolean startsReadOnly() {
+    return timed != null;
+  }
+
+  @Override
+  public boolean delaysSessions() {
+    return hasPresence;
   }
 
   /**
@@ -170,7 +188,7 @@ final class CopyHold implements AppendPolicy.Copy {
 
   /** Returns whether this member has applied read-only mode, or leads and is about to. */
   boolean isReadOnly() {
-    return applied.isReadOnly() || (core.isLeader() && isMarked());
+    return applied.isReadOnly() || (core.isLeader() && isMarked() && startsReadOnly());
   }
 
   /** Sets the mode in a status that has the state machine's notice, and adds the reason. */

@@ -79,6 +79,11 @@ public record AppliedView(Applier applier) implements AppliedState {
   }
 
   @Override
+  public long inheritedUntilMs() {
+    return applier.sessions().inheritedUntilMs();
+  }
+
+  @Override
   public boolean isDestroyed() {
     return applier.isDestroyed();
   }

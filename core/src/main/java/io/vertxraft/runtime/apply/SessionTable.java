@@ -166,6 +166,10 @@ public final class SessionTable {
   private long lastEvaluatedIndex;
   private boolean readOnly;
   private CopyRecord copy = CopyRecord.NONE;
+
+  /** The log time of the entry that {@link #copy} names. */
+  private long copiedAtMs;
+
   private int sessionsMax = Integer.MAX_VALUE;
   private long replyBytesMax;
   private long replyBytes;
@@ -197,9 +201,21 @@ public final class SessionTable {
     return readOnly;
   }
 
-  /** Returns the last entry that has made the group read-only as a copy. */
+  /** Returns the last entry that has recorded the group as a copy. */
   CopyRecord copy() {
     return copy;
+  }
+
+  /**
+   * Returns the log time by which the sessions expire that a copy has inherited and that no client
+   * has renewed in it, or 0 if there are none.
+   */
+  long inheritedUntilMs() {
+    return sessions.headMap(copy.index()).values().stream()
+        .filter(session -> session.lastActiveMs <= copiedAtMs)
+        .mapToLong(Session::expiresAtMs)
+        .max()
+        .orElse(0);
   }
 
   /**
@@ -273,7 +289,10 @@ public final class SessionTable {
     switch (envelope.kind()) {
       case OPEN_SESSION -> open(index, envelope.terms(), admission);
       case KEEP_ALIVE -> {
-        if (!envelope.wakesUp() && touch(envelope, admission) != null) {
+        if (envelope.isTick() && CopyCause.ofCode(envelope.sequence()) != null) {
+          // It changes no mode, and so keeps the reason for read-only mode.
+          recordCopy(copy.cause(), index, envelope);
+        } else if (!envelope.wakesUp() && touch(envelope, admission) != null) {
           admission.answer = NO_BYTES;
         }
       }
@@ -305,10 +324,15 @@ public final class SessionTable {
     readOnly = envelope.sequence() != 0;
     CopyCause cause = CopyCause.ofCode(envelope.sequence());
     if (cause != null) {
-      copy = new CopyRecord(cause, index, envelope.acknowledged());
+      recordCopy(cause, index, envelope);
     } else if (!readOnly) {
       copy = copy.closed();
     }
+  }
+
+  private void recordCopy(CopyCause cause, long index, Envelope envelope) {
+    copy = new CopyRecord(cause, index, envelope.acknowledged());
+    copiedAtMs = logTimeMs;
   }
 
   private void expire(Admission admission) {
@@ -540,6 +564,7 @@ public final class SessionTable {
     ineffective.encode(out);
     if (wasCopy) {
       out.appendByte((byte) copy.code()).appendLong(copy.index()).appendLong(copy.term());
+      out.appendLong(copiedAtMs);
     }
     return out;
   }
@@ -596,6 +621,7 @@ public final class SessionTable {
     ineffective = IneffectiveCommands.decode(in);
     if (in.hasRemaining()) {
       copy = new CopyRecord(CopyCause.ofCode(in.get()), in.getLong(), in.getLong());
+      copiedAtMs = in.getLong();
     }
   }
 

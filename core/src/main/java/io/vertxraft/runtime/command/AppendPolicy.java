@@ -29,10 +29,16 @@ import java.util.List;
  * can see that they do not matter.
  */
 public final class AppendPolicy {
-  /** A member's knowledge that its data is a copy, which must become read-only before it serves. */
+  /** A member's knowledge that its data is a copy, which its log must record before it serves. */
   public interface Copy {
-    /** Returns whether this member has yet to apply the entry that makes the copy read-only. */
+    /** Returns whether this member has yet to apply the entry that records the copy. */
     boolean isMarked();
+
+    /** Returns whether that entry turns read-only mode on. */
+    boolean startsReadOnly();
+
+    /** Returns whether new sessions wait for those that the copy has inherited. */
+    boolean delaysSessions();
 
     /** Returns the cause for which this leader must append that entry now, or null. */
     CopyCause dueCause();
@@ -59,7 +65,7 @@ public final class AppendPolicy {
 
   private boolean readOnly;
 
-  /** Whether this leader has appended the entry that makes a copy read-only. */
+  /** Whether this leader has appended the entry that records a copy. */
   private boolean hasHeldCopy;
 
   /** The indexes of appended entries that open a session and may not be applied yet. */
@@ -76,7 +82,7 @@ public final class AppendPolicy {
     time.readOnlyWhile(() -> core.isReady() && !isWritable());
   }
 
-  /** Makes a copy read-only, before this leader appends anything else. */
+  /** Records a copy, before this leader appends anything else. */
   void turnEnded() {
     copy.turnEnded();
     if (!core.isLeader() || !copy.isMarked()) {
@@ -90,9 +96,14 @@ public final class AppendPolicy {
     CopyCause cause = mayAppend && !hasHeldCopy ? copy.dueCause() : null;
     if (cause != null) {
       hasHeldCopy = true;
-      modeKnown = true;
-      readOnly = true;
-      byte[] entry = Envelope.readOnlyCopy(cause, term);
+      if (copy.startsReadOnly()) {
+        modeKnown = true;
+        readOnly = true;
+      }
+      byte[] entry =
+          copy.startsReadOnly()
+              ? Envelope.readOnlyCopy(cause, term)
+              : Envelope.writableCopy(cause, term);
       time.stamp(entry, time.nowMs());
       host.step(raft -> raft.propose(List.of(entry)));
     }
@@ -106,7 +117,10 @@ public final class AppendPolicy {
   boolean isUndecided(Envelope.Kind kind) {
     return switch (kind) {
       case COMMAND -> !knowsMode();
-      case OPEN_SESSION -> rejectsOverflow() && !core.isReady();
+      case OPEN_SESSION ->
+          copy.delaysSessions()
+              ? !core.isReady() || copy.isMarked()
+              : rejectsOverflow() && !core.isReady();
       case READ_ONLY -> !knowsMode();
       default -> false;
     };
@@ -175,7 +189,7 @@ public final class AppendPolicy {
     }
     return switch (Envelope.kindOfUnsealed(entry)) {
       case COMMAND -> command(Envelope.ofUnsealed(entry), index);
-      case OPEN_SESSION -> rejectsOverflow() ? open(Envelope.ofUnsealed(entry), index) : null;
+      case OPEN_SESSION -> open(Envelope.ofUnsealed(entry), index);
       case READ_ONLY -> {
         readOnly = Envelope.ofUnsealed(entry).sequence() != 0;
         yield null;
@@ -215,6 +229,20 @@ public final class AppendPolicy {
   }
 
   private Rejected open(Envelope request, long index) {
+    long inheritedUntilMs = copy.delaysSessions() ? applied.inheritedUntilMs() : 0;
+    if (inheritedUntilMs > 0) {
+      return new Rejected(
+          Rejected.Reason.OVERLOADED,
+          format(
+              "group '%s' was restored, recovered or moved, and opens no session until its"
+                  + " inherited sessions have expired: retry in %d ms",
+              options.getGroupId(), Math.max(0, inheritedUntilMs - time.nowMs())),
+          null);
+    }
+    return rejectsOverflow() ? reserveSession(request, index) : null;
+  }
+
+  private Rejected reserveSession(Envelope request, long index) {
     enterTerm();
     while (!opening.isEmpty() && opening.peek() <= applied.index()) {
       opening.poll();

@@ -44,8 +44,11 @@ public interface AppliedState {
   /** Returns whether the group is in read-only mode. */
   boolean isReadOnly();
 
-  /** Returns the last entry that has made the group read-only as a copy. */
+  /** Returns the last entry that has recorded the group as a copy. */
   CopyRecord copy();
+
+  /** Returns the log time by which a copy's inherited, unrenewed sessions expire, or 0. */
+  long inheritedUntilMs();
 
   /** Returns whether the entry that destroys the group has been reached. */
   boolean isDestroyed();

@@ -5,10 +5,10 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.protocol.CopyCause;
 
 /**
- * A position in the log that concerns a copy of a group: the entry that has made the copy
- * read-only, or the last entry that a member has inherited from the original.
+ * A position in the log that concerns a copy of a group: the entry that has recorded the copy, or
+ * the last entry that a member has inherited from the original.
  *
- * @param cause null once the copy no longer waits
+ * @param cause null unless the copy waits
  */
 public record CopyRecord(CopyCause cause, long index, long term) {
   /** The record of a group that has never been a copy. */

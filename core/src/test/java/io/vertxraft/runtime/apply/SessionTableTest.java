@@ -69,6 +69,21 @@ class SessionTableTest {
   }
 
   @Test
+  void aSessionOfACopyIsInheritedUntilItEndsOrIsRenewed() {
+    open(100);
+    long renewed = open(200);
+    table.admit(++index, Envelope.ofUnsealed(Envelope.writableCopy(CopyCause.RELOCATION, 3)));
+    open(200);
+
+    assertThat(table.isReadOnly()).isFalse();
+    assertThat(SessionTable.decode(table.encode()).inheritedUntilMs()).isEqualTo(1_200);
+    admit(Kind.KEEP_ALIVE, 300, renewed, 0, 0);
+    assertThat(SessionTable.decode(table.encode()).inheritedUntilMs()).isEqualTo(1_100);
+    admit(Kind.KEEP_ALIVE, 1_100, 0, 0, 0);
+    assertThat(table.inheritedUntilMs()).isZero();
+  }
+
+  @Test
   void aDuplicateIsNotAppliedAgainAndGetsTheFirstReply() {
     long session = open(0);
 

@@ -119,8 +119,7 @@ public final class ClusterNode {
         checkEventBus()
             .compose(allowed -> host.start())
             .compose(ready -> membership.loaded())
-            .compose(loaded -> InheritedNodes.awaitExpiry(host, membership))
-            .compose(expired -> HaInfo.removeLeftovers(host, membership.all()))
+            .compose(loaded -> HaInfo.removeLeftovers(host, membership.all()))
             .compose(
                 done -> host.adopt(host.vertx().executeBlocking(this::findEventBusHost, false))));
   }
@@ -250,8 +249,6 @@ public final class ClusterNode {
     info = newInfo;
     Buffer encoded = Buffer.buffer();
     newInfo.writeToBuffer(encoded);
-    VoterAddresses.of(host.options()).appendTo(encoded);
-    ClusterTag.of(host.options()).appendTo(encoded);
     run(promise, client -> withinJoinTimeout(own.setInfo(Bytes.of(encoded))));
   }
 

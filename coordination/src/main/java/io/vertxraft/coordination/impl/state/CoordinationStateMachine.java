@@ -20,11 +20,12 @@ import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.format.Capability;
 import io.vertxraft.impl.rows.RetainedRows;
+import io.vertxraft.impl.state.PresenceState;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The state machine of a coordination voter. One instance serves one life of one node. */
-public final class CoordinationStateMachine implements StateMachine {
+public final class CoordinationStateMachine implements StateMachine, PresenceState {
   private static final long EVENT_BYTES_MAX = 8L * 1024 * 1024;
 
   private static final long ENTRY_EVENT_BYTES_MAX = 2L * Protocol.VALUE_BYTES_MAX;
