@@ -126,7 +126,7 @@ public interface RaftNode extends RaftCommands {
    * Deploys a verticle whenever this member is a serving leader, including now, and undeploys it
    * when the leadership ends. The next verticle starts only after the previous one has stopped. A
    * failed start is logged, and retried with backoff while the leadership lasts. The task ends with
-   * the node, and with the calling verticle.
+   * the node, and with the calling verticle. It waits while the group is read-only as a copy.
    *
    * <p>A deposed leader learns of it late, so the verticles of two members can overlap. Fence their
    * commands with {@link ApplyOptions#setExpectedTerm}.

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
  *
  * <p>A member that starts with copied data <em>marks</em> the end of its log in its directory,
  * before its first write. While it has the mark, it leads only by first appending an entry that
- * records the copy. It drops the mark when it has applied such an entry that its copied log
- * did not have. A member that starts late therefore does not repeat what an operator has ended.
+ * records the copy. It drops the mark when it has applied such an entry that its copied log did not
+ * have. A member that starts late therefore does not repeat what an operator has ended.
  *
  * <p>A member that starts empty has no mark, and needs none: the copy's first leader appends the
  * entry before any that admits such a member.
@@ -189,6 +189,11 @@ final class CopyHold implements AppendPolicy.Copy {
   /** Returns whether this member has applied read-only mode, or leads and is about to. */
   boolean isReadOnly() {
     return applied.isReadOnly() || (core.isLeader() && isMarked() && startsReadOnly());
+  }
+
+  /** Returns whether the group is read-only as a copy, or may be about to become so. */
+  boolean awaitsOperator() {
+    return applied.copy().isOpen() || (isMarked() && startsReadOnly());
   }
 
   /** Sets the mode in a status that has the state machine's notice, and adds the reason. */

@@ -297,7 +297,15 @@ final class GroupMember {
 
   private MemberNotices newNotices() {
     return new MemberNotices(
-        parts, applier, logTime, router, transfers, calls.readiness(), health, this::storageFailed);
+        parts,
+        applier,
+        logTime,
+        copy,
+        router,
+        transfers,
+        calls.readiness(),
+        health,
+        this::storageFailed);
   }
 
   private VersionGate newVersionGate(EvaluatingState evaluating) {

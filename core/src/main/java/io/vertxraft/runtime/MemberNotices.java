@@ -39,6 +39,7 @@ final class MemberNotices {
   private final MemberEvents events;
   private final Applier applier;
   private final LogTime logTime;
+  private final CopyHold copy;
   private final ProposalRouter router;
   private final TransferCalls transfers;
   private final Readiness readiness;
@@ -60,6 +61,7 @@ final class MemberNotices {
       MemberContext parts,
       Applier applier,
       LogTime logTime,
+      CopyHold copy,
       ProposalRouter router,
       TransferCalls transfers,
       Readiness readiness,
@@ -71,6 +73,7 @@ final class MemberNotices {
     this.events = parts.events();
     this.applier = applier;
     this.logTime = logTime;
+    this.copy = copy;
     this.router = router;
     this.transfers = transfers;
     this.readiness = readiness;
@@ -205,7 +208,7 @@ final class MemberNotices {
             && serves.getAsBoolean()
             && (core.isLeader() ? core.isReady() : core.witnesses().servingLeader() != null)
             && !CurrentMembers.isRemoved(options, core);
-    readiness.leads(isUsable && core.isLeader() ? core.term() : 0);
+    readiness.leads(isUsable && core.isLeader() && !copy.awaitsOperator() ? core.term() : 0);
     if (readiness.becomes(isUsable)) {
       events.publish(
           RaftEventType.READY, null, "the state is loaded, and " + core.leaderId() + " leads");

@@ -44,7 +44,7 @@ final class Readiness {
     return news;
   }
 
-  /** Returns the term in which the member is a serving leader, or 0 if it is not one. */
+  /** Returns the term in which the member's leader tasks may run, or 0. */
   long leaderTerm() {
     return leaderTerm;
   }

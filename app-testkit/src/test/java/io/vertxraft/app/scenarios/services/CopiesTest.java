@@ -75,6 +75,7 @@ class CopiesTest {
   private final Map<String, Integer> ports = new TreeMap<>();
   private final Map<String, Process> running = new TreeMap<>();
   private final AtomicInteger deliveries = new AtomicInteger();
+  private final AtomicInteger leaderTasks = new AtomicInteger();
   private RaftModel<?> model = Mail.MODEL;
   private String clusterId = "original";
   private boolean isHosted;
@@ -116,6 +117,9 @@ class CopiesTest {
           .map(groups -> new Process(groups.group(GROUP), null, groups, null));
     }
     RaftApp<?> app = new RaftApp<>(model, new RaftAppOptions(config));
+    if (hasWorker) {
+      app.whileLeader(term -> context -> Future.succeededFuture(leaderTasks.incrementAndGet()));
+    }
     return vertx
         .deployVerticle(hasWorker ? app.worker(Send.class, worker) : app)
         .map(deployment -> new Process(app, app, null, deployment));
@@ -223,6 +227,7 @@ class CopiesTest {
         .hasMessageContainingAll(reason, STEP);
     assertThat(client.read(new Drafts()).await()).isOne();
     assertThat(deliveries).hasValue(0);
+    assertThat(leaderTasks).hasValue(0);
   }
 
   private void release() {
@@ -233,6 +238,7 @@ class CopiesTest {
     AppClient client = leader.client();
     Await.until("the delivery", () -> client.read(new Counts()).await().containsKey("a"));
     Await.until("the removal", () -> isHosted || client.read(new Drafts()).await() == 0);
+    Await.until("the leader task", () -> isHosted || leaderTasks.get() > 0);
   }
 
   private void assertWritable() {
