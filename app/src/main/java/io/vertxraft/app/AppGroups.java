@@ -21,6 +21,7 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
+import io.vertxraft.impl.calls.IdleSessions;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.metrics.impl.CallMeters;
@@ -183,14 +184,17 @@ public final class AppGroups {
   }
 
   /**
-   * Returns the calls of a group; see {@link RaftHostClient#group}. Their session closes when it is
-   * idle, which calls the model's {@linkplain RaftModel#onSessionEnd handler}. Use {@link #session}
-   * for writes whose effect lasts as long as their session.
+   * Returns the calls of a group; see {@link RaftHostClient#group}. If the model has {@link
+   * RaftModel#onSessionEnd}, their session stays open from the first write until this object is
+   * closed, and its keep-alives wake the group. Otherwise it closes when it is idle.
    *
    * @throws IllegalArgumentException if the id is not a valid group id
    */
   public AppClient group(String groupId) {
     RaftClient group = client.group(groupId);
+    if (model.hasSessionEnd() && group instanceof IdleSessions closingWhenIdle) {
+      group = closingWhenIdle.keepingSession();
+    }
     return new ModelClient(vertx, model, group, group, group::close, subscriptions.of(groupId));
   }
 

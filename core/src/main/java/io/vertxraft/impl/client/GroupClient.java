@@ -17,6 +17,7 @@ import io.vertxraft.StateUpdate;
 import io.vertxraft.WatchUpdate;
 import io.vertxraft.impl.calls.CallLimits;
 import io.vertxraft.impl.calls.CallObservers;
+import io.vertxraft.impl.calls.IdleSessions;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.reads.GatedReads;
 import io.vertxraft.impl.reads.ReadGate;
@@ -32,26 +33,38 @@ import java.util.function.Function;
  * current link, and each stream or session keeps the link on which it was opened. Thread-safe.
  */
 public final class GroupClient
-    implements RaftClient, BoundedCommands, GatedReads, CallLimits, CallObservers.Source {
+    implements RaftClient,
+        BoundedCommands,
+        GatedReads,
+        CallLimits,
+        IdleSessions,
+        CallObservers.Source {
   private static final long ROOM_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final RaftScheduler scheduler;
   private final HostClient owner;
   private final String groupId;
+  private final boolean keepsSession;
 
-  GroupClient(RaftScheduler scheduler, HostClient owner, String groupId) {
+  GroupClient(RaftScheduler scheduler, HostClient owner, String groupId, boolean keepsSession) {
     this.scheduler = scheduler;
     this.owner = owner;
     this.groupId = groupId;
+    this.keepsSession = keepsSession;
+  }
+
+  @Override
+  public GroupClient keepingSession() {
+    return new GroupClient(scheduler, owner, groupId, true);
   }
 
   private NetworkClient client() {
-    return owner.link(groupId).client;
+    return owner.link(groupId, keepsSession).client;
   }
 
   /** Repeats a call that went to a destroyed group, because its id may have been used again. */
   private <T> Future<T> byId(Function<NetworkClient, Future<T>> call) {
-    GroupLink link = owner.link(groupId);
+    GroupLink link = owner.link(groupId, keepsSession);
     if (!link.isPinned()) {
       return call.apply(link.client);
     }
@@ -190,7 +203,7 @@ public final class GroupClient
 
   @Override
   public Future<Void> close() {
-    GroupLink link = owner.link(groupId);
+    GroupLink link = owner.link(groupId, keepsSession);
     owner.evict(link);
     return link.client.close();
   }

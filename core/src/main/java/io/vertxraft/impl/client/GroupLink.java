@@ -28,6 +28,9 @@ final class GroupLink implements RequestSender {
   /** Whether new calls use another link. Guarded by the owner's cache. */
   boolean isEvicted;
 
+  /** Whether the own session stays open while it is idle. Thread-safe. */
+  volatile boolean keepsSession;
+
   private final RaftScheduler scheduler;
   private final HostClient owner;
   private final ClientRouter router;
@@ -94,13 +97,16 @@ final class GroupLink implements RequestSender {
   }
 
   private void check() {
-    client.retireSession(false);
+    if (!keepsSession) {
+      client.retireSession(false);
+    }
     boolean isReleased = client.isIdle() && owner.release(this, router.leaderId());
     timer = isReleased ? null : scheduler.schedule(checkNanos, this::check);
   }
 
   /** Releases what it can at once, because new calls use another link. */
   void evicted() {
+    keepsSession = false;
     client.retireSession(true);
     if (timer != null && client.isIdle() && owner.release(this, null)) {
       cancelTimer();

@@ -26,7 +26,10 @@ import java.util.function.Function;
  * dropped when idle. Confined to the client's context, except where stated.
  */
 public final class HostClient implements RaftHostClient, CallObservers.Source {
-  /** The capacity of each cache. A group that is evicted loses its session and its leader hint. */
+  /**
+   * The capacity of each cache. A group that is evicted loses its session and its leader hint, so
+   * one that {@linkplain GroupClient#keepingSession keeps its session} is never evicted.
+   */
   static final int GROUPS_MAX = 16_384;
 
   static final String CLOSED = "the client is closed";
@@ -102,7 +105,7 @@ public final class HostClient implements RaftHostClient, CallObservers.Source {
   @Override
   public GroupClient group(String groupId) {
     GroupIdentity.requireId("groupId", groupId);
-    return new GroupClient(scheduler, this, groupId);
+    return new GroupClient(scheduler, this, groupId, false);
   }
 
   @Override
@@ -124,7 +127,7 @@ public final class HostClient implements RaftHostClient, CallObservers.Source {
   }
 
   /** Returns the link for a new call; may be called on any thread. */
-  GroupLink link(String groupId) {
+  GroupLink link(String groupId, boolean keepsSession) {
     synchronized (links) {
       if (closedLink != null) {
         return closedLink;
@@ -132,16 +135,28 @@ public final class HostClient implements RaftHostClient, CallObservers.Source {
       GroupLink link = links.get(groupId);
       if (link == null) {
         link = new GroupLink(scheduler, options, this, groupId);
-        links.put(groupId, link);
-        if (links.size() > GROUPS_MAX) {
-          GroupLink evicted = links.remove(links.keySet().iterator().next());
-          evicted.isEvicted = true;
-          scheduler.execute(evicted::evicted);
+        if (links.size() >= GROUPS_MAX) {
+          evictEldest();
         }
+        links.put(groupId, link);
       }
       link.wasRequested = true;
+      if (keepsSession) {
+        link.keepsSession = true;
+      }
       return link;
     }
+  }
+
+  private void evictEldest() {
+    links.values().stream()
+        .filter(link -> !link.keepsSession)
+        .findFirst()
+        .ifPresent(
+            eldest -> {
+              evict(eldest);
+              scheduler.execute(eldest::evicted);
+            });
   }
 
   /** Stops giving a link to new calls; may be called on any thread. */

@@ -229,6 +229,22 @@ class HostClientTest implements HostChannel {
   }
 
   @Test
+  void a_kept_session_outlasts_idleness_and_eviction_until_its_group_is_closed() {
+    done(client.group("first").keepingSession().apply(COMMAND));
+    for (int i = 0; i < HostClient.GROUPS_MAX + 100; i++) {
+      done(client.group("g" + i).read(Consistency.LOCAL, COMMAND));
+    }
+    pass(120);
+    assertThat(kinds()).doesNotContain(Kind.CLOSE_SESSION);
+    assertThat(client.groupsInUse()).isOne();
+
+    done(client.group("first").close());
+    pass(20);
+    assertThat(kinds()).containsOnlyOnce(Kind.CLOSE_SESSION);
+    assertThat(client.groupsInUse()).isZero();
+  }
+
+  @Test
   void an_unknown_leader_refreshes_the_nodes_and_an_unlisted_node_is_dropped_later() {
     pass(2);
     nodes = List.of("n2", "n3");

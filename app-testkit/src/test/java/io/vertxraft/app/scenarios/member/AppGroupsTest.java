@@ -13,6 +13,7 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
@@ -183,6 +184,27 @@ class AppGroupsTest {
                   return shops.close().map(waiting);
                 });
     assertThat(last.await().await()).isEqualTo(3);
+  }
+
+  @Test
+  void anIdleCallerKeepsWhatItsSessionHoldsUntilItCloses() {
+    SimHosts hosts =
+        new SimHosts(1, 3, new RaftHostOptions())
+            .stateMachines(
+                (nodeId, groupId) -> new ModelStateMachine<>(Model.of(Shop.MODEL), Worker.INLINE))
+            .startAll();
+    hosts.create("g", "n1", "n2", "n3");
+    RaftHostClient client = hosts.api("n1").client(new SessionOptions());
+    AppGroups shops = AppGroups.of(vertx, Shop.MODEL, client);
+    AppClient observer = AppGroups.of(vertx, Shop.MODEL, hosts.api("n2")).group("g");
+    hosts.await(shops.group("g").apply(new Hold("A1", 3_600_000)));
+
+    hosts.run(180_000);
+    assertThat(hosts.await(observer.read(new Shop.Seats()))).containsOnlyKeys("A1");
+
+    hosts.await(client.close());
+    hosts.run(1_000);
+    assertThat(hosts.await(observer.read(new Shop.Seats()))).isEmpty();
   }
 
   @Test
