@@ -276,12 +276,17 @@ public final class AppMember {
 
   /** Counts for a step in the group of this member, or of a replica of this host. */
   public Future<Long> count(MaintenanceStep step, RaftNode replica) {
-    return clientOf(replica).compose(step::count);
+    return step.counter()
+        .map(counter -> clientOf(replica).compose(counter))
+        .orElse(Future.succeededFuture(0L));
   }
 
   /** Counts for a step in all groups of this host's cluster. */
   public Future<Long> countInAllGroups(MaintenanceStep step) {
-    return new Maintenance(vertx, step).inAllGroups(host(), id -> step.count(clientOf(id)));
+    Maintenance maintenance = new Maintenance(vertx, step);
+    return step.counter()
+        .map(counter -> maintenance.inAllGroups(host(), id -> counter.apply(clientOf(id))))
+        .orElse(Future.succeededFuture(0L));
   }
 
   /** Runs a step in the group of this member, or of a replica of this host. */

@@ -13,6 +13,7 @@ import io.vertxraft.console.impl.actions.ReportingAction.Report;
 import io.vertxraft.impl.quorum.Observation;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -53,8 +54,8 @@ public sealed interface MaintenanceStep {
   /** Returns a text that is equal for releases that agree on what the step removes. */
   String digest();
 
-  /** Returns the number that a dry run shows for one group. */
-  Future<Long> count(AppClient group);
+  /** Returns how a dry run counts in one group; empty if it shows no number. */
+  Optional<Function<AppClient, Future<Long>>> counter();
 
   /**
    * Runs the step in one group, and returns its number.
@@ -63,7 +64,9 @@ public sealed interface MaintenanceStep {
    */
   Future<Long> run(AppClient group, Function<Write<JsonObject>, Future<JsonObject>> untilDone);
 
-  /** Describes the effect on "the group" or "every group", given the sum of {@link #count}. */
+  /**
+   * Describes the effect on "the group" or "every group", given the sum of the {@link #counter}.
+   */
   String effect(String subject, long count);
 
   /** Describes the outcome, given the sum of {@link #run}. */
@@ -99,8 +102,8 @@ public sealed interface MaintenanceStep {
 
     /** Only the deletion itself examines the rows. */
     @Override
-    public Future<Long> count(AppClient group) {
-      return Future.succeededFuture(0L);
+    public Optional<Function<AppClient, Future<Long>>> counter() {
+      return Optional.empty();
     }
 
     @Override
@@ -162,6 +165,11 @@ public sealed interface MaintenanceStep {
     }
 
     @Override
+    public Optional<Function<AppClient, Future<Long>>> counter() {
+      return Optional.of(this::count);
+    }
+
+    /** Counts the overdue rows of one group. */
     public Future<Long> count(AppClient group) {
       return group
           .read(OperatorCalls.CountOverdue.at(Instant.now()))
