@@ -58,6 +58,18 @@ class EmptyHostTest {
   }
 
   @Test
+  void theNodesThatItIgnoresAreNotToldThatItIsDown() {
+    startListing(3, 4);
+
+    assertThat(hosts.await(hosts.api("n1").status()).alarms())
+        .filteredOn(alarm -> alarm.getCode().equals(RaftAlarm.PEER_UNREACHABLE))
+        .singleElement()
+        .extracting(RaftAlarm::getText)
+        .asString()
+        .contains("if it is down, start it", "add n1=sim:1 to its option members");
+  }
+
+  @Test
   void aloneItFoundsNoSecondClusterAndIsRefilledOnceItListsOneNode() {
     assertThat(startListing(3).roster().exists()).isFalse();
     assertThat(hosts.failureOf(hosts.api("n3").bootstrap(List.of())))

@@ -14,6 +14,7 @@ import io.vertxraft.runtime.command.BacklogReport;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
+import io.vertxraft.runtime.host.model.NodeMove;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
@@ -185,9 +186,14 @@ public final class NodeAlarms {
 
   private String down(PeerHost peer) {
     String trouble = parts.endpoint().trouble(peer.nodeId());
+    String ifDown = "if it is down, start it, or decommission it if it is lost";
+    if (trouble != null) {
+      return format("node %s does not answer (%s): %s", peer.nodeId(), trouble, ifDown);
+    }
+    // The transport cannot tell that a host ignores this one.
     return format(
-        "node %s does not answer%s: start it, or decommission it if it is lost",
-        peer.nodeId(), trouble == null ? "" : " (" + trouble + ")");
+        "node %s does not answer: %s. If it runs and has no cluster yet, it ignores unlisted nodes: add %s=%s to its option members (nodes of a RaftHost), and restart it",
+        peer.nodeId(), ifDown, parts.nodeId(), NodeMove.address(parts.nodes().get(parts.nodeId())));
   }
 
   private String otherTiming(PeerHost peer) {
