@@ -187,6 +187,23 @@ class OlderCopyTest {
   }
 
   @Test
+  void aDecommissionFromTheRegistrysOnlyVoterDeletesNoWriteSinceTheRollback() {
+    hosts = started(2);
+    hosts.create("g", "n1");
+    SimDisk.Copy volume = abandon(() -> hosts.api("n1").decommission());
+    SimDisk disk = hosts.host("n1").machine().disk();
+    long lastIndex = disk.image("g").lastIndex();
+
+    restart("n2", volume);
+    restart("n1", null);
+    hosts.run(60_000);
+
+    assertThat(hosts.host("n1").api().parts().roster().excludes("n1")).isTrue();
+    assertThat(LifecycleFixture.holders(hosts, "g")).contains("n1");
+    assertThat(disk.image("g").lastIndex()).isGreaterThanOrEqualTo(lastIndex);
+  }
+
+  @Test
   void anOnlyVoterWithWritesThatAnotherHistoryLacksStopsAndKeepsThem() {
     hosts.create("g", "n1");
 
