@@ -243,6 +243,19 @@ class RealHostTest {
   }
 
   @Test
+  void a_node_that_is_down_is_decommissioned_once_its_only_copies_are_destroyed() {
+    succeeds("n1", "groups create solo --replicas n3", "was created");
+    hosts.get("n3").close().await();
+
+    succeeds("n1", "nodes decommission n3 --dry-run", "solo .*only copy");
+    assertThat(raftctl("n1", "nodes decommission n3")).isNotEqualTo(ExitCodes.OK);
+    assertThat(out + "" + err).contains("n3 cannot be decommissioned", "[solo]");
+
+    succeeds("n1", "groups destroy solo --confirm solo --force", "was destroyed");
+    succeeds("n1", "nodes decommission n3", "the decommission of n3 has finished");
+  }
+
+  @Test
   void a_node_is_moved_once_it_is_down() {
     succeeds("n1", "groups create a --replicas n1,n2,n3", "was created");
     String move = "nodes move n2 127.0.0.1:7";
