@@ -49,6 +49,7 @@ final class InvariantNames {
       case "I36" -> "Loaded Successor";
       case "I37" -> "Separate Copies";
       case "I38" -> "Named Leaders";
+      case "I39" -> "Waiting Copy";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Real members on simulated machines, whose host names are a site and a node id: prod-n1. */
@@ -31,6 +32,10 @@ final class Sites {
   private static final long PATIENCE_MS = 120_000;
 
   final SimLoop loop;
+
+  /** Creates the state machine for each start of a node. */
+  Function<Node, StateMachine> stateMachines = node -> new Recorder(node.applied);
+
   private final SimWorld world;
   private final AddressedNetwork network;
   private final List<Node> all = new ArrayList<>();
@@ -183,7 +188,7 @@ final class Sites {
       runtime =
           new NodeRuntime(
               new RaftOptions(options),
-              new Recorder(applied),
+              stateMachines.apply(this),
               StateMachineContext.of(life.scheduler()),
               life.storage(),
               network.listen(host, life.scheduler(), isEarlierRelease),
