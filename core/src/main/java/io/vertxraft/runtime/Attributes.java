@@ -22,7 +22,6 @@ public final class Attributes {
           Observation.REFILLING,
           Observation.RECOVERING,
           Observation.UNRECOVERED,
-          Observation.RELOCATED,
           Observation.DISCARDS,
           Observation.EXPIRIES);
 

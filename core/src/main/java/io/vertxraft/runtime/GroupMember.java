@@ -131,7 +131,6 @@ final class GroupMember {
 
   private BootstrapCalls bootstrap;
   private RaftScheduler.Timer promiseTimer;
-  private boolean isRelocated;
 
   /** Whether the application has requested the lease since the core's timer last fired. */
   private volatile boolean isLeaseAskedFor;
@@ -381,10 +380,8 @@ final class GroupMember {
         .addresses()
         .start(endpoint, peers.calls(), Relocation.listed(parts, opened, this::storageFailed));
     // A host decides for its replicas, and a transport without connections dials nothing.
-    if (!parts.shared().isHosted() && endpoint.redialNanos() > 0) {
-      isRelocated = Relocation.check(parts, opened, this::storageFailed);
-    }
-    copy.start(isRelocated);
+    boolean dials = !parts.shared().isHosted() && endpoint.redialNanos() > 0;
+    copy.start(dials && Relocation.check(parts, opened, this::storageFailed));
     identity.start(endpoint);
     calls.memberPolls().attach(parts, hosted::located);
     hosted.start(peers, this::mayQuiesce);
@@ -588,11 +585,6 @@ final class GroupMember {
   /** See {@link CopyHold#notice}. */
   String notice(String ofState) {
     return copy.notice(ofState);
-  }
-
-  /** See {@link Relocation#check}. */
-  boolean isRelocated() {
-    return isRelocated;
   }
 
   /** See {@link Transport.Receiver#mayDial}; may be called on any thread. */

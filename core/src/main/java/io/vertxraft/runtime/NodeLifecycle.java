@@ -287,7 +287,6 @@ final class NodeLifecycle {
       member.core().handshake().skip();
     }
     member.start(endpoint);
-    attributes.put(Observation.RELOCATED, member.isRelocated() ? "true" : null);
     if (stage == Stage.RUNNING) {
       calls.open();
     }

@@ -32,9 +32,6 @@ public record Observation(
   /** The status attribute with the number of replicas whose recovery on that host has failed. */
   public static final String UNRECOVERED = "raft.unrecovered";
 
-  /** The status attribute of a member that has started with the log of other addresses. */
-  public static final String RELOCATED = "raft.relocated";
-
   /** The status attribute that says why an empty node waits for the creation of its group. */
   public static final String AWAITS_BOOTSTRAP = "raft.awaitsBootstrap";
 

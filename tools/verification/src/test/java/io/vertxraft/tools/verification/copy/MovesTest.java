@@ -7,7 +7,6 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftAlarm;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.testkit.impl.sim.SimDisk;
 import io.vertxraft.tools.verification.copy.Sites.Node;
@@ -475,21 +474,27 @@ class MovesTest implements AddressedNetwork.Observer {
     return added;
   }
 
-  private boolean isRelocated(Node node) {
-    return sites.await(node.runtime.status()).getAttributes().containsKey(Observation.RELOCATED);
+  private List<Node> foundActingGroup(boolean isEarlierRelease) {
+    sites.stateMachines = node -> new ActingState(false, new ActingState.Observer() {});
+    return sites.found("a", isEarlierRelease);
+  }
+
+  private boolean isReadOnly(Node node) {
+    return sites.await(node.runtime.status()).isReadOnly();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aMovedMemberWithStaleOptionsUsesTheRecordedAddresses(boolean isEarlierRelease) {
-    List<Node> group = sites.found("a", isEarlierRelease);
+    List<Node> group = foundActingGroup(isEarlierRelease);
     move(group.get(0), "b", group);
     move(group.get(1), "b", group);
 
     group.get(2).isEarlierRelease = false;
     move(group.get(2), "b", group);
 
-    assertThat(isRelocated(group.get(2))).isFalse();
+    lead(group.get(2));
+    assertThat(isReadOnly(group.get(2))).isFalse();
   }
 
   @ParameterizedTest
@@ -527,17 +532,19 @@ class MovesTest implements AddressedNetwork.Observer {
 
   @Test
   void afterAllHaveMovedTheRecordedAddressesCountAgain() {
-    List<Node> group = sites.found("a", false);
+    List<Node> group = foundActingGroup(false);
     moveAll(group, "b");
+    sites.await("read-only mode", () -> group.stream().allMatch(this::isReadOnly));
+    sites.await(group.get(0).runtime.setReadOnly(false));
     sites.requireService(group);
-    assertThat(group).allMatch(this::isRelocated);
     sites.run(70_000);
 
     move(group.get(0), "c", group);
     move(group.get(1), "c", group);
     move(group.get(2), "c", group);
 
-    assertThat(group).noneMatch(this::isRelocated);
+    group.forEach(this::lead);
+    assertThat(group).noneMatch(this::isReadOnly);
   }
 
   @Test
