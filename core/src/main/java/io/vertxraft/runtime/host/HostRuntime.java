@@ -536,17 +536,17 @@ public final class HostRuntime
   @Override
   public Future<Void> rebuildRegistry(List<String> lostNodes) {
     List<String> copy = new ArrayList<>(lostNodes);
-    return whileRunning(host -> host.lifecycle().rebuildRegistry(copy));
+    return forCluster(host -> host.lifecycle().rebuildRegistry(copy));
   }
 
   @Override
   public Future<Void> moveReplica(String groupId, String from, String to) {
-    return whileRunning(host -> host.lifecycle().moveReplica(groupId, from, to));
+    return forCluster(host -> host.lifecycle().moveReplica(groupId, from, to));
   }
 
   @Override
   public Future<Void> setReplicaCount(String groupId, int count) {
-    return whileRunning(host -> host.lifecycle().setReplicaCount(groupId, count));
+    return forCluster(host -> host.lifecycle().setReplicaCount(groupId, count));
   }
 
   @Override
@@ -594,39 +594,39 @@ public final class HostRuntime
 
   @Override
   public Future<Void> undrain(String nodeId) {
-    return whileRunning(host -> host.operations().undrain(nodeId));
+    return forCluster(host -> host.operations().undrain(nodeId));
   }
 
   @Override
   public Future<DrainReport> decommission(DrainOptions drain) {
     DrainOptions copy = new DrainOptions(drain);
-    return whileRunning(host -> host.operations().decommission(copy));
+    return forCluster(host -> host.operations().decommission(copy));
   }
 
   @Override
   public Future<Void> moveNode(String nodeId, String address) {
-    return whileRunning(host -> host.operations().moveNode(nodeId, address));
+    return forCluster(host -> host.operations().moveNode(nodeId, address));
   }
 
   @Override
   public Future<DrainReport> rebalance(DrainOptions drain) {
     DrainOptions copy = new DrainOptions(drain);
-    return whileRunning(host -> host.operations().rebalance(copy));
+    return forCluster(host -> host.operations().rebalance(copy));
   }
 
   @Override
   public Future<Void> cancelRebalance() {
-    return whileRunning(host -> host.operations().cancelRebalance());
+    return forCluster(host -> host.operations().cancelRebalance());
   }
 
   @Override
   public Future<Void> finalizeUpgrade() {
-    return whileRunning(host -> host.operations().finalizeUpgrade());
+    return forCluster(host -> host.operations().finalizeUpgrade());
   }
 
   @Override
   public Future<Void> setReadOnly(boolean readOnly) {
-    return whileRunning(host -> host.operations().setReadOnly(readOnly));
+    return forCluster(host -> host.operations().setReadOnly(readOnly));
   }
 
   private <T> Future<T> whileRunning(Function<Running, Future<T>> call) {
@@ -634,6 +634,17 @@ public final class HostRuntime
         scheduler,
         () ->
             running == null || isClosing ? Future.failedFuture(notRunning()) : call.apply(running));
+  }
+
+  /** Runs a call that would take this host for the whole cluster while it ignores the others. */
+  private <T> Future<T> forCluster(Function<Running, Future<T>> call) {
+    return whileRunning(
+        host -> {
+          String obstacle = host.parts().unknown().obstacle();
+          return obstacle == null
+              ? call.apply(host)
+              : Future.failedFuture(new Rejected(Rejected.Reason.NODE_UNAVAILABLE, obstacle, null));
+        });
   }
 
   private Rejected notRunning() {

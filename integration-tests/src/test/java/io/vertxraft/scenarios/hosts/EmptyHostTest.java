@@ -3,16 +3,27 @@ package io.vertxraft.scenarios.hosts;
 import static io.vertxraft.scenarios.hosts.LifecycleFixture.requireOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Bootstrap;
+import io.vertxraft.Consistency;
+import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An empty host n3, whose address the cluster of n1, n2 and n3 knows. Node n4 never runs. */
 class EmptyHostTest {
@@ -79,6 +90,54 @@ class EmptyHostTest {
 
     assertThat(startListing(1, 3).liveness().isUp("n2")).isTrue();
     requireOn(hosts, "g", "n1", "n2", "n3");
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      value = Bootstrap.class,
+      names = {"AUTO", "NEVER"})
+  void itIsNotReadyWhileItIgnoresItsCluster(Bootstrap bootstrap) {
+    hosts.host("n3").options().getGroupDefaults().setBootstrap(bootstrap);
+
+    startListing(3);
+    assertThat(hosts.await(hosts.api("n3").status()).attributes().get(Observation.REFILLING))
+        .containsPattern("add n([12])=sim:\\1 to its option members");
+
+    startListing(1, 3);
+    assertThat(hosts.await(hosts.api("n3").status()).attributes())
+        .doesNotContainKey(Observation.REFILLING);
+  }
+
+  @Test
+  void itGivesNoAnswerForTheClusterThatItIgnores() {
+    startListing(3);
+    RaftHost empty = hosts.api("n3");
+
+    assertThat(hosts.failureOf(empty.group("g").read(Consistency.LOCAL, Buffer.buffer())))
+        .hasMessageContaining("to its option members");
+    assertThat(hosts.await(empty.listGroups(new GroupFilter())).unreachable())
+        .containsAnyOf("n1", "n2");
+    assertThat(hosts.await(GroupOverview.of(empty, false)).unreachable()).containsAnyOf("n1", "n2");
+    List<Future<?>> calls =
+        List.of(
+            empty.createGroup("g", new GroupOptions()),
+            empty.destroyGroup("g"),
+            empty.forceDestroyGroup("g", null),
+            empty.moveReplica("g", "n1", "n3"),
+            empty.setReplicaCount("g", 1),
+            empty.setReadOnly(true),
+            empty.finalizeUpgrade(),
+            empty.rebuildRegistry(List.of()),
+            empty.decommission(),
+            empty.undrain("n3"),
+            empty.cancelRebalance());
+    for (Future<?> call : calls) {
+      assertThat(hosts.failureOf(call))
+          .hasMessageContaining("to its option members")
+          .isInstanceOfSatisfying(
+              Rejected.class,
+              cause -> assertThat(cause.reason()).isEqualTo(Rejected.Reason.NODE_UNAVAILABLE));
+    }
   }
 
   @Test

@@ -255,6 +255,7 @@ public final class HostOperations {
     Map<String, String> noticed =
         Observation.with(attributes.all(), Observation.NOTICE, firstNotice());
     noticed = Observation.with(noticed, Absence.ATTRIBUTE, parts.liveness().updateAbsences());
+    noticed = Observation.with(noticed, Observation.REFILLING, parts.unknown().obstacle());
     return Observation.with(noticed, Observation.AWAITS_BOOTSTRAP, lifecycle.bootstrapAdvice());
   }
 

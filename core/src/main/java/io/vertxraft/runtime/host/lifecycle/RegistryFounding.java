@@ -200,7 +200,7 @@ public final class RegistryFounding {
   private void requireNoClaimant() {
     String obstacle = parts.unknown().obstacle();
     if (obstacle != null) {
-      throw LifecycleErrors.rejected(Rejected.Reason.MEMBERSHIP_REFUSED, obstacle);
+      throw LifecycleErrors.rejected(Rejected.Reason.NODE_UNAVAILABLE, obstacle);
     }
   }
 

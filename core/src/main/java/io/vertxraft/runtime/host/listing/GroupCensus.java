@@ -70,7 +70,7 @@ public final class GroupCensus {
   public Future<GroupPage> list(GroupFilter filter, GroupOverview.Lost lost) {
     GroupPager pager = new GroupPager(filter.validate(), parts.conditions().placement());
     if (!filter.isLocal()) {
-      return take().map(result -> pager.page(cohortsWith(lost, result), result.unreachable()));
+      return take().map(result -> pager.page(cohortsWith(lost, result), unlisted(result)));
     }
     return feed.groups().map(local -> pager.page(local.cohorts(), List.of()));
   }
@@ -87,7 +87,12 @@ public final class GroupCensus {
   public Future<GroupOverview> overview(boolean isLocal) {
     return isLocal
         ? feed.groups().map(local -> local.overview(List.of()))
-        : take().map(result -> merged.overview(result.unreachable()));
+        : take().map(result -> merged.overview(unlisted(result)));
+  }
+
+  /** Returns the nodes whose groups a listing lacks. */
+  private List<String> unlisted(Result all) {
+    return Stream.concat(all.unreachable().stream(), parts.unknown().claimants().stream()).toList();
   }
 
   /** Asks every node that is up, and does not wait for the others. */

@@ -133,12 +133,19 @@ public final class UnknownHosts {
     return !waiting().isEmpty();
   }
 
+  /** Returns the id of an ignored node that may hold groups, or none. */
+  public List<String> claimants() {
+    return claimant == null || cluster.roster().cluster() != 0 || admits(claimant.getNodeId())
+        ? List.of()
+        : List.of(claimant.getNodeId());
+  }
+
   /**
-   * Returns why this host must not found a cluster, with the remedy; or null. It may have lost the
-   * disk with which it belonged to the cluster of an ignored node.
+   * Returns why this host must neither found a cluster nor answer for one, with the remedy; or
+   * null. It may have lost the disk with which it belonged to the cluster of an ignored node.
    */
   public String obstacle() {
-    return claimant == null || cluster.roster().cluster() != 0 || admits(claimant.getNodeId())
+    return claimants().isEmpty()
         ? null
         : format(
             "%s of an existing cluster calls this host, which ignores it because no listed node"

@@ -99,6 +99,8 @@ final class GroupLookup {
     serving.addAll(others);
     if (!serving.isEmpty()) {
       result.complete(new GroupRoute(identity, null, List.copyOf(serving)));
+    } else if (parts.unknown().obstacle() != null) {
+      result.fail(new Rejected(Rejected.Reason.NOT_LEADER, parts.unknown().obstacle(), null));
     } else if (isDestroyed) {
       result.fail(Rejections.destroyed(groupId));
     } else if (unreachable.isEmpty()) {
