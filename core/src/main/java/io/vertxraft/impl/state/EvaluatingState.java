@@ -42,31 +42,7 @@ public interface EvaluatingState {
       long wallMs,
       long passedWallMs,
       long seed,
-      boolean isWallDisputed) {
-    /** Creates a moment whose time of day is agreed. */
-    public Moment(
-        long term,
-        long timeMs,
-        int applicationVersion,
-        int formatVersion,
-        int entryBytesMax,
-        long lastIndex,
-        long wallMs,
-        long passedWallMs,
-        long seed) {
-      this(
-          term,
-          timeMs,
-          applicationVersion,
-          formatVersion,
-          entryBytesMax,
-          lastIndex,
-          wallMs,
-          passedWallMs,
-          seed,
-          false);
-    }
-  }
+      boolean isWallDisputed) {}
 
   /**
    * Returns whether commands are evaluated under an application version, and so under all higher

@@ -209,7 +209,7 @@ class EvaluationsTest {
     for (boolean hasBackgroundWork : List.of(false, false, false, true)) {
       Batch batch =
           new Batch(
-              new EvaluatingState.Moment(1, 0, 0, 0, 1_000, 0, 0, 0, 0),
+              new EvaluatingState.Moment(1, 0, 0, 0, 1_000, 0, 0, 0, 0, false),
               new CommandEncoder(NodeFixture.options(1)),
               List.of(command, command, command),
               false,

@@ -125,7 +125,8 @@ public record RecordedCall(
         index - 1,
         wallMs(),
         write == null && sessionId == 0 ? wallMs() : Long.MIN_VALUE,
-        0);
+        0,
+        false);
   }
 
   /** Does what a leader does, and applies the bytes of the effects like a follower. */

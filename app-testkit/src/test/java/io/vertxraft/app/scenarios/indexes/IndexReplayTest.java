@@ -78,7 +78,8 @@ class IndexReplayTest {
   }
 
   private Moment moment() {
-    return new Moment(1, 0, MODEL.version(), FORMAT, 1 << 20, log.size(), 0, Long.MIN_VALUE, 0);
+    return new Moment(
+        1, 0, MODEL.version(), FORMAT, 1 << 20, log.size(), 0, Long.MIN_VALUE, 0, false);
   }
 
   private Buffer evaluate(ModelStateMachine<Passes> machine, Issue write) {

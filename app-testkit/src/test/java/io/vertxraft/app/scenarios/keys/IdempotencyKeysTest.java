@@ -272,7 +272,8 @@ class IdempotencyKeysTest {
     leader.restart();
     Supplier<String> removedInOneMoment =
         () -> {
-          Moment at = new Moment(1, Duration.ofDays(2).toMillis(), 0, format, 1 << 20, 0, 0, 0, 0);
+          Moment at =
+              new Moment(1, Duration.ofDays(2).toMillis(), 0, format, 1 << 20, 0, 0, 0, 0, false);
           return Stream.generate(() -> leader.evaluateDue(at))
               .takeWhile(Objects::nonNull)
               .map(RecordedCall::text)

@@ -119,7 +119,7 @@ class ReplacedRowsTest {
     if (leader == null) {
       return machine.apply(List.of(command(frame)));
     }
-    Moment at = new Moment(1, 0, 0, leader.formatVersion(), 1 << 20, 0, 0, 0, 0);
+    Moment at = new Moment(1, 0, 0, leader.formatVersion(), 1 << 20, 0, 0, 0, 0, false);
     List<Command> batch = new ArrayList<>();
     for (Buffer due; (due = leader.evaluateDue(at)) != null; ) {
       batch.add(command(due));

@@ -42,7 +42,16 @@ final class Member<S> {
   Moment moment() {
     long wallMs = START.toEpochMilli() + timeMs;
     return new Moment(
-        1, timeMs, 0, machine.formatVersion(), ENTRY_BYTES, index, wallMs, passedWallMs, seed);
+        1,
+        timeMs,
+        0,
+        machine.formatVersion(),
+        ENTRY_BYTES,
+        index,
+        wallMs,
+        passedWallMs,
+        seed,
+        false);
   }
 
   <R> R apply(Write<R> write) {

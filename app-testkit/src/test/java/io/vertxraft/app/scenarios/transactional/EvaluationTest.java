@@ -69,7 +69,7 @@ class EvaluationTest {
   }
 
   private static Moment at(long timeMs) {
-    return new Moment(1, timeMs, 0, 4, ENTRY_BYTES, 7, 0, 0, 0);
+    return new Moment(1, timeMs, 0, 4, ENTRY_BYTES, 7, 0, 0, 0, false);
   }
 
   private void evaluateDue(long timeMs) {

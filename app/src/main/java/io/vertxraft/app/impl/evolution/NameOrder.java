@@ -68,7 +68,7 @@ record NameOrder(Schema<?> schema, Map<TypePath, StoredKind> stored, NameUses us
 
   /** A name that returns after a rollback counts as new. */
   private boolean isAdded(TypePath name) {
-    return !hasValues(name) || uses.isLacked(name);
+    return !StoredKind.hasValues(stored, name) || uses.isLacked(name);
   }
 
   /**
@@ -77,11 +77,10 @@ record NameOrder(Schema<?> schema, Map<TypePath, StoredKind> stored, NameUses us
    */
   private boolean isNewBeside(TypePath name, TypePath lacked) {
     return !stored.containsKey(name)
-        || (name.isBeside(lacked) && !name.isContainer() && hasValues(name) && uses.isLacked(name));
-  }
-
-  private boolean hasValues(TypePath name) {
-    return stored.getOrDefault(name, StoredKind.DISCARDED).hasValues();
+        || (name.isBeside(lacked)
+            && !name.isContainer()
+            && StoredKind.hasValues(stored, name)
+            && uses.isLacked(name));
   }
 
   private Long rankOf(TypePath name) {

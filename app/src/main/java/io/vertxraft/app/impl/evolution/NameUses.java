@@ -147,7 +147,7 @@ final class NameUses {
   String skippedStep(Schema<?> schema, Map<TypePath, StoredKind> stored, boolean isStarting) {
     for (TypePath name : schema.discards().keySet()) {
       if ((isStarting ? isRead(name) : of(name).equals(READ))
-          && stored.getOrDefault(name, StoredKind.DISCARDED).hasValues()) {
+          && StoredKind.hasValues(stored, name)) {
         return format(
             "the classes discard %s, which the last leading release has without retiring it: first"
                 + " deploy a release on all members that still writes it, does not read it, and"

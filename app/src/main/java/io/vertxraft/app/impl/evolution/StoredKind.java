@@ -1,5 +1,8 @@
 package io.vertxraft.app.impl.evolution;
 
+import io.vertxraft.app.impl.types.TypePath;
+import java.util.Map;
+
 /**
  * What a transactional state has recorded for one path.
  *
@@ -39,6 +42,11 @@ record StoredKind(Status status, String kind) {
       case INHERITED -> INHERITED_PREFIX + kind;
       case DISCARDED -> DISCARDED_TEXT;
     };
+  }
+
+  /** Returns whether rows may have values at a path, given the kinds of all stored paths. */
+  static boolean hasValues(Map<TypePath, StoredKind> stored, TypePath path) {
+    return stored.getOrDefault(path, DISCARDED).hasValues();
   }
 
   boolean hasValues() {

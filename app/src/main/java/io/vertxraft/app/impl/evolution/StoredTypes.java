@@ -73,7 +73,8 @@ public final class StoredTypes {
         .paths()
         .forEach(
             (path, own) -> {
-              if (!hasValues(path) || !Schema.holds(stored.get(path).kind(), own)) {
+              if (!StoredKind.hasValues(stored, path)
+                  || !Schema.holds(stored.get(path).kind(), own)) {
                 undeclared.put(path.text(), own);
               }
             });
@@ -118,13 +119,9 @@ public final class StoredTypes {
     return new StoredTypes(schema, declared, uses);
   }
 
-  private boolean hasValues(TypePath path) {
-    return stored.getOrDefault(path, StoredKind.DISCARDED).hasValues();
-  }
-
   /** Returns whether rows may have values at a path that the classes lack. */
   private boolean isLacked(TypePath path) {
-    return hasValues(path) && !schema.paths().containsKey(path);
+    return StoredKind.hasValues(stored, path) && !schema.paths().containsKey(path);
   }
 
   /** Returns the kind of value at each path, in the form of a snapshot. */
@@ -159,7 +156,7 @@ public final class StoredTypes {
     return schema.discards().isEmpty()
         ? List.of()
         : stored.keySet().stream()
-            .filter(path -> hasValues(path) && schema.discards(path))
+            .filter(path -> StoredKind.hasValues(stored, path) && schema.discards(path))
             .toList();
   }
 
@@ -184,7 +181,7 @@ public final class StoredTypes {
   /** Returns the discarded components and containers that may have values which no leader reads. */
   public List<String> remaining() {
     return schema.discards().keySet().stream()
-        .filter(path -> hasValues(path) && !uses.isRead(path))
+        .filter(path -> StoredKind.hasValues(stored, path) && !uses.isRead(path))
         .map(TypePath::text)
         .toList();
   }
@@ -192,7 +189,7 @@ public final class StoredTypes {
   /** Returns the components and containers that a leader has declared as discarded. */
   public List<String> withoutValues() {
     return stored.keySet().stream()
-        .filter(path -> path.owner() != null && !hasValues(path))
+        .filter(path -> path.owner() != null && !StoredKind.hasValues(stored, path))
         .map(TypePath::text)
         .toList();
   }
@@ -200,14 +197,17 @@ public final class StoredTypes {
   /** Returns the names of the parts of a container's key, as in {@link KeyType#partNames}. */
   public List<String> keyParts(String container) {
     TypePath key = TypePath.parse("." + container + "[key]");
-    return hasValues(key) ? KeyType.partNamesIn(stored.get(key).kind()) : List.of();
+    return StoredKind.hasValues(stored, key)
+        ? KeyType.partNamesIn(stored.get(key).kind())
+        : List.of();
   }
 
   /** Names a stored type that the classes have changed, with the remedy; or returns null. */
   public String conflict() {
     for (Map.Entry<TypePath, String> own : schema.paths().entrySet()) {
       TypePath path = own.getKey();
-      if (hasValues(path) && !Schema.isSameForm(stored.get(path).kind(), own.getValue())) {
+      if (StoredKind.hasValues(stored, path)
+          && !Schema.isSameForm(stored.get(path).kind(), own.getValue())) {
         return format(
             "%s has changed from %s to %s: restore the type, and add a component or container with"
                 + " a new name. A discarded name is free for another type after raftctl"
@@ -236,7 +236,8 @@ public final class StoredTypes {
    */
   public String misfit(Predicate<String> hasRows) {
     for (TypePath path : stored.keySet()) {
-      if (hasValues(path) && (!path.isContainer() || hasRows.test(path.container()))) {
+      if (StoredKind.hasValues(stored, path)
+          && (!path.isContainer() || hasRows.test(path.container()))) {
         String problem =
             isLacked(path) && !schema.discards(path) ? lack(path) : missingReplacement(path);
         if (problem != null) {
@@ -278,7 +279,7 @@ public final class StoredTypes {
   private String missingReplacement(TypePath old) {
     boolean isRetired = schema.retired().containsKey(old);
     TypePath replacement = (isRetired ? schema.retired() : schema.discards()).get(old);
-    return replacement == null || hasValues(replacement)
+    return replacement == null || StoredKind.hasValues(stored, replacement)
         ? null
         : format(
             "the classes %s %s for %s, which the state has never had, as in a backup from before"

@@ -20,7 +20,12 @@ import java.util.function.Function;
 /** The components of a state that are indexes. Immutable and thread-safe. */
 public final class DeclaredIndexes {
   /** An index, with its position among those of its map. */
-  public record Placed(IndexDefinition definition, int position) {}
+  public record Placed(IndexDefinition definition, int position) {
+    /** Names the map and the first indexed component, as in "sessions by endsAt". */
+    public String subject() {
+      return definition.map() + " by " + definition.by().get(0);
+    }
+  }
 
   private final Map<String, Container> maps = new LinkedHashMap<>();
   private final Map<String, List<IndexDefinition>> byMap = new HashMap<>();

@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.OperatorCalls;
 import io.vertxraft.console.impl.actions.ReportingAction.Report;
@@ -188,9 +189,7 @@ public sealed interface MaintenanceStep {
       return format(
           "%s expires %s; that removes %d overdue rows at once, which cannot be undone",
           subject,
-          model.schema().expiries().stream()
-              .map(each -> each.definition().map() + " by " + each.definition().by().get(0))
-              .collect(joining(", ")),
+          model.schema().expiries().stream().map(Placed::subject).collect(joining(", ")),
           overdue);
     }
 

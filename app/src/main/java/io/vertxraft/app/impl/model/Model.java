@@ -17,7 +17,6 @@ import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.evolution.Removal;
 import io.vertxraft.app.impl.evolution.Removal.Step;
-import io.vertxraft.app.impl.evolution.StoredTypes;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.ManagedFormats;
 import io.vertxraft.app.impl.json.StoredFormats;
@@ -126,23 +125,9 @@ public final class Model<S> implements RaftModel<S> {
   public static <S> Model<S> of(RaftModel<S> model) {
     Model<S> complete = completed(model);
     if (!complete.isTransactional()) {
-      complete.requireWholeWrites();
+      ModelChecks.requireWholeWrites(complete);
     }
     return complete;
-  }
-
-  /**
-   * Any write can be scheduled. A handler that every member runs must get the same result in a
-   * replay, so it cannot refuse one that would lose a value.
-   */
-  private void requireWholeWrites() {
-    for (Registered<S> each : byTag.values()) {
-      String lost = each.kind() == Kind.WRITE ? each.encoding().losses().text() : null;
-      if (lost != null) {
-        throw new IllegalArgumentException(
-            format("%s would lose data in its JSON when a handler schedules it: %s", each, lost));
-      }
-    }
   }
 
   /** Like {@link #of}, for a predecessor, which must stay as it has written the log. */
@@ -151,54 +136,8 @@ public final class Model<S> implements RaftModel<S> {
     if (complete.hasRows() && complete.schema == null) {
       return completed(complete.with(Model::deriveSchema));
     }
-    if (complete.modelKind == ModelKind.CUSTOM && complete.save == null) {
-      throw new IllegalArgumentException(
-          "the model has no snapshots, so its log would grow without bound: call snapshots(save,"
-              + " load), or create it with RaftModel.transactional");
-    }
-    for (Registered<S> write : complete.byTag.values()) {
-      if (write.since() > complete.version) {
-        throw new IllegalArgumentException(
-            format(
-                "%s needs version %d, but the model has version %d: call version(%2$d)",
-                write, write.since(), complete.version));
-      }
-    }
-    if (complete.conversion != null) {
-      complete.requireSuccessor();
-    }
+    ModelChecks.requireComplete(complete);
     return complete;
-  }
-
-  /** A write that the earlier model has accepted or scheduled may be applied after the switch. */
-  private void requireSuccessor() {
-    if (version < conversion.version()) {
-      throw new IllegalArgumentException(
-          format(
-              "the state is converted at version %d, but the model has version %d: call version(%1$d)",
-              conversion.version(), version));
-    }
-    if (sessionEnd == null && conversion.earlier().sessionEnd != null) {
-      throw new IllegalArgumentException(
-          "the earlier model releases what a session holds when it ends: call onSessionEnd on this"
-              + " model too, with an empty handler if it needs none");
-    }
-    String misfit =
-        isTransactional()
-            ? new StoredTypes(schema, conversion.earlier().schema.kinds()).misfit(container -> true)
-            : null;
-    if (misfit != null) {
-      throw new IllegalArgumentException("this model cannot take over the rows, because " + misfit);
-    }
-    for (Registered<?> each : conversion.earlier().all()) {
-      if (each.kind() == Kind.WRITE && !has(Kind.WRITE, each.tag())) {
-        throw new IllegalArgumentException(
-            format(
-                "the earlier model has %s, which the log or a timer may hold at the switch: register"
-                    + " it in this model too",
-                each));
-      }
-    }
   }
 
   private void deriveSchema() {

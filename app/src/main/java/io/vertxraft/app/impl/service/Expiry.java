@@ -55,7 +55,7 @@ public record Expiry(ManagedState<?> state) implements DueRows {
     String waiting =
         state.types().expiries().unconfirmed().stream()
             .filter(index -> !tableOf(index).rows().isEmpty())
-            .map(index -> index.definition().map() + " by " + index.definition().by().get(0))
+            .map(Placed::subject)
             .collect(joining(", "));
     return waiting.isEmpty()
         ? null
