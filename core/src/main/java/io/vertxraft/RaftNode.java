@@ -154,7 +154,8 @@ public interface RaftNode extends RaftCommands {
 
   /**
    * Transfers leadership from this leader to another voter (Raft thesis, section 3.10). Commands
-   * proposed during the transfer are queued and forwarded to the new leader; none is lost.
+   * proposed during the transfer are queued and forwarded to the new leader; none is lost. The
+   * leader of a {@code RaftModel} first lets its running tasks finish, as a stop does.
    *
    * @param nodeId the target voter
    * @return completes when {@code nodeId} is the leader. Fails with {@link RaftException.Rejected}
@@ -219,7 +220,8 @@ public interface RaftNode extends RaftCommands {
    *
    * <p>In read-only mode, commands are rejected with {@code READ_ONLY}. Reads, sessions, snapshots
    * and membership changes keep working, and the state machine still receives wake-ups and session
-   * ends. The timers, tasks and expiry of a {@code RaftModel} wait.
+   * ends. The timers, tasks and expiry of a {@code RaftModel} wait; the leader first lets the
+   * running tasks finish, as a stop does.
    *
    * @return completes when the leader has applied the change, and with it every earlier command;
    *     fails like {@link #apply}, or with {@code VERSION_UNSUPPORTED} if a member's release has no

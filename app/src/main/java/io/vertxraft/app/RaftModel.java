@@ -174,6 +174,11 @@ public interface RaftModel<S> {
     throw new UnsupportedOperationException("this model does not support tasks");
   }
 
+  /** Like {@link #task(String, Class)}, with a handler for a task that has failed for good. */
+  default <T> RaftModel<S> task(String tag, Class<T> type, TaskFailureHandler<S, T> onFailure) {
+    throw new UnsupportedOperationException("this model does not support tasks");
+  }
+
   /**
    * Sets the handler for a session that was closed or has expired, for example to release its
    * locks. {@link WriteContext#sessionId()} identifies the session. The rules of {@link

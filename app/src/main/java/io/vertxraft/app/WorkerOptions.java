@@ -12,8 +12,10 @@ import java.time.Duration;
  */
 public final class WorkerOptions {
   private static final long DURATION_MS_MAX = Duration.ofDays(365).toMillis();
+  private static final int PER_KEY_MAX = 1_000;
 
   private int concurrency = 16;
+  private int concurrencyPerKey = 1;
   private long timeoutMs = 30_000;
   private int attemptsMax = 25;
   private long backoffMs = 1_000;
@@ -25,16 +27,14 @@ public final class WorkerOptions {
   /** Creates a copy. */
   public WorkerOptions(WorkerOptions other) {
     concurrency = other.concurrency;
+    concurrencyPerKey = other.concurrencyPerKey;
     timeoutMs = other.timeoutMs;
     attemptsMax = other.attemptsMax;
     backoffMs = other.backoffMs;
     backoffMsMax = other.backoffMsMax;
   }
 
-  /**
-   * Returns how many attempts a process runs at once, in all its groups; 16 by default. An attempt
-   * counts until its outcome is committed.
-   */
+  /** Returns how many attempts a process runs at once, in all its groups; 16 by default. */
   public int getConcurrency() {
     return concurrency;
   }
@@ -51,10 +51,28 @@ public final class WorkerOptions {
   }
 
   /**
-   * Returns the time after which an attempt has failed; 30 s by default. The worker is not
-   * interrupted, and the retry waits for it, for at most ten timeouts. A late success ends a task
-   * that still waits. While twice the concurrency is busy, new attempts start one at a time, so
-   * give the worker's own calls a timeout too.
+   * Returns how many tasks of one {@linkplain TaskOptions#getKey key} may have begun and not ended;
+   * 1 by default. More give up their order.
+   */
+  public int getConcurrencyPerKey() {
+    return concurrencyPerKey;
+  }
+
+  /**
+   * Sets {@link #getConcurrencyPerKey()}.
+   *
+   * @throws IllegalArgumentException if it is not between 1 and 1,000
+   */
+  public WorkerOptions setConcurrencyPerKey(int concurrencyPerKey) {
+    require("concurrencyPerKey", concurrencyPerKey, PER_KEY_MAX);
+    this.concurrencyPerKey = concurrencyPerKey;
+    return this;
+  }
+
+  /**
+   * Returns the time from the call of the worker after which an attempt has failed; 30 s by
+   * default. The attempt is then {@linkplain Task#cancelled() cancelled}, and no longer counts
+   * towards the concurrency. A late success still ends the task.
    */
   public long getTimeoutMs() {
     return timeoutMs;

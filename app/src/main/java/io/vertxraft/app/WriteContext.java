@@ -98,6 +98,26 @@ public interface WriteContext {
   }
 
   /**
+   * Like {@link #enqueue(Object)}, with a key that orders the task, or with a delay.
+   *
+   * @throws IllegalStateException until an upgrade from release 0.0.10 is finalized
+   */
+  default UUID enqueue(Object task, TaskOptions options) {
+    throw new UnsupportedOperationException("this context does not support tasks");
+  }
+
+  /**
+   * Cancels a task for which no attempt has been recorded, so that its worker is never called.
+   *
+   * @return false if the receiver may have acted: the task has ended, has had an attempt, or was
+   *     enqueued before an upgrade from release 0.0.10 was finalized. Unless it has ended, it
+   *     continues
+   */
+  default boolean cancel(UUID taskId) {
+    throw new UnsupportedOperationException("this context does not support tasks");
+  }
+
+  /**
    * Publishes an event to the readers of {@link AppClient#events()}.
    *
    * @param event of a {@linkplain RaftModel#event registered} class; it is encoded at once

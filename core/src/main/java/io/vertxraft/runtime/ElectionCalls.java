@@ -29,7 +29,7 @@ final class ElectionCalls {
   /** See {@link io.vertxraft.RaftNode#triggerElection}. */
   Future<Void> trigger() {
     if (core.isLeader()) {
-      return transfers.begin(null);
+      return transfers.request(null);
     }
     if (core.leaderId() != null) {
       // Voters ignore a candidate while they hear a leader, so that leader has to yield.

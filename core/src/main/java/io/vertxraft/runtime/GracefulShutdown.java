@@ -59,10 +59,7 @@ final class GracefulShutdown {
       return;
     }
     if (successors-- > 0 && member.core().isLeader()) {
-      member
-          .transferLeadership(null)
-          .onSuccess(over -> refuse())
-          .onFailure(nobodyTookOver -> handOver());
+      member.transferAtOnce().onSuccess(over -> refuse()).onFailure(nobodyTookOver -> handOver());
     } else {
       refuse();
     }

@@ -601,7 +601,12 @@ final class GroupMember {
   }
 
   Future<Void> transferLeadership(String target) {
-    return transfers.begin(target);
+    return transfers.request(target);
+  }
+
+  /** Transfers the leadership without waiting for workers, which a stop has drained already. */
+  Future<Void> transferAtOnce() {
+    return transfers.begin(null);
   }
 
   void readOnlyChanged(boolean readOnly) {

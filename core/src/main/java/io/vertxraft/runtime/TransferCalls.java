@@ -5,9 +5,11 @@ import io.vertx.core.Promise;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,6 +31,21 @@ final class TransferCalls {
     this.options = parts.options();
     this.host = parts.host();
     this.core = parts.core();
+  }
+
+  /** Like {@link #begin}, but first lets the running attempts finish, which would be repeated. */
+  Future<Void> request(String target) {
+    EvaluatingState state = Wrapped.find(parts.stateMachine(), EvaluatingState.class);
+    if (state == null || state.workerRecords().isEmpty() || !core.isLeader()) {
+      return begin(target);
+    }
+    Promise<Void> transfer = Promise.promise();
+    state
+        .workerRecords()
+        .get()
+        .pause(transfer.future(), Long.MAX_VALUE)
+        .onComplete(finished -> scheduler.execute(() -> begin(target).onComplete(transfer)));
+    return transfer.future();
   }
 
   /**

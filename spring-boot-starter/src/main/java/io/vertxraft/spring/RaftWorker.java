@@ -1,5 +1,6 @@
 package io.vertxraft.spring;
 
+import static io.vertxraft.impl.text.Text.format;
 import static java.util.Objects.requireNonNull;
 
 import io.vertx.core.Future;
@@ -9,7 +10,9 @@ import io.vertxraft.app.Task;
 import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
@@ -28,6 +31,8 @@ public final class RaftWorker<T> {
     Write<?> run(Task<T> task) throws Exception;
   }
 
+  private static final long THREADS_PER_SLOT = 10;
+
   private final Class<T> type;
   private final WorkerOptions options;
   private final TaskWorker<T> worker;
@@ -44,8 +49,9 @@ public final class RaftWorker<T> {
   }
 
   /**
-   * Returns a worker with as many threads of its own as its concurrency. Unlike those of Vert.x,
-   * they may call {@code await()}. An attempt that has timed out keeps its thread until it returns.
+   * Returns a worker with threads of its own. Unlike those of Vert.x, they may call {@code
+   * await()}. An attempt that times out is interrupted, and keeps its thread until it returns. If
+   * ten times the concurrency are busy, further attempts fail.
    */
   public static <T> RaftWorker<T> blocking(
       Class<T> type, WorkerOptions options, Blocking<T> worker) {
@@ -53,33 +59,38 @@ public final class RaftWorker<T> {
     CustomizableThreadFactory factory =
         new CustomizableThreadFactory("raft-worker-" + type.getSimpleName() + "-");
     factory.setDaemon(true);
-    int size = options.getConcurrency();
+    int size = (int) Math.min(Integer.MAX_VALUE, THREADS_PER_SLOT * options.getConcurrency());
+    // There is no queue, in which an attempt would lose time. Idle threads end by themselves.
     ThreadPoolExecutor threads =
         new ThreadPoolExecutor(
-            size, size, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), factory);
-    // Idle threads end, so the pool needs no shutdown.
-    threads.allowCoreThreadTimeOut(true);
-    long timeoutMs = options.getTimeoutMs();
-    return of(type, options, task -> submit(threads, timeoutMs, worker, task));
+            0, size, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), factory, RaftWorker::reject);
+    return of(type, options, task -> submit(threads, worker, task));
+  }
+
+  private static void reject(Runnable attempt, ThreadPoolExecutor threads) {
+    throw new RejectedExecutionException(
+        format(
+            "all %d threads of the worker are busy with attempts that ignore their interruption:"
+                + " give its calls a timeout",
+            threads.getMaximumPoolSize()));
   }
 
   private static <T> Future<Write<?>> submit(
-      ThreadPoolExecutor threads, long timeoutMs, Blocking<T> worker, Task<T> task) {
+      ThreadPoolExecutor threads, Blocking<T> worker, Task<T> task) {
     Promise<Write<?>> result = Promise.promise();
-    Runnable attempt =
-        () -> {
-          try {
-            result.complete(worker.run(task));
-          } catch (Throwable thrown) {
-            result.fail(thrown);
-          }
-        };
+    FutureTask<Void> attempt =
+        new FutureTask<>(
+            () -> {
+              try {
+                result.complete(worker.run(task));
+              } catch (Throwable thrown) {
+                result.fail(thrown);
+              }
+            },
+            null);
     threads.execute(attempt);
-    // Otherwise attempts would pile up behind threads that hang, and run after their retries.
-    return result
-        .future()
-        .timeout(timeoutMs, TimeUnit.MILLISECONDS)
-        .onFailure(failure -> threads.remove(attempt));
+    task.cancelled().onSuccess(timedOut -> attempt.cancel(true));
+    return result.future();
   }
 
   void addTo(RaftApp<?> app) {

@@ -21,7 +21,7 @@ import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,8 +114,9 @@ class RaftServicesTest {
 
   @Import(Model.class)
   static class Hangs {
-    final CountDownLatch release = new CountDownLatch(1);
+    final Semaphore release = new Semaphore(0);
     final List<String> started = new CopyOnWriteArrayList<>();
+    final List<String> interrupted = new CopyOnWriteArrayList<>();
 
     @Bean
     RaftWorker<Ship> shipper() {
@@ -124,7 +125,10 @@ class RaftServicesTest {
           new WorkerOptions().setConcurrency(1).setTimeoutMs(200).setAttemptsMax(1),
           task -> {
             started.add(task.value().id());
-            release.await();
+            release.acquireUninterruptibly();
+            if (Thread.interrupted()) {
+              interrupted.add(task.value().id());
+            }
             return null;
           });
     }
@@ -175,22 +179,19 @@ class RaftServicesTest {
   }
 
   @Test
-  void anAttemptThatTimesOutWithoutAThreadNeverRuns() {
+  void aBlockingAttemptIsInterruptedDelaysNoOtherAndItsLateSuccessCounts() {
     ApplicationContext context = applications.start(Hangs.class);
     RaftApp<?> app = context.getBean(RaftApp.class);
     Hangs worker = context.getBean(Hangs.class);
     app.apply(new Place("hangs")).await();
-    Await.until(() -> worker.started.contains("hangs"));
-    app.apply(new Place("waits")).await();
-    // Its timeout follows the other's, which has therefore been handled.
-    app.apply(new Place("later")).await();
-    Await.until(() -> app.node().status().await().toJson().encode().contains("has 3 failed tasks"));
-
-    worker.release.countDown();
     app.apply(new Place("next")).await();
+    Await.until(() -> app.node().status().await().toJson().encode().contains("has 2 failed tasks"));
+    Await.until(() -> worker.started.size() == 2);
 
-    Await.until(() -> worker.started.contains("next"));
-    assertThat(worker.started).doesNotContain("waits");
+    worker.release.release(2);
+
+    Await.until(() -> !app.node().status().await().toJson().encode().contains("failed tasks"));
+    assertThat(worker.interrupted).containsExactlyInAnyOrder("hangs", "next");
   }
 
   @Test

@@ -9,17 +9,18 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.Schema;
 import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.service.StoredTask;
 import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.types.TypePath;
 import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.app.testkit.impl.RecordedIndex;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks that the next release can run the recorded tasks, and deletes no rows by surprise.
@@ -45,11 +46,10 @@ record ServiceCheck(
   }
 
   private void checkTasks(TaskView view) {
-    List<TaskView.Entry> pending = new ArrayList<>(TaskView.entriesOf(view.waiting()));
-    pending.addAll(TaskView.entriesOf(view.failed()));
+    List<StoredTask> pending = Stream.concat(view.allWaiting(), view.allFailed()).toList();
     List<String> kept = next.taskTags().stream().map(ServiceCheck::nameOf).toList();
     for (String name : release.types.keySet()) {
-      List<TaskView.Entry> own =
+      List<StoredTask> own =
           pending.stream().filter(task -> nameOf(task.tag()).equals(name)).toList();
       if (kept.contains(name)) {
         own.forEach(this::checkDecodes);
@@ -59,7 +59,7 @@ record ServiceCheck(
     }
   }
 
-  private void checkDecodes(TaskView.Entry task) {
+  private void checkDecodes(StoredTask task) {
     try {
       next.tagged(Kind.TASK, task.tag()).decode(task.row().payload());
     } catch (RuntimeException e) {

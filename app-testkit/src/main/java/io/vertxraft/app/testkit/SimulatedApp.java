@@ -56,6 +56,9 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
 
   private static final double SLOW_ATTEMPT_CHANCE = 0.1;
 
+  /** A transfer waits for most attempts, but not for all. */
+  private static final long FINISH_MS_MAX = 1_000;
+
   private final Model<S> model;
   private final Consumer<Caller> setup;
   private final BiFunction<SimRandom, AppSimulation.Replies, ? extends Write<?>> writes;
@@ -121,10 +124,10 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
   /** Returns a worker whose attempts are observed, and take virtual time. */
   <T> TaskHandler<T> handler(Class<T> type, WorkerOptions options, TaskWorker<T> worker) {
     String tag = model.registeredClass(Kind.TASK, type).tag();
-    oracles.hasWorker(tag, options.getTimeoutMs());
+    oracles.tasks().hasWorker(tag, options);
     TaskWorker<T> observed =
         task -> {
-          oracles.attemptStarts(tag, task.id());
+          oracles.tasks().attemptStarts(tag, task.id());
           Future<? extends Write<?>> outcome;
           try {
             outcome = worker.run(task);
@@ -139,7 +142,10 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
           long meanNanos =
               random.chance(SLOW_ATTEMPT_CHANCE) ? SLOW_ATTEMPT_NANOS_MEAN : ATTEMPT_NANOS_MEAN;
           cluster.world().loop().after(1 + random.exponential(meanNanos), delay::complete);
-          return delay.future().compose(over -> outcome);
+          return delay
+              .future()
+              .compose(over -> outcome)
+              .onSuccess(result -> oracles.tasks().attemptSucceeds(tag, task.id(), result != null));
         };
     return new TaskHandler<>(model, type, options, observed);
   }
@@ -223,6 +229,11 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
     @Override
     public long random(long bound) {
       return scheduler.random(bound);
+    }
+
+    @Override
+    public long finishMsMax() {
+      return FINISH_MS_MAX;
     }
   }
 }

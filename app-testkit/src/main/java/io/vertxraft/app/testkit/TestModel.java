@@ -3,6 +3,7 @@ package io.vertxraft.app.testkit;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -15,6 +16,7 @@ import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.evolution.StateProbe;
+import io.vertxraft.app.impl.model.AttemptEnd;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
@@ -24,7 +26,7 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.service.StoredTask;
 import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
@@ -37,10 +39,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
@@ -204,19 +207,19 @@ public final class TestModel<S> {
    * @throws IllegalArgumentException if the class is no task of the model
    */
   public <T> List<Task<T>> tasks(Class<T> type) {
-    return tasksIn(type, TaskView::waiting);
+    return tasksIn(type, TaskView::allWaiting);
   }
 
   /** Like {@link #tasks}, for those that have had their last attempt. */
   public <T> List<Task<T>> failedTasks(Class<T> type) {
-    return tasksIn(type, TaskView::failed);
+    return tasksIn(type, TaskView::allFailed);
   }
 
-  private <T> List<Task<T>> tasksIn(Class<T> type, Function<TaskView, Table> part) {
+  private <T> List<Task<T>> tasksIn(Class<T> type, Function<TaskView, Stream<StoredTask>> part) {
     TaskHandler<T> decoder = new TaskHandler<>(model, type, new WorkerOptions(), task -> null);
-    return TaskView.entriesOf(part.apply(stateMachine.tasks().view())).stream()
+    return part.apply(stateMachine.tasks().view())
         .filter(task -> task.tag().equals(decoder.tag()))
-        .map(task -> decoder.decode(task, GROUP_ID))
+        .map(task -> decoder.decode(task, GROUP_ID, Promise.<Void>promise().future()))
         .toList();
   }
 
@@ -227,8 +230,9 @@ public final class TestModel<S> {
 
   /**
    * Makes one attempt of each task of a class that is due now, one after the other, and applies its
-   * outcome. A failed attempt is due again after its whole backoff, without jitter. If the worker
-   * is asynchronous, this waits for it in real time, up to its timeout.
+   * outcome. Of the tasks with one key, only the first is due. A failed attempt is due again after
+   * its whole backoff, without jitter. If the worker is asynchronous, this waits for it in real
+   * time, and cancels it at its timeout.
    *
    * @return the number of attempts
    * @throws AssertionError if the worker throws one, or for the reasons of {@link #apply}. If a
@@ -236,31 +240,38 @@ public final class TestModel<S> {
    */
   public <T> int runTasks(Class<T> type, WorkerOptions options, TaskWorker<T> worker) {
     TaskHandler<T> handler = new TaskHandler<>(model, type, options, worker);
-    TaskView all = stateMachine.tasks().view();
-    List<TaskView.Entry> due =
-        new TaskView(all.waiting(), all.queue(), all.failed(), timeMs)
-            .due(handler.tag(), Integer.MAX_VALUE, Set.of());
-    for (TaskView.Entry task : due) {
-      Future<Frame> attempt = await(handler.run(task, GROUP_ID), options.getTimeoutMs());
-      if (attempt.cause() instanceof AssertionError ofTheTest) {
-        throw ofTheTest;
+    TaskView before = stateMachine.tasks().view().at(timeMs);
+    int attempts = 0;
+    for (Map.Entry<byte[], byte[]> queued : before.due(handler.tag())) {
+      StoredTask task = before.readerOf(queued).get();
+      // The result of an earlier one may have cancelled it.
+      if (stateMachine.tasks().view().find(task.name()).isPresent()) {
+        Frame end = attempt(handler, task, options.getTimeoutMs()).toFrame();
+        requireVersion("the result of " + ServiceCheck.nameOf(task.tag()), model.versionFor(end));
+        execute(end, 0);
+        attempts++;
       }
-      Frame end = handler.report(task, attempt.result(), attempt.cause(), bound -> 0).toFrame();
-      requireVersion("the result of " + ServiceCheck.nameOf(task.tag()), model.versionFor(end));
-      execute(end, 0);
     }
-    return due.size();
+    return attempts;
   }
 
-  private static Future<Frame> await(Future<Frame> attempt, long timeoutMs) {
+  private static AttemptEnd attempt(TaskHandler<?> handler, StoredTask task, long timeoutMs) {
+    Promise<Void> cancelled = Promise.promise();
+    Future<? extends Write<?>> attempt = handler.run(task, GROUP_ID, cancelled.future());
     try {
       if (!attempt.isComplete()) {
         attempt.otherwiseEmpty().await(timeoutMs, TimeUnit.MILLISECONDS);
       }
-      return attempt;
     } catch (TimeoutException e) {
-      return Future.failedFuture(e);
+      cancelled.complete();
+      return handler.failure(task, e.toString(), bound -> 0);
     }
+    if (attempt.cause() instanceof AssertionError ofTheTest) {
+      throw ofTheTest;
+    }
+    return attempt.succeeded()
+        ? handler.success(task, attempt.result())
+        : handler.failure(task, attempt.cause().toString(), bound -> 0);
   }
 
   /**

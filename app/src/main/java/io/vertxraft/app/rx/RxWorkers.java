@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Maybe;
-import io.vertx.rxjava3.MaybeHelper;
+import io.reactivex.rxjava3.disposables.Disposable;
+import io.vertx.core.Promise;
 import io.vertxraft.app.Task;
 import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.Write;
@@ -18,7 +19,7 @@ import java.util.function.Function;
  * }</pre>
  *
  * <p>Each attempt calls the function and subscribes on an event loop. An error fails the attempt. A
- * timeout of the attempt does not dispose the subscription.
+ * timeout of the attempt disposes the subscription.
  */
 public final class RxWorkers {
   private RxWorkers() {}
@@ -26,7 +27,13 @@ public final class RxWorkers {
   /** Returns a worker whose item, if there is one, is the write that ends the task. */
   public static <T> TaskWorker<T> ofMaybe(Function<Task<T>, Maybe<? extends Write<?>>> attempt) {
     requireNonNull(attempt, "attempt");
-    return task -> MaybeHelper.toFuture(attempt.apply(task));
+    return task -> {
+      Promise<Write<?>> result = Promise.promise();
+      Disposable subscription =
+          attempt.apply(task).subscribe(result::complete, result::fail, result::complete);
+      task.cancelled().onSuccess(timedOut -> subscription.dispose());
+      return result.future();
+    };
   }
 
   /** Returns a worker that ends its task without a write. */

@@ -61,7 +61,7 @@ public final class WorkSpan {
 
   /** Runs the work now, inside this span. */
   public <T> T around(Supplier<T> work) {
-    return Contexts.as(context, work);
+    return context == null ? work.get() : Contexts.as(context, work);
   }
 
   /** Ends the span; the failure is null if the work has succeeded. */

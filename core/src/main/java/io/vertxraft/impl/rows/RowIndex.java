@@ -33,6 +33,8 @@ public record RowIndex(List<Container> containers, Map<String, String> types) {
 
   public static final String TASK_QUEUE = "raft.tasks.due";
 
+  public static final String TASK_KEYS = "raft.tasks.keys";
+
   public static final String FAILED_TASKS = "raft.tasks.failed";
 
   /** The containers that operators list. A state has them only while they have rows. */
@@ -40,7 +42,7 @@ public record RowIndex(List<Container> containers, Map<String, String> types) {
 
   /** The library's containers whose keys are texts. */
   public static final Set<String> WITH_TEXT_KEYS =
-      Set.of(KEYS, KEY_EXPIRIES, TASKS, TASK_QUEUE, FAILED_TASKS);
+      Set.of(KEYS, KEY_EXPIRIES, TASKS, TASK_QUEUE, TASK_KEYS, FAILED_TASKS);
 
   private static final int FORMAT = 1;
 

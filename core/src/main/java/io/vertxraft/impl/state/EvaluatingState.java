@@ -1,6 +1,7 @@
 package io.vertxraft.impl.state;
 
 import io.vertx.core.buffer.Buffer;
+import java.util.Optional;
 
 /**
  * Implemented by a state machine whose commands run only on the leader, before the log. The leader
@@ -93,6 +94,11 @@ public interface EvaluatingState {
    */
   default Buffer evaluateBackground(Moment at) {
     return null;
+  }
+
+  /** Returns the records of this state's workers, if it can have any. The result is a constant. */
+  default Optional<WorkerRecords> workerRecords() {
+    return Optional.empty();
   }
 
   /**

@@ -57,11 +57,15 @@ public final class StateAccount {
     }
   }
 
-  /** Returns why the state cannot grow by so many bytes on one of its nodes, or null. */
-  public String refusal(long growth) {
-    String refusal = own.refusal(growth);
+  /**
+   * Returns why the state cannot grow by so many bytes on one of its nodes, or null.
+   *
+   * @param excess the share of each limit by which the state may exceed it
+   */
+  public String refusal(long growth, double excess) {
+    String refusal = own.refusal(growth, excess);
     for (StateBudget peer : peers) {
-      refusal = refusal == null ? peer.refusal(growth) : refusal;
+      refusal = refusal == null ? peer.refusal(growth, excess) : refusal;
     }
     return refusal;
   }

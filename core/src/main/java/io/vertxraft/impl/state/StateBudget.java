@@ -72,11 +72,12 @@ public final class StateBudget {
     bytes.addAndGet(growth);
   }
 
-  /** Returns why the states cannot grow by so many bytes, or null. */
-  String refusal(long growth) {
+  /** See {@link StateAccount#refusal}. */
+  String refusal(long growth, double excess) {
     Limit current = limit;
     long used = bytes();
-    return current.bytesMax == 0 || growth <= current.bytesMax - used
+    return current.bytesMax == 0
+            || growth - (long) (excess * current.bytesMax) <= current.bytesMax - used
         ? null
         : format("the write would add %s, but %s", Words.bytes(growth), advice(used, current));
   }

@@ -5,6 +5,7 @@ import io.vertxraft.impl.client.JoinedBuffers;
 import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
+import io.vertxraft.impl.state.WorkerRecords;
 import io.vertxraft.protocol.Envelope;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * One task on the state machine's context: evaluates a piece of background work, what is due, and
- * then commands, until it has done enough to let other tasks run. Its results are read on the
- * node's context afterwards.
+ * One task on the state machine's context: evaluates a piece of background work, what is due,
+ * commands and then the records of workers, until it has done enough to let other tasks run. Its
+ * results are read on the node's context afterwards.
  */
 final class Batch {
   static final int CALLS_MAX = 256;
@@ -32,9 +33,11 @@ final class Batch {
 
   private final List<byte[]> due = new ArrayList<>();
   private final List<byte[]> results = new ArrayList<>();
+  private final List<byte[]> records = new ArrayList<>();
   private final boolean hasBackgroundWork;
   private List<CallStages> stages = List.of();
   private boolean hasMoreDue;
+  private boolean hasMoreRecords;
   private int calls;
   private long bytes;
   private boolean isOverdue;
@@ -78,6 +81,19 @@ final class Batch {
       results.add(next == null ? null : evaluate(state, next));
       evaluating = -1;
       isOverdue = nanoTime.getAsLong() - start >= NANOS_MAX;
+    }
+  }
+
+  /** Has limits of its own, so that neither commands nor workers can starve the others. */
+  void runRecords(WorkerRecords workers, LongSupplier nanoTime) {
+    long start = nanoTime.getAsLong();
+    long recordedBytes = 0;
+    for (Buffer effects; !hasMoreRecords && (effects = workers.evaluateNext(at)) != null; ) {
+      records.add(encoder.effects(effects, false, 0, 0, 0));
+      recordedBytes += effects.length();
+      boolean isLate = nanoTime.getAsLong() - start >= NANOS_MAX;
+      isOverdue |= isLate;
+      hasMoreRecords = isLate || records.size() == CALLS_MAX || recordedBytes >= BYTES_MAX;
     }
   }
 
@@ -135,6 +151,15 @@ final class Batch {
   /** Returns the entries of the first commands, without their bases; null where there was none. */
   List<byte[]> results() {
     return results;
+  }
+
+  /** Returns the entries of the workers' records, without their bases. */
+  List<byte[]> records() {
+    return records;
+  }
+
+  boolean hasMoreRecords() {
+    return hasMoreRecords;
   }
 
   /** Returns the position of the command at which {@link #run} is or has thrown, or -1. */

@@ -10,6 +10,7 @@ import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
+import io.vertxraft.impl.state.WorkerRecords;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -82,6 +84,7 @@ public final class Evaluations {
   private final MemberContext parts;
   private final RaftCore core;
   private final EvaluatingState state;
+  private final Optional<WorkerRecords> workers;
   private final AppliedState applied;
   private final PendingProposals proposals;
   private final LogTime time;
@@ -112,6 +115,11 @@ public final class Evaluations {
 
   private boolean isBatchDone;
   private boolean isDue;
+  private boolean areRecordsDue;
+
+  /** The requests for read-only mode that wait for the running attempts. */
+  private int switchesWaiting;
+
   private boolean serves;
   private boolean runsClock;
 
@@ -134,6 +142,7 @@ public final class Evaluations {
     this.parts = parts;
     this.core = parts.core();
     this.state = state;
+    this.workers = state.workerRecords();
     this.applied = applied;
     this.proposals = proposals;
     this.time = time;
@@ -160,6 +169,40 @@ public final class Evaluations {
     onProgress = progress;
     time.onWakeUp(this::wakeUp);
     links.clock().onChange(this::clockChanged);
+    workers.ifPresent(each -> each.onDue(() -> parts.scheduler().execute(this::recordsAreDue)));
+  }
+
+  private void recordsAreDue() {
+    areRecordsDue = true;
+    onProgress.run();
+  }
+
+  private boolean hasDueRecords() {
+    return areRecordsDue && makesRecords();
+  }
+
+  private boolean makesRecords() {
+    return workers.isPresent()
+        && serves
+        && allowsBackground.getAsBoolean()
+        && state.evaluatesAt(applied.applicationVersion());
+  }
+
+  /** Holds a request for read-only mode back, because no attempt could be recorded after it. */
+  void finishAttemptsBefore(Proposal request) {
+    if (workers.isPresent()) {
+      long leftMs = TimeUnit.NANOSECONDS.toMillis(request.leftNanos(parts.scheduler().nanoTime()));
+      switchesWaiting++;
+      workers
+          .get()
+          .pause(request.future(), leftMs - leftMs / 5)
+          .onComplete(finished -> parts.scheduler().execute(this::attemptsFinished));
+    }
+  }
+
+  private void attemptsFinished() {
+    switchesWaiting--;
+    onProgress.run();
   }
 
   /** Lets the state and the clock follow this member's leadership. */
@@ -207,7 +250,8 @@ public final class Evaluations {
    * the version at the end of its log nor which commands are duplicates.
    */
   boolean holds(Envelope.Kind kind) {
-    return isOrdered(kind) && !(queue.isEmpty() && core.isReady());
+    return (kind == Envelope.Kind.READ_ONLY && switchesWaiting > 0)
+        || (isOrdered(kind) && !(queue.isEmpty() && core.isReady()));
   }
 
   /** Returns whether an entry goes through the queue if the log ends with the given version. */
@@ -266,7 +310,7 @@ public final class Evaluations {
       append();
     }
     if (batch == null
-        && (isDue || !queue.isEmpty() || startsBackgroundWork())
+        && (isDue || !queue.isEmpty() || startsBackgroundWork() || hasDueRecords())
         && window.freeBytes() > 0
         && core.leadership().mayAppend()
         && !core.eligibility().isIsolated()) {
@@ -298,19 +342,27 @@ public final class Evaluations {
       tip = applied.lastEvaluatedIndex();
     }
     List<Envelope> commands = new ArrayList<>();
+    boolean switchesMode = false;
     for (Queued each : queue) {
       if (commands.size() == Batch.CALLS_MAX) {
         break;
       }
       commands.add(each.isSkipped ? null : each.command);
+      switchesMode |=
+          each.command == null && Envelope.kindOfUnsealed(each.entry) == Envelope.Kind.READ_ONLY;
     }
-    Batch started = new Batch(moment, encoder, commands, isDue, hasBackgroundWork());
+    // A batch can end between the entries that turn read-only mode on and off.
+    boolean records = makesRecords() && !switchesMode;
+    Batch started =
+        new Batch(
+            moment, encoder, commands, isDue || (records && areRecordsDue), hasBackgroundWork());
     if (CallStages.areMeasured(parts.scheduler())) {
       started.measure(queue.stream().limit(commands.size()).map(e -> e.proposal.stages).toList());
     }
     batch = started;
     isDue = false;
-    parts.stateMachineContext().call(() -> run(started, restarts));
+    areRecordsDue = !records;
+    parts.stateMachineContext().call(() -> run(started, restarts, records));
   }
 
   private Optional<QuorumClock.Time> timeOfDay() {
@@ -343,7 +395,7 @@ public final class Evaluations {
   }
 
   /** Runs on the state machine's context. */
-  private void run(Batch started, boolean restarts) {
+  private void run(Batch started, boolean restarts, boolean records) {
     try {
       links
           .calls()
@@ -354,6 +406,9 @@ public final class Evaluations {
                   state.restart();
                 }
                 started.run(state, parts.scheduler()::nanoTime);
+                if (records) {
+                  started.runRecords(workers.orElseThrow(), parts.scheduler()::nanoTime);
+                }
               });
       if (started.isOverdue() && parts.scheduler() instanceof VertxExecutor eventLoop) {
         eventLoop.executeAfterIo(() -> evaluated(started));
@@ -420,7 +475,12 @@ public final class Evaluations {
       entries.add(
           effects == null ? unevaluated(next) : linked(effects, first + entries.size(), next.id));
     }
+    for (byte[] effects : batch.records()) {
+      entries.add(linked(effects, first + entries.size(), null));
+    }
+    int due = batch.due().size();
     isDue |= batch.hasMoreDue();
+    areRecordsDue |= batch.hasMoreRecords();
     moment = batch.hasMoreDue() || !queue.isEmpty() ? moment : null;
     batch = null;
     isBatchDone = false;
@@ -431,7 +491,6 @@ public final class Evaluations {
         Envelope.stamp(entry, timeMs);
         bytes += entry.length;
       }
-      int due = entries.size() - taken.size();
       parts.host().step(raft -> proposals.appended(taken, raft.propose(entries) + due, term));
       window.appended(first + entries.size() - 1, bytes);
     }
@@ -485,6 +544,7 @@ public final class Evaluations {
     chain.clear();
     ids.clear();
     tip = NO_CHAIN;
+    areRecordsDue = true;
     batch = null;
     isBatchDone = false;
     moment = null;
@@ -510,6 +570,6 @@ public final class Evaluations {
 
   /** Returns whether nothing waits for its evaluation. */
   boolean isIdle() {
-    return queue.isEmpty() && batch == null && !isDue && !hasBackgroundWork();
+    return queue.isEmpty() && batch == null && !isDue && !hasBackgroundWork() && !hasDueRecords();
   }
 }

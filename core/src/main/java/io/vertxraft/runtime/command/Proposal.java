@@ -150,6 +150,13 @@ public final class Proposal extends PendingCall {
     return type() == EntryType.ENVELOPE ? Envelope.kindOfUnsealed(encoded) : Envelope.Kind.COMMAND;
   }
 
+  /** Returns whether it turns read-only mode on; call before the entry is taken. */
+  boolean startsReadOnly() {
+    return !isCheck
+        && kind() == Envelope.Kind.READ_ONLY
+        && Envelope.ofUnsealed(encoded).sequence() != 0;
+  }
+
   /** Returns a checksum of the entry; call before the entry is taken. */
   long checksum() {
     CRC32C checksum = new CRC32C();

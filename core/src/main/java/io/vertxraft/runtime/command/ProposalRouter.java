@@ -168,6 +168,13 @@ public final class ProposalRouter {
       release();
     }
     List<Proposal> own = route(batch);
+    if (evaluations != null) {
+      for (Proposal proposal : own) {
+        if (proposal.startsReadOnly()) {
+          evaluations.finishAttemptsBefore(proposal);
+        }
+      }
+    }
     if (!own.isEmpty() && core.leadership().holdsProposals()) {
       probe.reached(Mark.PROPOSALS_HELD);
     }

@@ -7,8 +7,10 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.LibraryWrapper;
+import io.vertxraft.impl.state.WorkerRecords;
 import io.vertxraft.testkit.impl.run.SimNode;
 import java.util.List;
+import java.util.Optional;
 
 /** Shows the oracles what a simulated member evaluates and applies. */
 public final class ObservedMember<S> extends DelegatingStateMachine
@@ -51,6 +53,34 @@ public final class ObservedMember<S> extends DelegatingStateMachine
   @Override
   public Buffer evaluateBackground(Moment at) {
     return oracles.evaluate(node, at, null, () -> machine.evaluateBackground(at));
+  }
+
+  @Override
+  public Optional<WorkerRecords> workerRecords() {
+    return machine.workerRecords().map(ObservedRecords::new);
+  }
+
+  private final class ObservedRecords implements WorkerRecords {
+    private final WorkerRecords records;
+
+    ObservedRecords(WorkerRecords records) {
+      this.records = records;
+    }
+
+    @Override
+    public void onDue(Runnable listener) {
+      records.onDue(listener);
+    }
+
+    @Override
+    public Buffer evaluateNext(Moment at) {
+      return oracles.evaluateRecord(node, at, () -> records.evaluateNext(at));
+    }
+
+    @Override
+    public Future<Void> pause(Future<?> step, long waitMsMax) {
+      return records.pause(step, waitMsMax);
+    }
   }
 
   @Override

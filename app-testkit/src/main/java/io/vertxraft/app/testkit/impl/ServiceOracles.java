@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -60,9 +59,11 @@ public final class ServiceOracles {
    * How a leader has produced some effects.
    *
    * @param call null for work without a call
+   * @param isOfAttempt whether they are a record of the workers
    * @param passedMs what the wall clocks of the leader and of a quorum had reached
    */
-  private record Evaluation(Frame call, int handlers, long timeMs, long passedMs) {}
+  private record Evaluation(
+      Frame call, boolean isOfAttempt, int handlers, long timeMs, long passedMs) {}
 
   private record Outcome(Frame write, Buffer reply, long untilMs) {}
 
@@ -77,12 +78,7 @@ public final class ServiceOracles {
   /** By term. A leader may rely on readings from before a membership change. */
   private final Map<Long, Set<Configuration>> configurations = new HashMap<>();
 
-  /** The log time at which each waiting task is due, by its tag and id. */
-  private final Map<String, Long> waiting = new HashMap<>();
-
-  private final Set<String> enqueued = new HashSet<>();
-  private final Set<String> attempted = new HashSet<>();
-  private final Map<String, Long> timeoutsMs = new HashMap<>();
+  private final TaskOracle tasks = new TaskOracle(this::require);
 
   /** Only parses rows; null unless the model is transactional. */
   private final ManagedState<?> empty;
@@ -119,20 +115,34 @@ public final class ServiceOracles {
     }
   }
 
+  public TaskOracle tasks() {
+    return tasks;
+  }
+
   public void handlerRuns() {
     handlers++;
   }
 
   /** Runs an evaluation, which may never commit, and remembers its circumstances. */
   Buffer evaluate(SimNode leader, Moment at, Buffer command, Supplier<Buffer> evaluation) {
+    Frame call = command == null ? null : Frame.parse(command);
+    return evaluate(leader, at, call, call != null && AttemptEnd.isIn(call), evaluation);
+  }
+
+  /** Like {@link #evaluate}, for a record of the workers. */
+  Buffer evaluateRecord(SimNode leader, Moment at, Supplier<Buffer> evaluation) {
+    return evaluate(leader, at, null, true, evaluation);
+  }
+
+  private Buffer evaluate(
+      SimNode leader, Moment at, Frame call, boolean isOfAttempt, Supplier<Buffer> evaluation) {
     handlers = 0;
     checkTimeOfDay(leader, at);
     Buffer effects = evaluation.get();
     if (effects != null) {
-      Frame call = command == null ? null : Frame.parse(command);
       evaluations.put(
           new Entry(at.term(), ByteBuffer.wrap(effects.getBytes())),
-          new Evaluation(call, handlers, at.timeMs(), passedMs(leader, at.term())));
+          new Evaluation(call, isOfAttempt, handlers, at.timeMs(), passedMs(leader, at.term())));
     }
     return effects;
   }
@@ -196,13 +206,10 @@ public final class ServiceOracles {
       return;
     }
     Frame call = origin.call();
-    AttemptEnd end = call != null && AttemptEnd.isIn(call) ? AttemptEnd.parse(call) : null;
-    boolean wasWaiting = end != null && waiting.containsKey(end.key());
-    Changes changes = new Changes(origin, wasWaiting ? end.key() : null);
+    Changes changes = new Changes(origin);
     Buffer reply = Effects.read(command.payloadView(), changes);
-    if (end != null) {
-      checkEnd(end, wasWaiting, origin.handlers(), changes.hasFailedTask);
-    } else if (call != null && KeyedWrite.isIn(call)) {
+    tasks.entryEnds(origin.isOfAttempt(), origin.handlers(), changes.isOfHandler);
+    if (call != null && KeyedWrite.isIn(call)) {
       checkKey(KeyedWrite.parse(call), origin, reply);
     }
   }
@@ -252,44 +259,6 @@ public final class ServiceOracles {
     }
   }
 
-  // --- tasks ------------------------------------------------------------------------------------
-
-  public void hasWorker(String tag, long timeoutMs) {
-    timeoutsMs.put(tag, timeoutMs);
-  }
-
-  public void attemptStarts(String tag, UUID id) {
-    String task = tag + ":" + id;
-    require(
-        enqueued.contains(task), "TASK", "the task %s runs before its write has committed", task);
-    attempted.add(task);
-  }
-
-  private void checkEnd(AttemptEnd end, boolean wasWaiting, int results, boolean hasFailed) {
-    String task = end.key();
-    require(
-        wasWaiting || results == 0,
-        "TASK",
-        "a result of the task %s is applied after its end",
-        task);
-    if (wasWaiting && !hasFailed) {
-      boolean hasEnded = !waiting.containsKey(task);
-      require(
-          hasEnded == (end.error() == null) && results == (end.result() == null ? 0 : 1),
-          "TASK",
-          "the task %s has %s with %d results, but its attempt has %s",
-          task,
-          hasEnded ? "ended" : "not ended",
-          results,
-          end.error() == null ? "succeeded" : "failed");
-      require(
-          !hasEnded || attempted.contains(task),
-          "TASK",
-          "the task %s has ended without running",
-          task);
-    }
-  }
-
   // --- liveness ---------------------------------------------------------------------------------
 
   /** Requires that the rows that are overdue now go, and that the due tasks get an outcome. */
@@ -307,22 +276,15 @@ public final class ServiceOracles {
           0,
           () -> map.deadlines().values().stream().filter(at -> at.isBefore(now)).count());
     }
-    timeoutsMs.forEach(
-        (tag, timeoutMs) -> {
-          Map<String, Long> due = new HashMap<>(waiting);
-          due.entrySet()
-              .removeIf(
-                  task ->
-                      !task.getKey().startsWith(tag + ":") || task.getValue() > committedTimeMs);
-          awaitNone(
-              "TASK",
-              format("due tasks '%s'", tag),
-              timeoutMs,
-              () -> {
-                due.entrySet().retainAll(waiting.entrySet());
-                return due.size();
-              });
-        });
+    tasks
+        .workers()
+        .forEach(
+            (tag, options) ->
+                awaitNone(
+                    "TASK",
+                    format("due tasks '%s'", tag),
+                    options.getTimeoutMs(),
+                    tasks.dueAt(tag, committedTimeMs)));
   }
 
   private void awaitNone(String rule, String what, long extraMs, LongSupplier count) {
@@ -343,41 +305,33 @@ public final class ServiceOracles {
   private final class Changes implements Effects.Sink {
     private final Evaluation origin;
 
-    /** The waiting task whose attempt the entry reports, or null. */
-    private final String reported;
+    /** Whether it changes the application's rows, or has a timer or an event. */
+    boolean isOfHandler;
 
-    /** Whether it records a failure of that task. */
-    boolean hasFailedTask;
-
-    Changes(Evaluation origin, String reported) {
+    Changes(Evaluation origin) {
       this.origin = origin;
-      this.reported = reported;
     }
 
     @Override
     public void put(String container, byte[] key, byte[] value) {
-      if (container.equals(RowIndex.TASKS)) {
-        putTask((String) KeyBytes.parts(key).get(0), value);
-      } else if (container.equals(RowIndex.FAILED_TASKS)) {
-        hasFailedTask = true;
-      } else if (expiring.containsKey(container)) {
+      if (RowIndex.WITH_TEXT_KEYS.contains(container)) {
+        tasks.put(container, (String) KeyBytes.parts(key).get(0), value);
+      } else {
+        isOfHandler = true;
+      }
+      if (expiring.containsKey(container)) {
         putRow(expiring.get(container), key, value);
       }
     }
 
-    private void putTask(String task, byte[] row) {
-      if (task.equals(reported)) {
-        hasFailedTask = row != null;
-      } else {
-        require(
-            row != null && enqueued.add(task),
-            "TASK",
-            "the task %s changes without an attempt, or after its end",
-            task);
-      }
-      waiting.compute(
-          task,
-          (same, old) -> row == null ? null : Buffer.buffer(row).toJsonObject().getLong("dueMs"));
+    @Override
+    public void addTimer(long id, long dueMs, String tag, byte[] payload) {
+      isOfHandler = true;
+    }
+
+    @Override
+    public void emit(long revision, String tag, byte[] payload) {
+      isOfHandler = true;
     }
 
     private void putRow(Expiring map, byte[] key, byte[] row) {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Maybe;
+import io.reactivex.rxjava3.subjects.CompletableSubject;
 import io.vertx.core.Vertx;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.rx.RxAppClient;
 import io.vertxraft.app.rx.RxWorkers;
@@ -68,6 +70,19 @@ class RxServicesTest {
 
     assertThat(model.read(new Count("a"))).isOne();
     assertThat(model.tasks(Notify.class)).isEmpty();
+  }
+
+  @Test
+  void aTimeoutDisposesTheSource() {
+    TestModel<State> model = TestModel.of(MODEL);
+    model.apply(new Request("a"));
+    CompletableSubject silent = CompletableSubject.create();
+
+    model.runTasks(
+        Notify.class, new WorkerOptions().setTimeoutMs(1), RxWorkers.ofCompletable(task -> silent));
+
+    assertThat(model.tasks(Notify.class)).singleElement().matches(task -> task.attempt() == 2);
+    assertThat(silent.hasObservers()).isFalse();
   }
 
   @Test

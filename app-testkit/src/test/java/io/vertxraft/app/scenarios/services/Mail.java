@@ -5,7 +5,10 @@ import io.vertxraft.app.Expires;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.TaskOptions;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.WriteContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +20,10 @@ record Mail(StateMap<String, Long> sent, @Expires(by = "value") StateMap<String,
 
   record Post(String text) implements Write<UUID> {}
 
+  record PostWith(String text, String key, long delayMs) implements Write<UUID> {}
+
+  record Cancel(UUID id) implements Write<Boolean> {}
+
   record Send(String text) {}
 
   record Sent(String text) implements Write<Void> {}
@@ -27,9 +34,10 @@ record Mail(StateMap<String, Long> sent, @Expires(by = "value") StateMap<String,
 
   record Drafts() implements Query<Integer> {}
 
-  static final RaftModel<Mail> MODEL =
+  static final RaftModel<Mail> WITHOUT_TASKS =
       RaftModel.transactional(Mail.class)
-          .task("send", Send.class)
+          .write("postWith", PostWith.class, (s, w, ctx) -> post(w, ctx))
+          .write("cancel", Cancel.class, (s, w, ctx) -> ctx.cancel(w.id()))
           .write(
               "post",
               Post.class,
@@ -52,7 +60,15 @@ record Mail(StateMap<String, Long> sent, @Expires(by = "value") StateMap<String,
           .query("counts", Counts.class, (s, q) -> s.counts())
           .query("drafts", Drafts.class, (s, q) -> s.drafts().size());
 
-  private static void refuse(String text) {
+  static final RaftModel<Mail> MODEL = WITHOUT_TASKS.task("send", Send.class);
+
+  private static UUID post(PostWith write, WriteContext context) {
+    TaskOptions options = new TaskOptions().setDelay(Duration.ofMillis(write.delayMs()));
+    return context.enqueue(
+        new Send(write.text()), write.key() == null ? options : options.setKey(write.key()));
+  }
+
+  static void refuse(String text) {
     if (text.equals(REFUSED)) {
       throw new CommandRefusedException("UNWANTED", "not this one");
     } else if (text.equals("bug")) {

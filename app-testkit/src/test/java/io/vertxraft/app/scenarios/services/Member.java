@@ -4,11 +4,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.impl.service.StoredTask;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.app.testkit.impl.Outcomes;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
@@ -30,6 +32,7 @@ final class Member<S> {
   long timeMs;
   long passedWallMs = Long.MIN_VALUE;
   long seed;
+  int formatVersion = ModelCapability.FORMAT_VERSION;
   private long index;
 
   Member(RaftModel<S> release) {
@@ -42,16 +45,7 @@ final class Member<S> {
   Moment moment() {
     long wallMs = START.toEpochMilli() + timeMs;
     return new Moment(
-        1,
-        timeMs,
-        0,
-        machine.formatVersion(),
-        ENTRY_BYTES,
-        index,
-        wallMs,
-        passedWallMs,
-        seed,
-        false);
+        1, timeMs, 0, formatVersion, ENTRY_BYTES, index, wallMs, passedWallMs, seed, false);
   }
 
   <R> R apply(Write<R> write) {
@@ -87,6 +81,22 @@ final class Member<S> {
     return at;
   }
 
+  /** Commits the records of the workers that are due. */
+  void runRecords() {
+    machine.restart();
+    for (Buffer record; (record = machine.tasks().evaluateNext(moment())) != null; ) {
+      commit(record);
+    }
+  }
+
+  List<StoredTask> waiting() {
+    return machine.tasks().view().allWaiting().toList();
+  }
+
+  List<StoredTask> failed() {
+    return machine.tasks().view().allFailed().toList();
+  }
+
   Buffer commit(Buffer effects) {
     byte[] bytes = effects.getBytes();
     return apply(new Command(nextEntry(), bytes, 0, bytes.length, 1));
@@ -105,13 +115,22 @@ final class Member<S> {
   }
 
   private Buffer apply(Command command) {
-    Command placed = command.withTimeMs(timeMs).withFormatVersion(machine.formatVersion());
+    Command placed = command.withTimeMs(timeMs).withFormatVersion(formatVersion);
     return Outcomes.require(machine.apply(List.of(placed)), "the member would stop").get(0);
   }
 
   /** Sets a limit that the state has exceeded. */
   void fill() {
     machine.countIn(new StateAccount(new StateBudget(new StateBudget.Limit("n1", 1))));
+  }
+
+  /** Sets a limit that the state has just reached, and returns its budget. */
+  StateBudget limitToSize() {
+    StateBudget budget = new StateBudget(new StateBudget.Limit("n1", 0));
+    machine.countIn(new StateAccount(budget));
+    machine.restart();
+    budget.limit(new StateBudget.Limit("n1", budget.bytes()));
+    return budget;
   }
 
   void raiseLimit() {

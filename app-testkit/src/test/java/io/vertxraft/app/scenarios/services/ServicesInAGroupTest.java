@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
@@ -83,6 +84,35 @@ class ServicesInAGroupTest {
 
       awaitCounts(cluster.client(), Map.of("a", 1L));
       assertThat(attempts).map(Task::id).containsOnly(id);
+    }
+
+    /** Lets the receiver answer only after a request has had the time to take effect. */
+    private void duringAnAttempt(Supplier<Future<Void>> request) {
+      cluster.client().apply(new Post("a")).await();
+      Await.until("an attempt", () -> !attempts.isEmpty());
+      cluster.vertx().setTimer(500, id -> receiver.complete());
+
+      request.get().await();
+
+      assertThat(cluster.client().read(new Counts()).await()).isEqualTo(Map.of("a", 1L));
+      assertThat(attempts).hasSize(1);
+    }
+
+    @Test
+    void aRequestedTransferLetsARunningAttemptFinish() {
+      duringAnAttempt(() -> cluster.leader().node().transferLeadership());
+
+      cluster.client().apply(new Post("b")).await();
+      awaitCounts(cluster.client(), Map.of("a", 1L, "b", 1L));
+    }
+
+    @Test
+    void readOnlyModeLetsARunningAttemptFinishAlsoThroughAFollower() {
+      duringAnAttempt(() -> cluster.follower().node().setReadOnly(true));
+
+      cluster.follower().node().setReadOnly(false).await();
+      cluster.client().apply(new Post("b")).await();
+      awaitCounts(cluster.client(), Map.of("a", 1L, "b", 1L));
     }
 
     @Test

@@ -7,143 +7,65 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
-import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.app.RaftModel;
-import io.vertxraft.app.Task;
 import io.vertxraft.app.TaskWorker;
-import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
-import io.vertxraft.app.impl.service.TaskRow;
-import io.vertxraft.app.impl.service.TaskView;
+import io.vertxraft.app.impl.service.StoredTask;
+import io.vertxraft.app.impl.service.TaskState;
 import io.vertxraft.app.impl.worker.TaskHandler;
-import io.vertxraft.app.impl.worker.TaskRunner;
 import io.vertxraft.app.scenarios.services.Mail.Post;
 import io.vertxraft.app.scenarios.services.Mail.Send;
 import io.vertxraft.app.scenarios.services.Mail.Sent;
 import io.vertxraft.impl.state.ObservedState;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The real runner and state machine, in virtual time. */
-class TasksTest {
-  private record Run(Task<Send> task, long atMs, Promise<Write<?>> result) {}
-
-  private final class VirtualLoop implements TaskRunner.Loop {
-    private final Random random = new Random(1);
-    private final ArrayDeque<Runnable> ready = new ArrayDeque<>();
-    private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
-
-    @Override
-    public void execute(Runnable task) {
-      ready.add(task);
-    }
-
-    @Override
-    public Runnable schedule(long delayMs, Runnable task) {
-      List<Runnable> due = timers.computeIfAbsent(nowMs + delayMs, at -> new ArrayList<>());
-      due.add(task);
-      return () -> due.remove(task);
-    }
-
-    @Override
-    public long random(long bound) {
-      return random.nextLong(bound);
-    }
-
-    void run() {
-      ready.addAll(timers.getOrDefault(nowMs, List.of()));
-      timers.remove(nowMs);
-      while (!ready.isEmpty()) {
-        ready.remove().run();
-      }
-    }
-  }
-
-  private final VirtualLoop loop = new VirtualLoop();
-  private final TaskRunner runner = new TaskRunner(loop);
-  private final List<Member<?>> members = new ArrayList<>();
-  private final List<Run> runs = new ArrayList<>();
-  private final WorkerOptions options = new WorkerOptions().setAttemptsMax(3);
-  private long nowMs;
-
-  private final Member<Mail> leader = new Member<>(Mail.MODEL);
-  private Function<Buffer, Future<?>> network = command -> submit(leader, command);
-
-  private static Future<?> submit(Member<?> member, Buffer command) {
-    CommandRefusedException refusal = CommandRefusedException.in(member.submit(command));
-    return refusal == null ? Future.succeededFuture() : Future.failedFuture(refusal);
-  }
-
-  private Future<Write<?>> record(Task<Send> task) {
-    runs.add(new Run(task, nowMs, Promise.promise()));
-    return runs.get(runs.size() - 1).result().future();
-  }
-
-  private void start(TaskWorker<Send> worker) {
-    members.add(leader);
-    runner.attach("g", leader.machine.tasks(), command -> network.apply(command));
-    runner.add(new TaskHandler<>(leader.model, Send.class, options, worker));
-    loop.run();
-  }
-
-  private <S> Member<S> attach(String groupId, Member<S> member) {
-    members.add(member);
-    runner.attach(groupId, member.machine.tasks(), command -> submit(member, command));
-    return member;
-  }
-
-  private void pass(long ms) {
-    loop.run();
-    for (long end = nowMs + ms; nowMs < end; ) {
-      nowMs++;
-      members.forEach(member -> member.advanceTo(nowMs));
-      loop.run();
-    }
-  }
-
-  private void finish(int run, Write<?> result) {
-    runs.get(run).result().complete(result);
-    loop.run();
-  }
-
-  private static List<TaskRow> waiting(Member<?> member) {
-    return rows(TaskView.entriesOf(member.machine.tasks().view().waiting()));
-  }
-
-  private static List<TaskRow> failed(Member<?> member) {
-    return rows(TaskView.entriesOf(member.machine.tasks().view().failed()));
-  }
-
-  private static List<TaskRow> rows(List<TaskView.Entry> tasks) {
-    return tasks.stream().map(TaskView.Entry::row).toList();
-  }
-
+/** Attempts, their outcomes, and changes of the leader. */
+class TasksTest extends RunnerFixture {
   @Test
-  void aTaskRunsOnlyAfterItsWriteHasCommittedAndEndsWithItsResult() {
+  void aTaskRunsOnlyAfterItsAttemptIsAppliedAndEndsWithItsResult() {
     start(this::record);
-    assertThatThrownBy(() -> leader.apply(new Post(Mail.REFUSED))).hasMessage("not this one");
-    Buffer effects = leader.evaluate(leader.encode(new Post("é\"\n\ud800")));
+    assertThatThrownBy(() -> apply(new Post(Mail.REFUSED))).hasMessage("not this one");
+    Buffer write = leader.evaluate(leader.encode(new Post("é\"\n\ud800")));
+    Buffer attempt = leader.machine.tasks().evaluateNext(leader.moment());
+    leader.commit(write);
     pass(10);
     assertThat(runs).isEmpty();
 
-    leader.commit(effects);
+    leader.commit(attempt);
     pass(10);
-    assertThat(runs).map(run -> run.task().value().text()).containsExactly("é\"\n\ud800");
+    assertThat(texts()).containsExactly("é\"\n\ud800");
+    assertThat(leader.waiting()).map(StoredTask::state).containsExactly(TaskState.RUNNING);
+    assertThat(leader.waiting().get(0).mark().sinceMs()).isEqualTo(Member.START.toEpochMilli());
     finish(0, new Sent("a"));
 
     pass(40_000);
     assertThat(runs).hasSize(1);
     assertThat(leader.state().counts()).isEqualTo(Map.of("a", 1L));
     assertThat(leader.machine.rows().byName()).containsOnlyKeys("sent", "drafts");
+  }
+
+  @Test
+  void recordsOnADiscardedForkAreMadeAgainWithoutUsingAnAttempt() {
+    options.setConcurrency(1);
+    start(this::record);
+    leader.apply(new Post("a"));
+    assertThat(leader.machine.tasks().evaluateNext(leader.moment())).isNotNull();
+    leader.runRecords();
+    loop.run();
+
+    members.clear();
+    finish(0, new Sent("a"));
+    assertThat(leader.machine.tasks().evaluateNext(leader.moment())).isNotNull();
+    leader.runRecords();
+
+    assertThat(runs).map(run -> run.task().attempt()).containsExactly(1);
+    assertThat(leader.state().counts()).isEqualTo(Map.of("a", 1L));
   }
 
   @Test
@@ -163,249 +85,177 @@ class TasksTest {
     List<Long> fullMs = List.of(1_000L, 2_000L, 4_000L, 4_000L);
     for (int i = 0; i < fullMs.size(); i++) {
       assertThat(runs.get(i + 1).atMs() - runs.get(i).atMs())
-          .isBetween(fullMs.get(i) / 2, fullMs.get(i) - 1);
+          .isBetween(fullMs.get(i) / 2, fullMs.get(i));
     }
-    assertThat(waiting(leader)).isEmpty();
-    assertThat(failed(leader).get(0).error()).contains("IllegalStateException: xx").hasSize(300);
+    assertThat(leader.waiting()).isEmpty();
+    assertThat(error(leader.failed().get(0))).contains("IllegalStateException: xx").hasSize(300);
     assertThat(leader.machine.wakeAtMs()).isEqualTo(Long.MAX_VALUE);
     assertThat(leader.machine.notice()).contains("raft.tasks.failed has 1");
   }
 
   @Test
-  void anAttemptThatTimesOutFreesItsPlaceAndItsLateSuccessEndsTheTask() {
-    options.setConcurrency(1).setTimeoutMs(100);
-    leader.apply(new Post("slow"));
+  void aTimeoutCancelsFreesTheSlotAndIsRetriedAfterItsBackoff() {
+    options.setConcurrency(1).setTimeoutMs(100).setBackoffMs(50);
+    leader.apply(new Post("hung"));
     leader.apply(new Post("next"));
     start(this::record);
     pass(99);
-    assertThat(runs).hasSize(1);
+    assertThat(runs.get(0).task().cancelled().isComplete()).isFalse();
 
     pass(1);
+    assertThat(runs.get(0).task().cancelled().succeeded()).isTrue();
+    assertThat(texts()).containsExactly("hung", "next");
+    fail(0);
     finish(1, null);
+    assertThat(error(leader.waiting().get(0))).contains("no result within 100 ms");
 
-    assertThat(runs.get(1).task().value()).isEqualTo(new Send("next"));
-    assertThat(leader.state().counts()).isEmpty();
-    assertThat(waiting(leader)).singleElement().asString().contains("no result within 100 ms");
-
-    finish(0, new Sent("slow"));
-    pass(2_000);
-    assertThat(leader.state().counts()).isEqualTo(Map.of("slow", 1L));
-    assertThat(runs).hasSize(2);
+    pass(50);
+    assertThat(runs).map(run -> run.task().attempt()).containsExactly(1, 1, 2);
+    assertThat(runs.get(1).task().cancelled().isComplete()).isFalse();
   }
 
   @Test
-  void aLateResultThatIsRefusedFailsTheTask() {
-    options.setTimeoutMs(100);
+  void aSuccessAfterTheLastAttemptEndsTheFailedTask() {
+    options.setTimeoutMs(100).setAttemptsMax(1);
     leader.apply(new Post("slow"));
     start(this::record);
     pass(100);
+    assertThat(leader.failed()).hasSize(1);
 
-    finish(0, new Sent(Mail.REFUSED));
+    finish(0, new Sent("slow"));
 
-    assertThat(failed(leader)).singleElement().asString().contains("its result was refused");
+    assertThat(leader.state().counts()).isEqualTo(Map.of("slow", 1L));
+    assertThat(leader.machine.tasks().view().isEmpty()).isTrue();
   }
 
   @Test
-  void aLostReportIsRepeatedInsteadOfTheAttemptAndTakesEffectOnce() {
+  void aLostAttemptBacksOffAndCountsLikeAnyFailure() {
+    options.setBackoffMs(100).setBackoffMsMax(100);
+    leader.apply(new Post("poison"));
+    start(this::record);
+
+    for (int change = 1; change <= 3; change++) {
+      changeLeader(Mail.MODEL);
+      pass(49);
+      assertThat(runs).hasSize(change);
+      pass(51);
+    }
+
+    assertThat(runs).map(run -> run.task().attempt()).containsExactly(1, 2, 3);
+    assertThat(leader.failed())
+        .map(RunnerFixture::error)
+        .containsExactly("the attempt has lost its leader");
+  }
+
+  @Test
+  void aChangeOfLeaderCostsATaskThatHasNotBegunNothing() {
+    options.setConcurrency(1);
+    List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
+    start(this::record);
+
+    changeLeader(Mail.MODEL);
+
+    assertThat(texts()).containsExactly("a", "b");
+    assertThat(runs.get(1).task().attempt()).isOne();
+  }
+
+  @Test
+  void aFormerLeaderRepeatsItsSuccessUntilItArrivesAndItTakesEffectOnce() {
     leader.apply(new Post("a"));
-    leader.apply(new Post("b"));
+    start(this::record);
+    changeLeader(Mail.MODEL);
+    pass(1_000);
     List<Buffer> reports = new ArrayList<>();
     network =
         command -> {
           reports.add(command);
-          Future<?> applied = submit(leader, command);
-          return reports.size() > 4
+          Future<?> applied = reports.size() > 1 ? submit(leader, command) : null;
+          return reports.size() > 2
               ? applied
               : Future.failedFuture(new Unknown(Unknown.Reason.FORWARD_LOST, "lost", null));
         };
-    start(this::record);
-
-    finish(0, new Sent("a"));
-    runs.get(1).result().fail("down");
-    pass(450);
-
-    assertThat(reports).hasSize(6);
-    assertThat(runs).hasSize(2);
-    assertThat(leader.state().counts()).isEqualTo(Map.of("a", 1L));
-    assertThat(waiting(leader)).map(TaskRow::attempts).containsExactly(1);
-  }
-
-  @Test
-  void theResultsOfADeposedAndANewLeaderAreAppliedOnce() {
-    leader.apply(new Post("a"));
-    start(this::record);
-    leader.machine.servesAsLeader(false);
-    Member<Mail> next = attach("g", leader.then(Mail.MODEL));
-    network = command -> submit(next, command);
-    pass(1_000);
 
     finish(0, new Sent("old"));
+    pass(2_000);
     finish(1, new Sent("new"));
-    pass(10);
 
-    assertThat(runs).map(run -> run.task().id()).hasSize(2).containsOnly(runs.get(0).task().id());
-    assertThat(next.state().counts()).isEqualTo(Map.of("old", 1L));
+    assertThat(reports).hasSize(3);
+    assertThat(leader.state().counts()).isEqualTo(Map.of("old", 1L));
   }
 
   @Test
-  void theFailureOfADeposedLeaderDoesNotDiscardTheResultOfTheNext() {
-    options.setAttemptsMax(1);
+  void aSuccessOutlastsReadOnlyMode() {
     leader.apply(new Post("a"));
     start(this::record);
+    members.clear();
     leader.machine.servesAsLeader(false);
-    Member<Mail> next = attach("g", leader.then(Mail.MODEL));
-    network = command -> submit(next, command);
-    pass(1_000);
+    network = command -> Future.failedFuture(new Rejected(Rejected.Reason.READ_ONLY, "no", null));
+    finish(0, new Sent("a"));
+    pass(5_000);
 
-    runs.get(0).result().fail("down");
-    loop.run();
-    finish(1, new Sent("new"));
+    members.add(leader);
+    leader.machine.servesAsLeader(true);
+    pass(5_000);
 
-    assertThat(next.state().counts()).isEqualTo(Map.of("new", 1L));
+    assertThat(runs).hasSize(1);
+    assertThat(leader.state().counts()).isEqualTo(Map.of("a", 1L));
   }
 
   @Test
-  void aTaskThatEndsEachLeadersProcessBacksOffUntilItFailsAndDelaysNoOther() {
-    options.setConcurrency(1).setAttemptsMax(1);
-    leader.apply(new Post("poison"));
-    leader.apply(new Post("other"));
-    Member<Mail> last = leader;
-    List<String> done = new ArrayList<>();
-
-    for (int process = 0; process < 6; process++) {
-      Member<Mail> member = last.then(Mail.MODEL);
-      members.clear();
-      members.add(member);
-      TaskRunner own = new TaskRunner(loop);
-      own.attach("g", member.machine.tasks(), command -> submit(member, command));
-      TaskWorker<Send> worker =
-          task ->
-              task.value().text().equals("poison")
-                  ? record(task)
-                  : Future.succeededFuture(done.add(task.value().text())).mapEmpty();
-      own.add(new TaskHandler<>(member.model, Send.class, options, worker));
-      while (runs.size() == process && failed(member).isEmpty()) {
-        pass(100);
-      }
-      member.machine.servesAsLeader(false);
-      last = member;
-    }
-
-    assertThat(runs).map(run -> run.task().attempt()).containsExactly(1, 1, 1, 1, 1);
-    assertThat(runs.get(4).atMs() - runs.get(3).atMs()).isBetween(128_000L, 256_100L);
-    assertThat(failed(last)).map(TaskRow::error).singleElement().asString().contains("6 in a row");
-    assertThat(done).containsExactly("other");
-  }
-
-  @Test
-  void aRefusedResultFailsTheTaskAndABrokenOneOnlyTheAttempt() {
+  void aResultThatIsRefusedOrUnusableFailsTheTaskWithoutAnotherAttempt() {
     record Unregistered() implements Write<Void> {}
-    List.of("a", "b", "c", "d").forEach(text -> leader.apply(new Post(text)));
+    List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
     start(this::record);
 
     finish(0, new Sent(Mail.REFUSED));
-    finish(1, new Sent("bug"));
-    finish(2, new Unregistered());
-    network =
-        command ->
-            command.length() > 1_000
-                ? Future.failedFuture(new Rejected(Rejected.Reason.TOO_LARGE, "too large", null))
-                : submit(leader, command);
-    finish(3, new Sent("x".repeat(1_000)));
+    finish(1, new Unregistered());
+    pass(5_000);
 
-    assertThat(leader.state().counts()).isEmpty();
-    assertThat(failed(leader))
-        .map(TaskRow::error)
-        .containsExactly("its result was refused: UNWANTED: not this one");
-    assertThat(waiting(leader))
-        .map(TaskRow::error)
-        .satisfiesExactly(
-            error -> assertThat(error).contains("the handler of write 'sent' threw"),
-            error -> assertThat(error).contains("is not a registered write"),
-            error -> assertThat(error).contains("too large"));
-  }
-
-  @Test
-  void aFailureThatCannotBeRecordedDelaysNoOtherTask() {
-    options.setConcurrency(1).setBackoffMsMax(5_000);
-    List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
-    start(this::record);
-    network = command -> Future.failedFuture(new CommandRefusedException("HANDLER_FAILED", "big"));
-    runs.get(0).result().fail("down");
-    loop.run();
-    network = command -> submit(leader, command);
-
-    finish(1, null);
-    pass(4_999);
     assertThat(runs).hasSize(2);
-    pass(1);
-    assertThat(runs).map(run -> run.task().value().text()).containsExactly("a", "b", "a");
+    assertThat(leader.state().counts()).isEmpty();
+    assertThat(leader.failed())
+        .map(RunnerFixture::error)
+        .satisfiesExactly(
+            error -> assertThat(error).isEqualTo("its result was refused: UNWANTED: not this one"),
+            error -> assertThat(error).contains("is not a registered write"));
   }
 
   @Test
-  void tasksEndAndFailInAFullState() {
-    List.of("a", "b", "c").forEach(text -> leader.apply(new Post(text)));
-    leader.fill();
-    start(this::record);
-
-    finish(0, new Sent("a"));
-    finish(1, new Sent("x".repeat(2_000)));
-    runs.get(2).result().fail("down");
-    loop.run();
-
-    assertThat(leader.state().counts()).containsOnlyKeys("a");
-    assertThat(waiting(leader)).map(TaskRow::attempts).containsExactly(1, 1);
-    assertThat(waiting(leader).get(1).error()).as("a text that would grow the state").isEmpty();
-    assertThatThrownBy(() -> leader.apply(new Post("d"))).isInstanceOf(Rejected.class);
-
-    pass(1_000);
-    assertThat(runs).hasSize(5);
-  }
-
-  @Test
-  void aResultThatDoesNotFitHoldsUpNoTaskThatWouldFreeTheState() {
+  void aResultWhoseHandlerThrowsWaitsForTheNextReleaseAndDelaysNoOther() {
     options.setConcurrency(1);
     List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
-    leader.fill();
     start(this::record);
+    finish(0, new Sent("bug"));
+    finish(1, null);
+    pass(61_000);
+    assertThat(leader.waiting()).map(StoredTask::state).containsExactly(TaskState.APPLYING);
+    assertThat(error(leader.waiting().get(0))).contains("the handler of write 'sent' threw");
 
-    finish(0, new Sent("x".repeat(2_000)));
+    changeLeader(
+        RaftModel.transactional(Mail.class)
+            .task("send", Send.class)
+            .writeVoid("sent", Sent.class, (s, w, ctx) -> s.sent().put(w.text(), 1L)));
+    pass(60_000);
 
-    assertThat(runs).map(run -> run.task().value().text()).containsExactly("a", "b");
+    assertThat(texts()).containsExactly("a", "b");
+    assertThat(leader.state().counts()).isEqualTo(Map.of("bug", 1L));
+    assertThat(leader.waiting()).isEmpty();
   }
 
   @Test
-  void workersThatOutlastTheirTimeoutSlowNewAttemptsDownButNeverStopThem() {
-    options.setConcurrency(2).setTimeoutMs(100).setAttemptsMax(1);
-    for (int i = 0; i < 10; i++) {
-      leader.apply(new Post("a" + i));
-    }
+  void aSecondSuccessReplacesAStoredResultOnlyIfItCanBeApplied() {
+    options.setTimeoutMs(100).setBackoffMs(2).setAttemptsMax(4);
+    leader.apply(new Post("a"));
     start(this::record);
+    pass(250);
 
-    pass(199);
-    assertThat(runs).hasSize(4);
-    pass(300);
-    assertThat(runs).as("one at a time").hasSize(7);
-    pass(3_000);
-    assertThat(runs).hasSize(10);
-  }
+    finish(0, new Sent("bug"));
+    finish(1, new Sent(Mail.REFUSED));
+    assertThat(leader.waiting()).map(StoredTask::state).containsExactly(TaskState.APPLYING);
+    finish(2, new Sent("good"));
 
-  @Test
-  void asManyHungTasksAsTheConcurrencyDoNotSlowTheOthersDown() {
-    options.setConcurrency(2).setTimeoutMs(100).setBackoffMs(2).setAttemptsMax(3);
-    List.of("hung", "hung").forEach(text -> leader.apply(new Post(text)));
-    start(this::record);
-    pass(400);
-    assertThat(runs).as("no retry beside the hung attempt").hasSize(2);
-
-    List.of("a", "b").forEach(text -> leader.apply(new Post(text)));
-    loop.run();
-    assertThat(runs).hasSize(4);
-    finish(2, null);
-    finish(3, null);
-
-    pass(700);
-    assertThat(runs).as("the hung ones again, after ten timeouts").hasSize(6);
+    assertThat(leader.state().counts()).isEqualTo(Map.of("good", 1L));
+    assertThat(leader.waiting()).isEmpty();
   }
 
   record Picky(String text) {
@@ -421,8 +271,8 @@ class TasksTest {
     leader.apply(new Post("unreadable"));
     leader.apply(new Post("fine"));
     Member<Mail> without = attach("g", leader.then(RaftModel.transactional(Mail.class)));
-    pass(100);
     assertThat(without.machine.notice()).contains("the tasks [send] wait");
+    members.clear();
     without.machine.servesAsLeader(false);
 
     Member<Mail> picky =
@@ -433,7 +283,7 @@ class TasksTest {
     pass(1_000);
 
     assertThat(seen).containsExactly(new Picky("fine"));
-    assertThat(waiting(picky)).singleElement().asString().contains("cannot be decoded");
+    assertThat(picky.waiting()).singleElement().asString().contains("cannot be decoded");
     assertThat(picky.machine.notice()).isNull();
   }
 
@@ -481,6 +331,26 @@ class TasksTest {
   }
 
   @Test
+  void aPauseLastsUntilItsStepHasEndedAndWaitsForAttemptsOnlyUpToItsLimit() {
+    List.of("quick", "hung").forEach(text -> leader.apply(new Post(text)));
+    start(this::record);
+    Promise<Void> transfer = Promise.promise();
+
+    Future<Void> finished = leader.machine.tasks().pause(transfer.future(), Long.MAX_VALUE);
+    apply(new Post("later"));
+    finish(0, null);
+    pass(FINISH_MS_MAX - 1);
+    assertThat(finished.isComplete()).isFalse();
+    pass(1);
+    assertThat(finished.succeeded()).isTrue();
+    assertThat(runs).hasSize(2);
+
+    transfer.fail("the target is down");
+    loop.run();
+    assertThat(texts()).endsWith("later");
+  }
+
+  @Test
   void theStatusCountsTasksByTagWithTheTimeOfTheOldest() {
     record Other() {}
     Member<Mail> member = new Member<>(Mail.MODEL.task("send.later", Other.class));
@@ -521,7 +391,9 @@ class TasksTest {
   void misuseIsRefusedWithItsRemedy() {
     start(this::record);
 
-    assertThatThrownBy(() -> start(this::record)).hasMessageContaining("has a worker already");
+    assertThatThrownBy(
+            () -> runner.add(new TaskHandler<>(leader.model, Send.class, options, this::record)))
+        .hasMessageContaining("has a worker already");
     assertThatThrownBy(() -> new TaskHandler<>(leader.model, Sent.class, options, task -> null))
         .hasMessageContaining("add .task(tag, Sent.class)");
     assertThatThrownBy(() -> RaftModel.managed(Mail.class).task("send", Send.class))

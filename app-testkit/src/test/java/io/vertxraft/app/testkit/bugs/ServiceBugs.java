@@ -35,7 +35,7 @@ final class ServiceBugs {
         bug(
             "a key is not stored with a refusal",
             "a second write with the retained key",
-            app("model.Evaluator", "keyed != null && refusal != null", "false && refusal != null")),
+            app("model.KeyedWrites", "refusal != null && Fork.isFinal(refusal)", "false")),
         bug(
             "a key is removed a second early",
             "a second write with the retained key",
@@ -76,36 +76,42 @@ final class ServiceBugs {
                 "state.nextDeadlineMs() <= links.clock().passedMs()",
                 "false")),
         bug(
-            "the result of an ended task is applied again",
-            "is applied after its end",
+            "a result is applied, but its task stays",
+            "without the end of its task",
             app(
-                "model.Evaluator",
-                "TaskRow row = tasks.waiting(end.key());",
-                """
-                TaskRow row = tasks.waiting(end.key());
-                if (row == null && end.result() != null) {
-                  return evaluate(at, 0, end.result().toBuffer(), bytesMax);
-                }
-                """)),
+                "model.TaskRecords",
+                "tasks.end(task, at, call.effects());\n          fork.handle(write,",
+                "fork.handle(write,")),
         bug(
             "a task ends without its result",
-            "has ended with 0 results",
-            app("model.Evaluator", "if (end.result() != null) {", "if (false) {")),
+            "has ended without its result",
+            app("model.TaskRecords", "if (result == null) {", "if (true) {")),
         bug(
-            "a task is run from the leader's uncommitted fork",
-            "runs before its write has committed",
-            app("model.Evaluator", "private final Replica<S> fork;", "final Replica<S> fork;"),
+            "an attempt starts from the leader's uncommitted fork",
+            "runs before its",
             app(
-                "model.ModelStateMachine",
-                "return transactions.evaluator().evaluate(at, sessionId, command, bytesMax);",
-                """
-                Buffer effects = transactions.evaluator().evaluate(at, sessionId, command, bytesMax);
-                tasks.publish(TaskView.of(transactions.evaluator().fork.managed(), at.timeMs()));
-                return effects;
-                """)),
+                "model.TaskDispatch",
+                "fork.whenApplied(() -> starts.forEach(Runnable::run));",
+                "starts.forEach(Runnable::run);")),
         bug(
-            "a leader never retries its own failed attempt",
+            "a leader takes a lost attempt for its own",
             "due tasks",
-            app("worker.TaskRunner", "group.running.remove(task.id());", "")));
+            app("model.TaskDispatch", " || !attempts.isOwn(queued.getKey())", "")),
+        bug(
+            "a task overtakes an earlier one of its key",
+            "before an earlier task of its key has ended",
+            app("service.Tasks", ".size() < concurrencyPerKey", ".size() <= concurrencyPerKey")),
+        bug(
+            "a running task can be cancelled",
+            "is cancelled although an attempt is recorded",
+            app("service.StoredTask", "state() == TaskState.WAITING && ", "")),
+        bug(
+            Profile.CLOCK,
+            "the worker of a stored result is called again",
+            "after its success was recorded",
+            app(
+                "model.TaskDispatch",
+                "if (state == TaskState.WAITING) {",
+                "if (state != TaskState.RUNNING) {")));
   }
 }

@@ -6,6 +6,7 @@ import io.vertxraft.app.Expires;
 import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.TaskOptions;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
@@ -14,6 +15,7 @@ import io.vertxraft.testkit.run.Profile;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 
 /**
  * Simulates a model with keys, expiry and tasks. It has no invariant, so only the oracles judge.
@@ -21,10 +23,12 @@ import java.time.Instant;
 public final class ServiceSimulation {
   record Orders(@Expires(by = "keptUntil") StateMap<Long, Order> orders) {}
 
-  record Order(Instant keptUntil, boolean isShipped) {}
+  record Order(Instant keptUntil, UUID task, Instant shippedAt) {}
 
   /** Is refused for a negative time. */
   record Place(long keptMs) implements Write<Long> {}
+
+  record Withdraw(long order) implements Write<Boolean> {}
 
   record Ship(long order) {}
 
@@ -34,7 +38,8 @@ public final class ServiceSimulation {
       RaftModel.transactional(Orders.class)
           .write("place", Place.class, ServiceSimulation::place)
           .writeVoid("shipped", Shipped.class, ServiceSimulation::shipped)
-          .task("ship", Ship.class);
+          .write("withdraw", Withdraw.class, ServiceSimulation::withdraw)
+          .task("ship", Ship.class, (s, ship, error, ctx) -> s.orders().remove(ship.order()));
 
   private ServiceSimulation() {}
 
@@ -42,21 +47,39 @@ public final class ServiceSimulation {
     if (place.keptMs() < 0) {
       throw new CommandRefusedException("INVALID", "keptMs is negative");
     }
-    state
-        .orders()
-        .put(context.revision(), new Order(context.now().plusMillis(place.keptMs()), false));
-    context.enqueue(new Ship(context.revision()));
-    return context.revision();
+    long id = context.revision();
+    Instant keptUntil = context.now().plusMillis(place.keptMs());
+    TaskOptions options =
+        new TaskOptions()
+            .setKey("k" + place.keptMs())
+            .setDelay(Duration.ofMillis(place.keptMs() / 20));
+    UUID task =
+        place.keptMs() == 0
+            ? context.enqueue(new Ship(id))
+            : context.enqueue(new Ship(id), options);
+    state.orders().put(id, new Order(keptUntil, task, null));
+    return id;
+  }
+
+  private static boolean withdraw(Orders state, Withdraw withdraw, WriteContext context) {
+    Order order = state.orders().get(withdraw.order());
+    return order != null && context.cancel(order.task());
   }
 
   private static void shipped(Orders state, Shipped shipped, WriteContext context) {
+    // While the time is disputed, this makes the leader store the result.
+    Instant now = context.now();
     Order order = state.orders().get(shipped.order());
     if (order != null) {
-      state.orders().put(shipped.order(), new Order(order.keptUntil(), true));
+      state.orders().put(shipped.order(), new Order(order.keptUntil(), order.task(), now));
     }
   }
 
-  private static Write<?> anyWrite(SimRandom random) {
+  private static Write<?> anyWrite(SimRandom random, AppSimulation.Replies replies) {
+    var placed = replies.to(Place.class);
+    if (!placed.isEmpty() && random.chance(0.2)) {
+      return new Withdraw(placed.get(placed.size() - 1).value());
+    }
     return Idempotent.of("k" + random.below(100), new Place(random.between(-1, 4) * 1_500))
         .retainedFor(Duration.ofSeconds(3));
   }
@@ -68,7 +91,7 @@ public final class ServiceSimulation {
           .writes(ServiceSimulation::anyWrite)
           .worker(
               Ship.class,
-              new WorkerOptions().setBackoffMs(100),
+              new WorkerOptions().setBackoffMs(100).setAttemptsMax(2),
               task ->
                   task.attempt() == 1 && task.id().getLeastSignificantBits() % 3 == 0
                       ? Future.failedFuture("the carrier is down")

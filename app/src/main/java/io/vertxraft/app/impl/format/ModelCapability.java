@@ -19,7 +19,10 @@ public enum ModelCapability {
   SORTED_INPUTS(2),
 
   /** A conversion keeps the containers that it does not write. Before, it empties them. */
-  KEPT_CONTAINERS(4);
+  KEPT_CONTAINERS(4),
+
+  /** Every leader records attempts and obeys the keys of tasks. Before, one may do neither. */
+  TASK_OPTIONS(5);
 
   /** The newest format version. */
   public static final int FORMAT_VERSION = values()[values().length - 1].formatVersion;

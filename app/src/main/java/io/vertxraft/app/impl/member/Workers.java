@@ -8,14 +8,12 @@ import io.vertxraft.app.impl.worker.TaskRunner;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
 /** The verticle on whose event loop the workers of a member or host run. */
 final class Workers implements Deployable, TaskRunner.Loop {
   private final TaskRunner runner = new TaskRunner(this);
   private final Promise<Void> undeployed = Promise.promise();
   private volatile Context context;
-  private Future<Void> drained;
 
   /** Returns the runner, which may be used once this is deployed. */
   TaskRunner runner() {
@@ -35,13 +33,14 @@ final class Workers implements Deployable, TaskRunner.Loop {
     return drain().andThen(done -> undeployed.complete());
   }
 
-  /** Waits as long as a stop does for a hook. The next leader repeats a longer attempt. */
-  synchronized Future<Void> drain() {
-    if (drained == null) {
-      long limitMs = StopSequence.of(context.owner()).limitMs(Phase.WITHDRAW);
-      drained = runner.drain().timeout(limitMs, TimeUnit.MILLISECONDS).otherwiseEmpty();
-    }
-    return drained;
+  Future<Void> drain() {
+    return runner.drain();
+  }
+
+  /** As long as a stop waits for a hook. The next leader repeats a longer attempt. */
+  @Override
+  public long finishMsMax() {
+    return StopSequence.of(context.owner()).limitMs(Phase.WITHDRAW);
   }
 
   @Override

@@ -1,6 +1,9 @@
 package io.vertxraft.app.impl.model;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.app.TaskOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.impl.format.ModelCapability;
@@ -41,6 +44,9 @@ final class HandlerCall implements WriteContext {
   /** Null like {@link #effects}. */
   private final Moment moment;
 
+  /** Null like {@link #effects}. */
+  private final Fork<?> fork;
+
   private long revision;
   private Random random;
   private List<Runnable> undo;
@@ -54,20 +60,21 @@ final class HandlerCall implements WriteContext {
       long timeMs,
       long sessionId,
       boolean isTimer) {
-    this(replica, at, index, timeMs, sessionId, isTimer, null, null);
+    this(replica, at, index, timeMs, sessionId, isTimer, null, null, null);
   }
 
   /** Creates the context of a call on a fork, which records its timers and events. */
-  HandlerCall(Replica<?> fork, Moment at, long sessionId, boolean isTimer, EffectsWriter effects) {
+  HandlerCall(Fork<?> fork, Moment at, long sessionId, boolean isTimer, EffectsWriter effects) {
     this(
-        fork,
+        fork.replica(),
         new Replica.Position(0, at.timeMs(), at.applicationVersion(), at.formatVersion()),
         0,
         at.timeMs(),
         sessionId,
         isTimer,
         effects,
-        at);
+        at,
+        fork);
   }
 
   private HandlerCall(
@@ -78,7 +85,9 @@ final class HandlerCall implements WriteContext {
       long sessionId,
       boolean isTimer,
       EffectsWriter effects,
-      Moment moment) {
+      Moment moment,
+      Fork<?> fork) {
+    this.fork = fork;
     this.effects = effects;
     this.moment = moment;
     this.replica = replica;
@@ -191,16 +200,45 @@ final class HandlerCall implements WriteContext {
 
   @Override
   public UUID enqueue(Object task) {
+    return enqueue(task, null, Duration.ZERO);
+  }
+
+  @Override
+  public UUID enqueue(Object task, TaskOptions options) {
+    if (effects != null && !hasTaskOptions()) {
+      throw new NeedsUpgrade(
+          "a task has TaskOptions, which need " + ModelCapability.TASK_OPTIONS.remedy());
+    }
+    return enqueue(task, options.getKey(), options.getDelay());
+  }
+
+  private boolean hasTaskOptions() {
+    return ModelCapability.TASK_OPTIONS.isIn(at.formatVersion());
+  }
+
+  private UUID enqueue(Object task, String key, Duration delay) {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.TASK, task);
     boolean isJson = registered.encoding().stored() != null;
     Buffer payload = registered.complete(task, registered.encode(task, at.formatVersion()));
-    TaskRow row = TaskRow.of(payload, isJson, timeMs);
-    UUID id = Tasks.newId(moment, replica.revisions().nextTimer());
-    // The record of a failure repeats the row, and must fit into an entry too.
-    new Tasks(replica.managed())
-        .add(registered.tag(), id, row, moment.entryBytesMax() / 3, effects);
+    long number = replica.revisions().nextTimer();
+    TaskRow row = TaskRow.of(payload, isJson, moment, key, hasTaskOptions() ? number : 0);
+    UUID id = Tasks.newId(moment, number);
+    fork.tasks()
+        .add(
+            registered.tag(),
+            id,
+            delay.isZero() ? row : row.dueIn(delay.toMillis(), moment),
+            moment,
+            effects);
     return id;
+  }
+
+  @Override
+  public boolean cancel(UUID taskId) {
+    requireOpen();
+    return effects != null
+        && fork.tasks().cancel(requireNonNull(taskId, "taskId"), moment, effects);
   }
 
   @Override
@@ -228,6 +266,16 @@ final class HandlerCall implements WriteContext {
   /** Returns the effects of a transactional call. */
   EffectsWriter effects() {
     return effects;
+  }
+
+  /** Returns the moment of a transactional call. */
+  Moment moment() {
+    return moment;
+  }
+
+  /** Returns the fork of a transactional call. */
+  Fork<?> fork() {
+    return fork;
   }
 
   int entryBytesMax() {

@@ -12,6 +12,7 @@ import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.TaskFailureHandler;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.WriteHandler;
@@ -229,11 +230,29 @@ public final class Model<S> implements RaftModel<S> {
 
   @Override
   public RaftModel<S> task(String tag, Class<?> type) {
+    return registerTask(tag, type, null);
+  }
+
+  @Override
+  public <T> RaftModel<S> task(String tag, Class<T> type, TaskFailureHandler<S, T> onFailure) {
+    requireNonNull(onFailure, "onFailure");
+    return registerTask(
+        tag,
+        type,
+        (state, argument, context) -> {
+          TaskRecords.Failure failure = (TaskRecords.Failure) argument;
+          onFailure.handle(state, type.cast(failure.task()), failure.error(), context);
+          return null;
+        });
+  }
+
+  private Model<S> registerTask(
+      String tag, Class<?> type, WriteHandler<S, Object, Object> onFailure) {
     if (!isTransactional()) {
       throw new IllegalArgumentException(
           "only a transactional model supports tasks: create it with RaftModel.transactional");
     }
-    return register(Kind.TASK, tag, type, null);
+    return register(Kind.TASK, tag, type, onFailure);
   }
 
   private Model<S> register(
@@ -263,7 +282,7 @@ public final class Model<S> implements RaftModel<S> {
     return with(
         copy -> {
           all().stream()
-              .filter(each -> each.kind() == Kind.WRITE)
+              .filter(each -> each.kind() != Kind.QUERY && each.handler() != null)
               .forEach(each -> copy.index(each.observed(listener)));
           BiConsumer<S, WriteContext> first = (state, context) -> listener.run();
           copy.sessionEnd = hasSessionEnd() ? first.andThen(sessionEnd) : sessionEnd;

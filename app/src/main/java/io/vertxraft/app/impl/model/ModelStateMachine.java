@@ -17,7 +17,6 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.StateLoad;
 import io.vertxraft.app.impl.service.Expiry;
-import io.vertxraft.app.impl.service.TaskFeed;
 import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ConvertingState;
@@ -27,9 +26,11 @@ import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.TimedState;
+import io.vertxraft.impl.state.WorkerRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
@@ -60,7 +61,7 @@ public final class ModelStateMachine<S>
   private final Model<S> model;
   private final Worker worker;
   private final StartCheck startCheck = new StartCheck();
-  private final TaskFeed tasks = new TaskFeed();
+  private final TaskFeed tasks = new TaskFeed(this::evaluateRecord);
   private volatile Replica<?> replica;
 
   /**
@@ -435,7 +436,7 @@ public final class ModelStateMachine<S>
   @Override
   public void restart() {
     requireIndexes();
-    transactions.restart(account);
+    transactions.restart(account, tasks);
   }
 
   /** A declaration before the check would hide a rename from it. */
@@ -448,6 +449,15 @@ public final class ModelStateMachine<S>
   @Override
   public Buffer evaluateBackground(Moment at) {
     return transactions.evaluator().evaluateBackground(at);
+  }
+
+  @Override
+  public Optional<WorkerRecords> workerRecords() {
+    return model.taskTags().isEmpty() ? Optional.empty() : Optional.of(tasks);
+  }
+
+  private Buffer evaluateRecord(Moment at) {
+    return transactions.evaluator().evaluateRecord(at);
   }
 
   @Override

@@ -51,7 +51,7 @@ public final class OperatorCalls {
   /** Has the arguments of {@link RowCorrection#apply}. */
   public record Correct(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {}
 
-  /** Has the request of {@link TaskCorrection#apply}. The state limit never refuses it. */
+  /** Has the request of {@link TaskCorrection#apply}, which obeys the state limit by itself. */
   public record ChangeTasks(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
     static final String TAG = "$changeTasks";
   }

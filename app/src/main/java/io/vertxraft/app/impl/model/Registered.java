@@ -19,7 +19,8 @@ import java.util.Objects;
  *
  * @param since the version that a write needs
  * @param reply null unless it is a call
- * @param handler null unless it is a call; that of a query gets no context
+ * @param handler that of a call, or of a task that has failed for good; otherwise null. That of a
+ *     query gets no context
  * @param <S> the type of the state
  */
 public record Registered<S>(

@@ -13,6 +13,31 @@ import io.vertxraft.impl.state.StateAccount;
  * could refuse the deletion that is its remedy. The retention of the model bounds the events.
  */
 final class StateSize {
+  /**
+   * The size up to which a transaction may grow the state.
+   *
+   * @param excess the share of the limit by which it may exceed that
+   * @param copyBytes what it frees only because a stored result is applied
+   * @param creditBytes what is not counted, because applying the other stored results frees it
+   */
+  record Room(double excess, long copyBytes, long creditBytes) {
+    static final Room LIMIT = new Room(0, 0, 0);
+
+    /** For the results of tasks, so that a state that is full of tasks can drain. */
+    static final Room RESERVE = new Room(1.0 / 16, 0, 0);
+
+    /** For an operator's retries, which must leave room for their results. */
+    static final Room HALF_RESERVE = new Room(RESERVE.excess / 2, 0, 0);
+
+    /** For records whose number the concurrency bounds, or that add at most a few digits. */
+    static final Room UNLIMITED = new Room(Double.POSITIVE_INFINITY, 0, 0);
+
+    /** Storing the results that wait for room must neither make room nor take it from them. */
+    static Room ofStoredResult(long bytes, int waitingMax) {
+      return new Room(RESERVE.excess, bytes, bytes * waitingMax);
+    }
+  }
+
   private static final String FULL = Rejected.Reason.STATE_FULL.name();
 
   /** Distinguishes the refusal from one of the application that has the same kind. */
@@ -37,13 +62,26 @@ final class StateSize {
    *
    * @throws CommandRefusedException if they do not fit
    */
-  void requireRoom(long emittedBytes) {
-    long stored = fork.storedBytes() - storedBytes;
-    long growth = stored + retained(emittedBytes) - eventBytes;
-    String refusal = stored < 0 || growth == 0 ? null : account.refusal(growth);
+  void require(Room room, long emittedBytes) {
+    CommandRefusedException refusal = refusal(room, 0, emittedBytes);
     if (refusal != null) {
-      throw new CommandRefusedException(FULL, refusal, MARK);
+      throw refusal;
     }
+  }
+
+  /** Returns why the current call cannot store so many further bytes, or null. */
+  CommandRefusedException refusal(Room room, long furtherBytes) {
+    return refusal(room, furtherBytes, 0);
+  }
+
+  private CommandRefusedException refusal(Room room, long furtherBytes, long emittedBytes) {
+    long stored = fork.storedBytes() - storedBytes + furtherBytes + room.copyBytes();
+    long growth = stored + retained(emittedBytes) - eventBytes;
+    String problem =
+        stored < 0 || growth == 0 || Double.isInfinite(room.excess())
+            ? null
+            : account.refusal(growth - room.creditBytes(), room.excess());
+    return problem == null ? null : new CommandRefusedException(FULL, problem, MARK);
   }
 
   /** Accepts the changes since the last count. */

@@ -3,9 +3,12 @@ package io.vertxraft.app.impl.model;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.impl.browse.RowCorrection;
+import io.vertxraft.app.impl.model.StateSize.Room;
 import io.vertxraft.app.impl.rows.Bounds;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.service.StoredTask;
 import io.vertxraft.app.impl.service.Tasks;
 import io.vertxraft.impl.rows.KeyForm;
 import io.vertxraft.impl.rows.KeyRange;
@@ -43,28 +46,39 @@ final class TaskCorrection {
               "the container must be %s, or for a removal %s",
               RowIndex.FAILED_TASKS, RowIndex.TASKS));
     }
-    Tasks tasks = new Tasks(state);
+    Tasks tasks = call.fork().tasks();
     int count = 0;
     int bytes = 0;
     byte[] last = null;
     // The tree is immutable, so the changes do not disturb the iteration.
     for (Map.Entry<byte[], byte[]> row : selected(name, request).of(state.table(name).rows())) {
       bytes += row.getValue().length + EFFECTS_BYTES;
-      if (count == BATCH_TASKS_MAX || (count > 0 && bytes > call.entryBytesMax() / 2)) {
+      boolean isFull = isRetry && !hasRoom(call, count == 0);
+      if (isFull || count == BATCH_TASKS_MAX || (count > 0 && bytes > call.entryBytesMax() / 2)) {
         return JsonObject.of("tasks", count, "next", HexFormat.of().formatHex(last));
       }
       last = row.getKey();
       count++;
+      StoredTask task = tasks.at(call.moment()).find(Tasks.nameIn(last)).orElseThrow();
       if (isRetry) {
-        tasks.retry(Tasks.keyIn(last), call.timeMs(), call.effects());
+        tasks.retry(task, call.moment(), call.effects());
       } else {
-        tasks.remove(Tasks.keyIn(last), call.effects());
+        tasks.end(task, call.moment(), call.effects());
       }
     }
     if (count == 0 && request.containsKey("key")) {
       throw RowCorrection.changed(name, "does not exist");
     }
     return JsonObject.of("tasks", count, "next", null);
+  }
+
+  /** A retry adds a row to the queue. A batch ends when that does not fit, and the next fails. */
+  private static boolean hasRoom(HandlerCall call, boolean isRequired) {
+    CommandRefusedException full = call.fork().size().refusal(Room.HALF_RESERVE, EFFECTS_BYTES);
+    if (full != null && isRequired) {
+      throw full;
+    }
+    return full == null;
   }
 
   private static Bounds selected(String name, JsonObject request) {

@@ -29,8 +29,8 @@ final class Transactions {
     this.replica = replica;
   }
 
-  void restart(StateAccount account) {
-    evaluator = new Evaluator<>(replica, account);
+  void restart(StateAccount account, TaskFeed feed) {
+    evaluator = new Evaluator<>(replica, account, feed);
   }
 
   /** Returns the fork; may be called on any thread. */

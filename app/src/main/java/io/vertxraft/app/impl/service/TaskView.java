@@ -11,30 +11,73 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * The committed tasks of a state at one log time; see {@link Tasks}. No method visits a task that
- * it does not return or skip. Immutable.
+ * The tasks of a state at one log time; see {@link Tasks}. No method visits a task that it does not
+ * return. Immutable.
  */
-public record TaskView(Table waiting, Table queue, Table failed, long timeMs) {
-  public static final TaskView EMPTY = new TaskView(Table.EMPTY, Table.EMPTY, Table.EMPTY, 0);
-
-  /** A task with its row. */
-  public record Entry(String tag, UUID id, TaskRow row) {
-    public String key() {
-      return Tasks.keyOf(tag, id);
-    }
-  }
+public record TaskView(Table waiting, Table queue, Table turns, Table failed, long timeMs) {
+  public static final TaskView EMPTY =
+      new TaskView(Table.EMPTY, Table.EMPTY, Table.EMPTY, Table.EMPTY, 0);
 
   public static TaskView of(ManagedState<?> state, long timeMs) {
     Table waiting = state.table(RowIndex.TASKS);
     Table failed = state.table(RowIndex.FAILED_TASKS);
     return waiting.rows().isEmpty() && failed.rows().isEmpty()
         ? EMPTY
-        : new TaskView(waiting, state.table(RowIndex.TASK_QUEUE), failed, timeMs);
+        : new TaskView(
+            waiting,
+            state.table(RowIndex.TASK_QUEUE),
+            state.table(RowIndex.TASK_KEYS),
+            failed,
+            timeMs);
+  }
+
+  /** Returns the same tasks at another log time. */
+  public TaskView at(long otherMs) {
+    return new TaskView(waiting, queue, turns, failed, otherMs);
+  }
+
+  public boolean isEmpty() {
+    return waiting.rows().isEmpty() && failed.rows().isEmpty();
+  }
+
+  /** Finds a task by its {@linkplain StoredTask#name name}. */
+  public Optional<StoredTask> find(String name) {
+    byte[] key = TextRows.keyOf(name);
+    byte[] bytes = waiting.rows().get(key);
+    boolean isFailed = bytes == null;
+    return Optional.ofNullable(isFailed ? failed.rows().get(key) : bytes)
+        .map(row -> taskOf(name, row, isFailed));
+  }
+
+  /** Finds a task of any tag. */
+  public Optional<StoredTask> find(UUID id) {
+    return Stream.concat(waitingTags().stream(), tagsIn(failed.rows()).stream())
+        .flatMap(tag -> find(Tasks.nameOf(tag, id)).stream())
+        .findFirst();
+  }
+
+  private StoredTask taskOf(String name, byte[] bytes, boolean isFailed) {
+    String tag = Tasks.tagIn(name);
+    UUID id = Tasks.idIn(name);
+    TaskRow row = TaskRow.parse(bytes);
+    KeyTurn turn =
+        row.key() == null
+            ? new KeyTurn(true, row.dueMs(), id)
+            : KeyTurn.parse(turns.rows().get(TextRows.keyOf(KeyTurn.nameOf(tag, row))));
+    if (isFailed || !turn.isAdmitted()) {
+      return new StoredTask(tag, id, row, isFailed, null, QueueMark.WAITING);
+    }
+    String place = Tasks.placeOf(tag, turn.dueMs(), id);
+    QueueMark mark = new QueueMark(queue.rows().get(TextRows.keyOf(place)));
+    return new StoredTask(tag, id, row, false, place, mark);
   }
 
   private static byte[] start(String tag) {
@@ -64,20 +107,19 @@ public record TaskView(Table waiting, Table queue, Table failed, long timeMs) {
     return tags;
   }
 
-  /** Returns the first tasks of a tag that are due, without some. */
-  public List<Entry> due(String tag, int countMax, Set<UUID> skipped) {
-    List<Entry> due = new ArrayList<>();
-    for (Map.Entry<byte[], byte[]> each : queue.rows().range(start(tag), endOfDue(tag), false)) {
-      UUID id = Tasks.idIn(TextRows.textOf(each.getKey()));
-      if (!skipped.contains(id)) {
-        byte[] row = waiting.rows().get(TextRows.keyOf(Tasks.keyOf(tag, id)));
-        due.add(new Entry(tag, id, TaskRow.parse(row)));
-      }
-      if (due.size() == countMax) {
-        break;
-      }
-    }
-    return due;
+  /** Returns the rows of the queue that have a tag and are due, in their order. */
+  public Iterable<Map.Entry<byte[], byte[]>> due(String tag) {
+    return queue.rows().range(start(tag), endOfDue(tag), false);
+  }
+
+  /** Returns what decodes the task of a row of the queue, and retains no other row. */
+  public Supplier<StoredTask> readerOf(Map.Entry<byte[], byte[]> queued) {
+    String place = TextRows.textOf(queued.getKey());
+    String tag = Tasks.tagIn(place);
+    UUID id = Tasks.idIn(place);
+    byte[] row = waiting.rows().get(TextRows.keyOf(Tasks.nameOf(tag, id)));
+    QueueMark mark = new QueueMark(queued.getValue());
+    return () -> new StoredTask(tag, id, TaskRow.parse(row), false, place, mark);
   }
 
   /** Returns the log time at which a further task becomes due, or {@link Long#MAX_VALUE}. */
@@ -93,14 +135,19 @@ public record TaskView(Table waiting, Table queue, Table failed, long timeMs) {
     return dueMs;
   }
 
-  /** Returns all tasks of {@link #waiting} or {@link #failed}, by tag and age. */
-  public static List<Entry> entriesOf(Table tasks) {
-    List<Entry> all = new ArrayList<>();
-    for (Map.Entry<byte[], byte[]> row : tasks.rows()) {
-      String key = TextRows.textOf(row.getKey());
-      all.add(new Entry(Tasks.tagIn(key), Tasks.idIn(key), TaskRow.parse(row.getValue())));
-    }
-    return all;
+  /** Returns the tasks that have not failed, by tag and age. */
+  public Stream<StoredTask> allWaiting() {
+    return tasksIn(waiting, false);
+  }
+
+  /** Returns the failed tasks, by tag and age. */
+  public Stream<StoredTask> allFailed() {
+    return tasksIn(failed, true);
+  }
+
+  private Stream<StoredTask> tasksIn(Table tasks, boolean areFailed) {
+    return tasks.rows().stream()
+        .map(row -> taskOf(TextRows.textOf(row.getKey()), row.getValue(), areFailed));
   }
 
   /** Returns the sizes of a state, with its tasks counted by their tags and the given ones. */

@@ -4,31 +4,48 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowChanges;
+import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.impl.rows.InvalidData;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.util.UUID;
+import java.util.function.ToIntFunction;
 
 /**
- * Changes the tasks of a state. The <em>key</em> of a task is its tag, a colon and its id.
+ * Changes the tasks of a leader's fork. The <em>name</em> of a task is its tag, a colon and its id.
  *
- * <p>Invariant: a task is either waiting, with exactly one row in the queue, or failed.
+ * <p>Invariants: a task without a key has failed, or has exactly one row in the queue. So do the
+ * admitted tasks of a key, which are its first ones, and at least one.
  */
 public final class Tasks {
   static final char SEPARATOR = ':';
 
-  /** By key. */
+  private final ManagedState<?> state;
+  private final ToIntFunction<String> concurrencyPerKey;
+
+  /** By name; all tasks that have not failed. */
   private final TextRows waiting;
 
-  /** By tag, due time and id, with colons between them. */
+  /** By tag, due time and id, with colons between them; see {@link QueueMark}. */
   private final TextRows queue;
 
-  /** By key. */
+  /** See {@link KeyTurn}. */
+  private final TextRows turns;
+
+  /** By name. */
   private final TextRows failed;
 
-  public Tasks(ManagedState<?> state) {
+  /**
+   * Creates the tasks of a fork.
+   *
+   * @param concurrencyPerKey how many tasks of one key are admitted, given their tag
+   */
+  public Tasks(ManagedState<?> state, ToIntFunction<String> concurrencyPerKey) {
+    this.state = state;
+    this.concurrencyPerKey = concurrencyPerKey;
     this.waiting = new TextRows(state, RowIndex.TASKS);
     this.queue = new TextRows(state, RowIndex.TASK_QUEUE);
+    this.turns = new TextRows(state, RowIndex.TASK_KEYS);
     this.failed = new TextRows(state, RowIndex.FAILED_TASKS);
   }
 
@@ -43,32 +60,35 @@ public final class Tasks {
     return new UUID(high, Long.MIN_VALUE | (((at.seed() >>> 12) + number) & (-1L >>> 2)));
   }
 
-  /** Returns the id in a task's key, or in its key in the queue. */
-  static UUID idIn(String key) {
-    return UUID.fromString(key.substring(key.lastIndexOf(SEPARATOR) + 1));
+  /** Returns the id at the end of a task's name or place. */
+  static UUID idIn(String text) {
+    return UUID.fromString(text.substring(text.lastIndexOf(SEPARATOR) + 1));
   }
 
   /** Returns the wall-clock time at which a task was enqueued. */
-  static long enqueuedAtMs(UUID id) {
+  public static long enqueuedAtMs(UUID id) {
     return id.getMostSignificantBits() >>> 16;
   }
 
-  /** Returns the key of a task, given the bytes of its row's key. */
-  public static String keyIn(byte[] rowKey) {
+  /** Returns the name of a task, given the bytes of its row's key. */
+  public static String nameIn(byte[] rowKey) {
     return TextRows.textOf(rowKey);
   }
 
-  static String tagIn(String key) {
-    return key.substring(0, key.indexOf(SEPARATOR));
+  static String tagIn(String name) {
+    return name.substring(0, name.indexOf(SEPARATOR));
   }
 
-  static String keyOf(String tag, UUID id) {
+  static String nameOf(String tag, UUID id) {
     return tag + SEPARATOR + id;
   }
 
-  private static String inQueue(String key, TaskRow row) {
-    int idAt = key.indexOf(SEPARATOR);
-    return key.substring(0, idAt + 1) + TextRows.padded(row.dueMs()) + key.substring(idAt);
+  static String placeOf(String tag, long dueMs, UUID id) {
+    return tag + SEPARATOR + TextRows.padded(dueMs) + SEPARATOR + id;
+  }
+
+  public TaskView at(Moment moment) {
+    return TaskView.of(state, moment.timeMs());
   }
 
   /**
@@ -76,8 +96,10 @@ public final class Tasks {
    *
    * @throws InvalidData if its row exceeds the limit
    */
-  public void add(String tag, UUID id, TaskRow row, int bytesMax, RowChanges effects) {
+  public void add(String tag, UUID id, TaskRow row, Moment at, RowChanges effects) {
     byte[] bytes = row.toBytes();
+    // The record of a failure repeats the row, and must fit into an entry too.
+    int bytesMax = at.entryBytesMax() / 3;
     if (bytes.length > bytesMax) {
       throw new InvalidData(
           format(
@@ -85,55 +107,103 @@ public final class Tasks {
                   + " data in a row, and enqueue the key",
               tag, bytes.length, bytesMax));
     }
-    putWaiting(keyOf(tag, id), row, bytes, effects);
-  }
-
-  private void putWaiting(String key, TaskRow row, byte[] bytes, RowChanges effects) {
-    waiting.put(key, bytes, effects);
-    queue.put(inQueue(key, row), TextRows.PRESENT, effects);
-  }
-
-  /** Returns a waiting task, or null. */
-  public TaskRow waiting(String key) {
-    byte[] row = waiting.get(key);
-    return row == null ? null : TaskRow.parse(row);
-  }
-
-  /** Ends a waiting task. */
-  public void end(String key, TaskRow row, RowChanges effects) {
-    waiting.put(key, null, effects);
-    queue.put(inQueue(key, row), null, effects);
-  }
-
-  /** Replaces the row of a waiting task after a failure. */
-  public void fail(String key, TaskRow row, TaskRow next, boolean isLast, RowChanges effects) {
-    end(key, row, effects);
-    if (isLast) {
-      failed.put(key, next.toBytes(), effects);
+    waiting.put(nameOf(tag, id), bytes, effects);
+    if (row.key() == null || turnsOf(tag, row.key()).size() < concurrencyPerKey.applyAsInt(tag)) {
+      admit(tag, id, row, QueueMark.WAITING, effects);
     } else {
-      putWaiting(key, next, next.toBytes(), effects);
+      turns.put(KeyTurn.nameOf(tag, row), new KeyTurn(false, row.dueMs(), id).toBytes(), effects);
+    }
+    admitNext(tag, row, at, effects);
+  }
+
+  private void admit(String tag, UUID id, TaskRow row, QueueMark mark, RowChanges effects) {
+    queue.put(placeOf(tag, row.dueMs(), id), mark.json(), effects);
+    if (row.key() != null) {
+      turns.put(KeyTurn.nameOf(tag, row), new KeyTurn(true, row.dueMs(), id).toBytes(), effects);
     }
   }
 
-  /** Removes a task, whether it waits or has failed. */
-  public void remove(String key, RowChanges effects) {
-    TaskRow row = waiting(key);
-    if (row == null) {
-      failed.put(key, null, effects);
-    } else {
-      end(key, row, effects);
+  private RowTree<byte[]>.Range turnsOf(String tag, String key) {
+    String prefix = KeyTurn.prefixOf(tag, key);
+    return turns.table().rows().range(TextRows.keyOf(prefix), TextRows.keyOf(prefix + '~'), false);
+  }
+
+  /** Admits the first tasks of a row's key, at the end of the queue, so that keys take turns. */
+  private void admitNext(String tag, TaskRow row, Moment at, RowChanges effects) {
+    if (row.key() == null) {
+      return;
+    }
+    RowTree<byte[]> all = turns.table().rows();
+    int first = all.rank(TextRows.keyOf(KeyTurn.prefixOf(tag, row.key())));
+    int count = Math.min(turnsOf(tag, row.key()).size(), concurrencyPerKey.applyAsInt(tag));
+    for (int rank = first + count - 1; rank >= first; rank--) {
+      byte[] name = all.keyAt(rank);
+      KeyTurn turn = KeyTurn.parse(all.get(name));
+      if (turn.isAdmitted()) {
+        return;
+      }
+      long dueMs = Math.max(turn.dueMs(), at.timeMs());
+      turns.put(TextRows.textOf(name), new KeyTurn(true, dueMs, turn.id()).toBytes(), effects);
+      queue.put(placeOf(tag, dueMs, turn.id()), QueueMark.WAITING.json(), effects);
     }
   }
 
-  /** Makes a failed task wait again, with all its attempts; returns false if there is none. */
-  public boolean retry(String key, long timeMs, RowChanges effects) {
-    byte[] bytes = failed.get(key);
-    if (bytes != null) {
-      TaskRow row = TaskRow.parse(bytes);
-      TaskRow next = row.with(0, timeMs, row.error());
-      failed.put(key, null, effects);
-      putWaiting(key, next, next.toBytes(), effects);
+  /** Records an attempt of the task at a place in the queue. */
+  public void begin(byte[] place, Moment at, RowChanges effects) {
+    queue.put(TextRows.textOf(place), QueueMark.running(at.wallMs()).json(), effects);
+  }
+
+  /** Records the progress of a task that is in the queue, where it keeps its place. */
+  public void mark(StoredTask task, QueueMark mark, RowChanges effects) {
+    queue.put(task.place(), mark.json(), effects);
+  }
+
+  /** Replaces the row of an admitted task, and queues it at the time of the new one. */
+  public void requeue(StoredTask task, TaskRow row, QueueMark mark, RowChanges effects) {
+    leaveQueue(task, effects);
+    if (task.isFailed()) {
+      failed.put(task.name(), null, effects);
     }
-    return bytes != null;
+    waiting.put(task.name(), row.toBytes(), effects);
+    admit(task.tag(), task.id(), row, mark, effects);
+  }
+
+  private void leaveQueue(StoredTask task, RowChanges effects) {
+    if (task.place() != null) {
+      queue.put(task.place(), null, effects);
+    }
+  }
+
+  /** Makes a task a failed one, which holds up its key. */
+  public void fail(StoredTask task, TaskRow row, RowChanges effects) {
+    leaveQueue(task, effects);
+    if (!task.isFailed()) {
+      waiting.put(task.name(), null, effects);
+    }
+    failed.put(task.name(), row.toBytes(), effects);
+  }
+
+  /** Removes a task in any state. */
+  public void end(StoredTask task, Moment at, RowChanges effects) {
+    leaveQueue(task, effects);
+    (task.isFailed() ? failed : waiting).put(task.name(), null, effects);
+    if (task.row().key() != null) {
+      turns.put(KeyTurn.nameOf(task.tag(), task.row()), null, effects);
+      admitNext(task.tag(), task.row(), at, effects);
+    }
+  }
+
+  /** Ends a task if it is certain that it has never run, and returns whether it has done so. */
+  public boolean cancel(UUID id, Moment at, RowChanges effects) {
+    StoredTask task = at(at).find(id).filter(StoredTask::hasNeverRun).orElse(null);
+    if (task != null) {
+      end(task, at, effects);
+    }
+    return task != null;
+  }
+
+  /** Makes a failed task wait again, with all its attempts. */
+  public void retry(StoredTask task, Moment at, RowChanges effects) {
+    requeue(task, task.row().withAttempts(0).dueIn(0, at), QueueMark.WAITING, effects);
   }
 }

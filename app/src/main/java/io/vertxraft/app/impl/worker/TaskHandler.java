@@ -14,7 +14,7 @@ import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
-import io.vertxraft.app.impl.service.TaskView;
+import io.vertxraft.app.impl.service.StoredTask;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -23,9 +23,6 @@ import java.util.function.LongUnaryOperator;
  * @param <T> the type of the tasks' values
  */
 public final class TaskHandler<T> {
-  /** A task fails at so many interruptions in a row. */
-  private static final int INTERRUPTIONS_MAX = 6;
-
   private final Model<?> model;
   private final Class<T> type;
   private final Registered<?> registered;
@@ -59,20 +56,32 @@ public final class TaskHandler<T> {
         format("%s has a worker already: keep one, and raise its concurrency", registered));
   }
 
-  /** Returns a task as its worker receives it. */
-  public Task<T> decode(TaskView.Entry task, String groupId) {
+  /** Returns the next attempt of a task, as its worker receives it. */
+  public Task<T> decode(StoredTask task, String groupId, Future<Void> cancelled) {
     T value = type.cast(registered.decode(task.row().payload()));
-    return new Task<>(task.id(), value, task.row().attempts() + 1, groupId);
+    return new Task<>(task.id(), value, task.attempt(), groupId, cancelled);
   }
 
-  /** Calls the worker, and returns its encoded write or null. Never throws. */
-  public Future<Frame> run(TaskView.Entry task, String groupId) {
+  /** Calls the worker. Never throws. */
+  public Future<? extends Write<?>> run(StoredTask task, String groupId, Future<Void> cancelled) {
     try {
       return requireNonNull(
-              worker.run(decode(task, groupId)), "the worker returned null instead of a future")
-          .map(this::encode);
+          worker.run(decode(task, groupId, cancelled)),
+          "the worker returned null instead of a future");
     } catch (Throwable thrown) {
       return Future.failedFuture(thrown);
+    }
+  }
+
+  /** Returns the report of a success. A result that is unusable fails the task for good. */
+  public AttemptEnd success(StoredTask task, Write<?> result) {
+    try {
+      // Only a leader of release 0.0.10 reads the wait, if the result fails.
+      return new AttemptEnd(
+          task.name(), task.attempt(), backoffMs(task, bound -> 0), null, encode(result));
+    } catch (RuntimeException unusable) {
+      String error = "its result cannot be encoded: " + unusable.getMessage();
+      return new AttemptEnd(task.name(), task.attempt(), AttemptEnd.LAST, error, null);
     }
   }
 
@@ -85,36 +94,20 @@ public final class TaskHandler<T> {
   }
 
   /**
-   * Returns the report of an attempt.
+   * Returns the report of a failed attempt.
    *
-   * @param failure null if the worker has succeeded
    * @param random returns a number below its argument
    */
-  public AttemptEnd report(
-      TaskView.Entry task, Frame result, Throwable failure, LongUnaryOperator random) {
-    int attempt = task.row().attempts() + 1;
-    long backoffMs = attempt < options.getAttemptsMax() ? backoffMs(attempt, random) : -1;
-    AttemptEnd end = new AttemptEnd(task.key(), attempt, backoffMs, null, result);
-    return failure == null ? end : end.failed(failure.toString());
+  public AttemptEnd failure(StoredTask task, String error, LongUnaryOperator random) {
+    return new AttemptEnd(task.name(), task.attempt(), backoffMs(task, random), error, null);
   }
 
-  /**
-   * Returns the report that a leader has left a task due. It may not have begun, so this uses none
-   * of its attempts. It may also have ended that leader's process, so the wait grows quickly.
-   */
-  AttemptEnd interruption(TaskView.Entry task, LongUnaryOperator random) {
-    int number = task.row().interruptions() + 1;
-    long waitMs = number < INTERRUPTIONS_MAX ? jittered(1_000L << (2 * (number - 1)), random) : -1;
-    String error = format("the leader has changed while the task was due (%d in a row)", number);
-    return new AttemptEnd(task.key(), -number, waitMs, error, null);
-  }
-
-  private long backoffMs(int attempt, LongUnaryOperator random) {
-    double doubled = Math.scalb((double) options.getBackoffMs(), attempt - 1);
-    return jittered((long) Math.min(doubled, (double) options.getBackoffMsMax()), random);
-  }
-
-  private static long jittered(long fullMs, LongUnaryOperator random) {
+  private long backoffMs(StoredTask task, LongUnaryOperator random) {
+    if (task.attempt() >= options.getAttemptsMax()) {
+      return AttemptEnd.LAST;
+    }
+    double doubled = Math.scalb((double) options.getBackoffMs(), task.attempt() - 1);
+    long fullMs = (long) Math.min(doubled, (double) options.getBackoffMsMax());
     return fullMs - random.applyAsLong(fullMs / 2 + 1);
   }
 }
