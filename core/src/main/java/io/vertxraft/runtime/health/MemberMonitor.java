@@ -33,6 +33,7 @@ import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -370,7 +371,7 @@ final class MemberMonitor {
           ledAt,
           core.leaderId() == null
               ? "no leader is known, so writes are unavailable on this node: "
-                  + (state == NodeState.WAITING
+                  + (ignored != null && (state == NodeState.WAITING || core.handshake().isNew())
                       ? ignored
                       : whyNobodyLeads(now) + (ignored == null ? "" : ". " + ignored))
               : format(
@@ -665,9 +666,11 @@ final class MemberMonitor {
           now,
           format(
               "the storage directory of %s is empty or outdated, but its group has data: it"
-                  + " does not vote until the leader has caught it up; no action is needed while a"
-                  + " quorum of the other members is running",
-              core.nodeId()),
+                  + " does not vote until the leader has caught it up; %s",
+              core.nodeId(),
+              Objects.requireNonNullElse(
+                  ignoredLeader.get(),
+                  "no action is needed while a quorum of the other members is running")),
           now);
     } else if (!hasForgotten) {
       alarms.clear(RaftAlarm.DISK_FORGOT, null, () -> core.nodeId() + " has caught up", now);

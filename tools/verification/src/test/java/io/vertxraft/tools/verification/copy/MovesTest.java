@@ -415,6 +415,9 @@ class MovesTest implements AddressedNetwork.Observer {
         .extracting(RaftAlarm::getText)
         .asString()
         .contains("list " + leaderId + "=HOST:PORT in the option members of " + waiting.id());
+    assertThat(sites.await(waiting.runtime.status()).getAlarms())
+        .extracting(RaftAlarm::getText)
+        .noneMatch(text -> text.contains("no action is needed") || text.contains("force-members"));
   }
 
   @ParameterizedTest
