@@ -5,6 +5,7 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
+import io.vertxraft.app.TaskOptions;
 import io.vertxraft.app.Write;
 import java.time.Instant;
 import java.util.UUID;
@@ -17,6 +18,7 @@ record Outbox(
     @Expires(by = "expiresAt") StateMap<UUID, Session> sessions) {
   static final int MESSAGES = 100_000;
   static final int BODY_CHARS = 100;
+  static final int TASK_KEYS = 10_000;
 
   static final RaftModel<Outbox> MODEL =
       RaftModel.transactional(Outbox.class)
@@ -26,9 +28,16 @@ record Outbox(
               "accept",
               Accept.class,
               (s, w, ctx) -> {
-                s.store(w.id(), w.body());
-                s.accepted.merge(1L, Long::sum);
+                s.accept(w.id(), w.body());
                 ctx.enqueue(new Deliver(w.id()));
+              })
+          .writeVoid(
+              "acceptInOrder",
+              AcceptInOrder.class,
+              (s, w, ctx) -> {
+                s.accept(w.id(), w.body());
+                ctx.enqueue(
+                    new Deliver(w.id()), new TaskOptions().setKey("k" + w.id() % TASK_KEYS));
               })
           .writeVoid(
               "delivered",
@@ -49,6 +58,9 @@ record Outbox(
   /** Like {@link Store}, and enqueues the delivery. */
   record Accept(int id, String body) implements Write<Void> {}
 
+  /** Like {@link Accept}, with one of {@link #TASK_KEYS} keys. */
+  record AcceptInOrder(int id, String body) implements Write<Void> {}
+
   record Deliver(int id) {}
 
   record Delivered(int id, int status) implements Write<Void> {}
@@ -61,6 +73,11 @@ record Outbox(
 
   private void store(int id, String body) {
     messages.put(id, new Message(body, 0));
+  }
+
+  private void accept(int id, String body) {
+    store(id, body);
+    accepted.merge(1L, Long::sum);
   }
 
   private void open(Open open) {

@@ -19,7 +19,8 @@ public final class OutboxMember extends ModelProcess {
   enum Writes {
     PLAIN,
     KEYED,
-    WITH_TASK
+    WITH_TASK,
+    WITH_ORDERED_TASK
   }
 
   /** Selects the {@link Writes} that follow the word. */
@@ -67,6 +68,7 @@ public final class OutboxMember extends ModelProcess {
                   new UUID(random.nextLong(), random.nextLong()).toString(),
                   new Outbox.Store(id, BODY + random.nextInt()));
           case WITH_TASK -> new Outbox.Accept(id, BODY + random.nextInt());
+          case WITH_ORDERED_TASK -> new Outbox.AcceptInOrder(id, BODY + random.nextInt());
         };
     client.apply(write).onComplete(done -> completion.done(done.cause()));
   }

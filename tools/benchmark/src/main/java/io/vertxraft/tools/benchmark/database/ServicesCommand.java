@@ -40,6 +40,7 @@ public final class ServicesCommand implements Callable<Integer> {
   /** In the order of their measurement. Keys are last, because they stay. */
   enum Part {
     TASKS,
+    ORDER,
     EXPIRY,
     KEYS
   }
@@ -54,7 +55,7 @@ public final class ServicesCommand implements Callable<Integer> {
   @Option(
       names = "--parts",
       split = ",",
-      defaultValue = "TASKS,EXPIRY,KEYS",
+      defaultValue = "TASKS,ORDER,EXPIRY,KEYS",
       description = "What to measure (${DEFAULT-VALUE}).")
   private List<Part> parts;
 
@@ -82,6 +83,7 @@ public final class ServicesCommand implements Callable<Integer> {
         out.println(
             switch (part) {
               case TASKS -> tasks(programs, directory.resolve("postgres"));
+              case ORDER -> order();
               case EXPIRY -> expiry();
               case KEYS -> keys();
             });
@@ -155,18 +157,33 @@ public final class ServicesCommand implements Callable<Integer> {
           if (postgres != null) {
             best = Math.max(best, postgres.measureOutbox(clients, options.seconds));
           }
-          table.add("Tasks/s, " + clients + " clients", best, tasksPerSecond(clients));
+          table.add(
+              "Tasks/s, " + clients + " clients", best, tasksPerSecond(Writes.WITH_TASK, clients));
         }
       }
     }
     return table;
   }
 
+  private PairedTable order() throws InterruptedException {
+    warmUp(options.warmUpSeconds / 4, Writes.WITH_ORDERED_TASK);
+    PairedTable table = new PairedTable("Without keys", "With 10,000 keys");
+    for (int round = 0; round < options.rounds; round++) {
+      for (int clients : options.clients) {
+        table.add(
+            "Tasks/s, " + clients + " clients",
+            tasksPerSecond(Writes.WITH_TASK, clients),
+            tasksPerSecond(Writes.WITH_ORDERED_TASK, clients));
+      }
+    }
+    return table;
+  }
+
   /** Counts until the last result is applied, so that a backlog does not help. */
-  private double tasksPerSecond(int clients) throws InterruptedException {
+  private double tasksPerSecond(Writes writes, int clients) throws InterruptedException {
     long before = count(OutboxMember.DRAIN);
     long start = System.nanoTime();
-    load(Writes.WITH_TASK, clients);
+    load(writes, clients);
     long ended = count(OutboxMember.DRAIN) - before;
     return ended * 1e9 / (System.nanoTime() - start);
   }
