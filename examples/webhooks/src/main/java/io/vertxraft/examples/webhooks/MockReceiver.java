@@ -23,7 +23,8 @@ public final class MockReceiver {
         .body()
         .onSuccess(
             event -> {
-              System.out.println("received " + request.getHeader("Webhook-Id") + " " + event);
+              System.out.println(
+                  request.path() + " received " + request.getHeader("Webhook-Id") + " " + event);
               request.response().setStatusCode(204).end();
             });
   }

@@ -4,6 +4,7 @@ import io.vertxraft.app.Expires;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.TaskOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import java.time.Duration;
@@ -31,16 +32,18 @@ record Webhooks(@Expires(by = "expiresAt") StateMap<UUID, Webhooks.Delivery> del
   /** While it is pending, it has no {@code httpStatus} and no {@code attempts}. */
   record Delivery(Status status, Integer httpStatus, Integer attempts, Instant expiresAt) {}
 
-  record Accept(String event) implements Write<UUID> {}
+  record Accept(String receiver, String event) implements Write<UUID> {}
 
-  record Deliver(String event) {}
+  record Deliver(String receiver, String event) {}
 
   record Finish(UUID id, int httpStatus, int attempts) implements Write<Void> {}
 
   record Find(UUID id) implements Query<Delivery> {}
 
   private UUID accept(Accept write, WriteContext context) {
-    UUID id = context.enqueue(new Deliver(write.event()));
+    // Each receiver gets its events in their order, and one that is down delays no other.
+    TaskOptions inOrder = new TaskOptions().setKey(write.receiver());
+    UUID id = context.enqueue(new Deliver(write.receiver(), write.event()), inOrder);
     deliveries.put(id, new Delivery(Status.PENDING, null, null, context.now().plus(RETENTION)));
     return id;
   }

@@ -23,7 +23,7 @@ record WebhooksApi(AppClient app) {
   Router router(Vertx vertx) {
     Router router = Router.router(vertx);
     router
-        .post("/events")
+        .postWithRegex("/receivers/(?<receiver>[a-z0-9-]{1,63})/events")
         .consumes("application/json")
         .handler(BodyHandler.create(false).setBodyLimit(EVENT_BYTES_MAX))
         .respond(this::accept);
@@ -38,7 +38,7 @@ record WebhooksApi(AppClient app) {
 
   private Future<JsonObject> accept(RoutingContext http) {
     String key = http.request().getHeader("Idempotency-Key");
-    return app.apply(Idempotent.of(key, new Accept(eventOf(http))))
+    return app.apply(Idempotent.of(key, new Accept(http.pathParam("receiver"), eventOf(http))))
         .map(
             id -> {
               http.response().setStatusCode(202).putHeader("Location", "/deliveries/" + id);

@@ -31,9 +31,10 @@ public final class WebhooksMain {
   private static void start(int port, Map<String, String> settings) {
     String url =
         Objects.requireNonNull(
-            settings.get("WEBHOOK_URL"), "set WEBHOOK_URL to the receiver's URL");
+            settings.get("WEBHOOK_URL"), "set WEBHOOK_URL to the URL of the receivers");
     WorkerOptions retries =
         new WorkerOptions()
+            .setTimeoutMs(10_000)
             .setAttemptsMax(Integer.parseInt(settings.getOrDefault("WEBHOOK_ATTEMPTS", "25")));
 
     Vertx vertx = Vertx.vertx(new VertxOptions().setTracingOptions(new TracingOptions()));

@@ -33,7 +33,7 @@ class WebhooksApiTest {
 
   @BeforeEach
   void start() {
-    Sender sender = new Sender(vertx.createHttpClient(), serve(this::receive) + "/hook");
+    Sender sender = new Sender(vertx.createHttpClient(), serve(this::receive) + "/hook/{receiver}");
     cluster =
         TestCluster.of(1, Webhooks.MODEL)
             .beforeDeploy(app -> app.worker(Deliver.class, sender))
@@ -77,7 +77,7 @@ class WebhooksApiTest {
 
   private HttpResponse<String> post(String key, String event) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(api + "/events"))
+        HttpRequest.newBuilder(URI.create(api + "/receivers/shop/events"))
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(event));
     return send(key == null ? request : request.header("Idempotency-Key", key));
@@ -97,7 +97,7 @@ class WebhooksApiTest {
     assertThat(post("key", EVENT).body()).isEqualTo(accepted.body());
     assertThat(post("key", "{}").statusCode()).isEqualTo(422);
     String id = new JsonObject(accepted.body()).getString("id");
-    assertThat(received).containsOnly("/hook " + id + " " + EVENT);
+    assertThat(received).containsOnly("/hook/shop " + id + " " + EVENT);
   }
 
   @Test
@@ -106,7 +106,7 @@ class WebhooksApiTest {
 
     awaitStatus(post("key", EVENT), "REFUSED");
 
-    assertThat(received).allMatch(line -> line.startsWith("/hook "));
+    assertThat(received).allMatch(line -> line.startsWith("/hook/shop "));
   }
 
   @Test

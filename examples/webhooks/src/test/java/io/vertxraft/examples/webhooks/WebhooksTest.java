@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The model, in virtual time. */
 class WebhooksTest {
   private final TestModel<Webhooks> service = TestModel.of(Webhooks.MODEL);
-  private final UUID id = service.apply(Idempotent.of("key", new Accept("{}")));
+  private final UUID id = service.apply(Idempotent.of("key", new Accept("shop", "{}")));
 
   private void receiverAnswers(int status) {
     service.runTasks(Deliver.class, task -> Sender.outcome(task, status));
@@ -31,7 +31,8 @@ class WebhooksTest {
 
   @Test
   void aRepeatedRequestAddsNoTaskAlsoAfterARestart() {
-    assertThat(service.restart().apply(Idempotent.of("key", new Accept("{}")))).isEqualTo(id);
+    assertThat(service.restart().apply(Idempotent.of("key", new Accept("shop", "{}"))))
+        .isEqualTo(id);
 
     assertThat(service.tasks(Deliver.class)).extracting(Task::id).containsExactly(id);
   }
@@ -48,6 +49,17 @@ class WebhooksTest {
     assertThat(delivery())
         .isEqualTo(new Delivery(Status.DELIVERED, 204, 4, service.now().plus(RETENTION)));
     assertThat(service.tasks(Deliver.class)).isEmpty();
+  }
+
+  @Test
+  void aReceiverThatIsDownHoldsUpOnlyItsOwnLaterEvents() {
+    UUID later = service.apply(new Accept("shop", "{}"));
+    UUID other = service.apply(new Accept("billing", "{}"));
+
+    service.runTasks(Deliver.class, task -> Sender.outcome(task, task.id().equals(id) ? 503 : 204));
+
+    assertThat(service.read(new Find(later)).status()).isEqualTo(Status.PENDING);
+    assertThat(service.read(new Find(other)).status()).isEqualTo(Status.DELIVERED);
   }
 
   @Test
