@@ -294,12 +294,12 @@ paths:
         | `read` | none, to list the containers; or `container`, optionally with `key` or `prefix`, `from` (inclusive) and `to` (exclusive) in the form of a prefix, `duplicates` for an index, `reverse`, `after` and `limit` (100, at most 1,000) |
         | `put` | `container`, `key`, `value` with each component that is set in the row, and `expected` unless the row is new |
         | `remove` | `container`, `key`, `expected` |
-        | `retry-tasks` | `container`, which is raft.tasks.failed; and `key` for one task, or `tag` for all with it |
+        | `retry-tasks` | `container`, which is raft.tasks.failed; and `key` for one task, `keys` for those of a list that are still there, or `tag` for all with it |
         | `remove-tasks` | the same; `container` may also be raft.tasks |
         | `call` | `tag`, and `json`, in which a write needs every component |
 
-        A request with `tag` changes one batch of at most 500 tasks: repeat it with its `next` as `after`, until that is
-        null. The `key` of a task that is not in the container gets 409. A leader without these operations answers 422
+        A request with `keys` or `tag` changes one batch of at most 500 tasks: repeat it with its `next` as `after`, until
+        that is null. A `read` of tasks whose `key` or `prefix` is an id finds that task in either container. The `key` of a task that is not in the container gets 409. A leader without these operations answers 422
         with the code ROWS_NOT_SERVED.
 
         A failure has the status of HttpFailures, or 409 with the code ROW_CHANGED if the row is not the expected one.
@@ -1288,7 +1288,14 @@ components:
         container: {type: string, description: 'The container of the rows, also for an index.'}
         total: {type: integer, format: int64, description: The rows on all pages.}
         offset: {type: integer, format: int64, description: The rows before this page.}
-        rows: {type: array, items: {type: object, description: 'key, value and complete. A page ends at about 256 KiB.'}}
+        rows:
+          type: array
+          items:
+            type: object
+            description: >-
+              key, value and complete. A page ends at about 256 KiB. The row of a task also has task, with its id, tag,
+              key, state (WAITING, RUNNING, APPLYING or FAILED), attempts, waitsForKey, error and value, and the times of
+              day sinceMs, enqueuedAtMs, failedAtMs and dueAtMs, which are null if they are unknown or do not apply.
         next: {type: [string, 'null'], description: The value of after for the next page or batch.}
         outcome: {type: string, enum: [DONE]}
         tasks: {type: integer, format: int64, description: The tasks that this batch has retried or removed.}

@@ -89,6 +89,9 @@ public class RaftAlarm {
   /** The expiry of a map with rows is new or changed, and removes nothing until it is confirmed. */
   public static final String EXPIRY_UNCONFIRMED = "EXPIRY_UNCONFIRMED";
 
+  /** The oldest due task of a tag has waited for over a minute for its attempt or its result. */
+  public static final String TASKS_LATE = "TASKS_LATE";
+
   /**
    * The clock of a transactional model's leader differs from a quorum's by over 30 s, or the clocks
    * of no quorum agree that closely.

@@ -113,37 +113,6 @@ class StateRowsTest {
   }
 
   @Test
-  void theTasksOfATagAreRetriedBatchAfterBatch() {
-    console.on(
-        "api/v1/rows/retry-tasks",
-        exchange -> {
-          boolean isFirst = !request().containsKey("after");
-          JsonObject batch =
-              JsonObject.of("tasks", isFirst ? 500 : 7, "next", isFirst ? "0a" : null);
-          ScriptedConsole.send(exchange, 200, "application/json", batch.encode());
-        });
-
-    assertThat(rows("retry-tasks", "--tag", "mail")).isZero();
-
-    assertThat(request().getMap()).containsEntry("tag", "mail").containsEntry("after", "0a");
-    assertThat(streams.written.toString(UTF_8))
-        .isEqualTo("{\"container\":\"raft.tasks.failed\",\"tasks\":507}\n");
-  }
-
-  @Test
-  void removingTasksNeedsAKeyOrATagAndAnOptionForWaitingOnes() {
-    console.on("api/v1/rows/remove-tasks", JsonObject.of("tasks", 1));
-
-    assertThat(rows("remove-tasks")).isEqualTo(2);
-    assertThat(rows("remove-tasks", "--row", "mail:1", "--tag", "mail")).isEqualTo(2);
-    assertThat(console.requests).isEmpty();
-    assertThat(rows("remove-tasks", "--row", "mail:1")).isZero();
-    assertThat(request().getString("container")).isEqualTo("raft.tasks.failed");
-    assertThat(rows("remove-tasks", "--row", "mail:1", "--waiting")).isZero();
-    assertThat(request().getString("container")).isEqualTo("raft.tasks");
-  }
-
-  @Test
   void theLineOfAnotherRowIsRefused() {
     JsonObject row = JsonObject.of("key", "43", "value", "true");
     console.on("api/v1/rows/read", JsonObject.of("rows", JsonArray.of(row)));

@@ -334,6 +334,9 @@ final class GroupMember {
               core,
               peer -> PeerClocks.ask(peers.calls(), peer, options.getElectionTimeoutMs()));
       health.watchClock(clock::alarm);
+      evaluating
+          .workerRecords()
+          .ifPresent(workers -> health.watchTasks(() -> workers.lateness(logTime.nowMs())));
       Evaluations.Links links =
           new Evaluations.Links(health.stateMachine(), clock, order::clear, failureSink);
       created.evaluateWith(new Evaluations(parts, evaluating, applied, proposals, logTime, links));

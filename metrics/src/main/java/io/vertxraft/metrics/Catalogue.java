@@ -289,6 +289,7 @@ final class Catalogue {
           RaftAlarm.COMPONENT_DROPPED,
           RaftAlarm.INDEX_DUPLICATES,
           RaftAlarm.EXPIRY_UNCONFIRMED,
+          RaftAlarm.TASKS_LATE,
           RaftAlarm.CLOCK_SKEW,
           RaftAlarm.STATE_DIVERGED,
           RaftAlarm.STATE_LIMIT,

@@ -21,6 +21,9 @@ public interface WorkerRecords {
    */
   Buffer evaluateNext(Moment at);
 
+  /** Returns the text of the alarm {@code TASKS_LATE} at a log time, or null; on any thread. */
+  String lateness(long timeMs);
+
   /**
    * Starts no attempt until a step has ended; may be called on any thread.
    *

@@ -89,6 +89,11 @@ public final class MemberHealth {
     monitor.watchClock(skew);
   }
 
+  /** Sets the source of the text of the alarm {@code TASKS_LATE}, which is null without one. */
+  public void watchTasks(Supplier<String> lateness) {
+    monitor.watchTasks(lateness);
+  }
+
   /** Sets the source of the time that a write to the log takes, in nanoseconds. */
   public void watchWrites(LongSupplier nanos) {
     monitor.watchWrites(nanos);

@@ -94,6 +94,7 @@ final class MemberMonitor {
   private Supplier<String> diskShortage = () -> null;
   private Supplier<String> largeState = () -> null;
   private Supplier<String> clockSkew = () -> null;
+  private Supplier<String> lateTasks = () -> null;
   private Supplier<BacklogReport> backlog = () -> null;
   private LongSupplier writeNanos = () -> 0;
   private Predicate<String> doubles = member -> false;
@@ -166,6 +167,10 @@ final class MemberMonitor {
   void watchSpace(Supplier<String> disk, Supplier<String> state) {
     diskShortage = disk;
     largeState = state;
+  }
+
+  void watchTasks(Supplier<String> lateness) {
+    lateTasks = lateness;
   }
 
   void watchClock(Supplier<String> skew) {
@@ -732,6 +737,7 @@ final class MemberMonitor {
         now);
     report(RaftAlarm.INDEX_DUPLICATES, observed.duplicates(), "no index has duplicates", now);
     report(RaftAlarm.EXPIRY_UNCONFIRMED, observed.unconfirmedExpiry(), "no expiry waits", now);
+    report(RaftAlarm.TASKS_LATE, lateTasks.get(), "no task of this member is late", now);
     report(RaftAlarm.CLOCK_SKEW, clockSkew.get(), "no wrong clock affects the leader", now);
   }
 

@@ -5,7 +5,7 @@ import { bytes, count, isAnswering, plural } from './format.js';
 
 const COLUMNS = [['Container'], ['Rows', 'number'], ['Bytes', 'number']];
 const ABOUT = new Map([['raft.timers', 'Writes that the application has scheduled. '],
-  ['raft.tasks', 'Tasks that wait or run. Their dueMs is log time, not the time of day. '], ['raft.tasks.failed', 'Tasks whose last attempt has failed, at the log time dueMs. ']]);
+  ['raft.tasks', 'Tasks that wait or run. An id also finds a failed task. '], ['raft.tasks.failed', 'Tasks that have failed for good. An id finds any task. ']]);
 
 function hasContainers(status) {
   return Array.isArray(status?.containers) && status.containers.length > 0;
@@ -69,6 +69,6 @@ export function containerHeading(container) {
   return [
     h('h2', {}, name, by && h('span', { class: unique ? 'tag lead' : 'tag' }, unique ? 'unique' : 'not unique'), ' ',
       h('small', { class: 'muted' }, size)),
-    h('p', { class: 'muted' }, kind, key && [indexOf ? 'Search by ' : 'Key: ', code(key)]),
+    h('p', { class: 'muted' }, kind, key && !container.tags && [indexOf ? 'Search by ' : 'Key: ', code(key)]),
   ];
 }

@@ -26,7 +26,7 @@ export function scheduledWrite(row) {
   }
 }
 
-/** When a timer or a waiting task is due. Its `dueMs` is log time, which only the leader's status relates to the time of day. */
+/** When a timer is due. Its `dueMs` is log time, which only the leader's status relates to the time of day. */
 export function due(row, leader) {
   const leftMs = JSON.parse(row.value).dueMs - Number(leader?.attributes?.['raft.logTimeMs']);
   if (Number.isNaN(leftMs)) {

@@ -75,7 +75,8 @@ export class Rows {
         this.turnTo(dataset.to === 'next' ? [...positions, next] : positions.slice(0, -1));
       },
       'rows-edit': ({ dataset }) => this.editor.open(this.named(this.shown.container), rowOf(dataset)),
-      'rows-tasks': ({ dataset }) => this.taskDialog.open(this.chosen, dataset, rowOf(dataset)),
+      'rows-tasks': ({ dataset }) => this.taskDialog.open(dataset.tag ? this.chosen.name : this.shown.container, dataset,
+        rowOf(dataset), this.shown?.search),
       'rows-add': () => this.editor.open(this.named(this.chosen.indexOf) ?? this.chosen, null),
     };
   }
@@ -143,6 +144,8 @@ export class Rows {
       this.callForm.offer(answer.calls, this.isWritable);
       const leader = members.find((member) => member.nodeId === leaderId && isAnswering(member));
       show(byId('rows-body'), this.chosen ? this.body(leader?.status) : note('Choose a container or an index to see its rows.'));
+      const isSearch = Object.values(searchOf(this.selection.filters)).some(Boolean);
+      show(byId('rows-tags'), taskTags(this.chosen, this.isWritable, isSearch ? this.shown : undefined));
       this.markRow();
       this.reveal();
     }
@@ -158,11 +161,10 @@ export class Rows {
     }
     const canAdd = this.isWritable && !isOfLibrary(chosen) && Boolean(chosen?.key || chosen?.rows === 0);
     show(byId('rows-head'), chosen && [containerHeading(chosen), canAdd && button('rows-add', 'Add row', { 'aria-haspopup': 'dialog' })]);
-    show(byId('rows-tags'), taskTags(chosen, this.isWritable));
     byId('rows-filter').hidden = !chosen?.key;
     byId('rows-duplicates').parentElement.hidden = !chosen?.indexOf;
     const form = chosen?.key?.startsWith('{') && byId('rows-match').value !== 'key' ? `First part, or ${chosen.key}` : chosen?.key;
-    BOUNDS.forEach((name) => { byId(`rows-${name}`).placeholder = form ?? ''; });
+    BOUNDS.forEach((name) => { byId(`rows-${name}`).placeholder = chosen?.tags ? 'Tag or id' : form ?? ''; });
   }
 
   /** Reads the selected page, and returns the content below the filters. */
@@ -177,7 +179,7 @@ export class Rows {
         this.positions = positions.slice(0, -1);
         return this.body(leader);
       }
-      this.shown = { ...answer, positions };
+      this.shown = { ...answer, positions, search };
     }
     byId('rows-body').ariaBusy = String(!answer);
     const failed = problem && h('p', { class: 'problem', role: 'alert', 'data-key': 'problem' }, problem);

@@ -3,7 +3,7 @@
 import { h, table } from './dom.js';
 import { count } from './format.js';
 import { due, indexed, scheduledWrite } from './rowcells.js';
-import { taskButtons } from './rowtasks.js';
+import { TASK_COLUMNS, taskButtons } from './rowtasks.js';
 
 const PREVIEW_CHARS = 600;
 
@@ -18,18 +18,18 @@ export const button = (act, label, more) => h('button', { class: 'button', type:
  * @param leader the leader's status, if there is one
  */
 export function rowTable({ rows, container }, chosen, isWritable, leader) {
-  const { name, by, timers, tags } = chosen;
-  const actions = (row) => (tags ? taskButtons(chosen, { 'data-row': row.key })
+  const { by, timers, tags } = chosen;
+  const actions = (row) => (tags ? taskButtons(container, { 'data-row': row.key })
     : button('rows-edit', timers ? 'Cancel…' : 'Edit', { 'data-row': row.key, 'aria-haspopup': 'dialog' }));
-  const columns = [
+  const content = rows.every((row) => row.task) ? TASK_COLUMNS : [
     ['Key', 'wrap key-cell', (row) => code(cut(row.key ?? '–'))],
     by && [by.join(', '), 'wrap derived', (row) => code(cut(by.map((path) => indexed(row, path)).join(', ')))],
-    (timers || name === 'raft.tasks') && ['Due', 'derived due', (row) => due(row, leader)],
+    timers && ['Due', 'derived due', (row) => due(row, leader)],
     timers ? ['Write', 'wrap', (row) => code(cut(scheduledWrite(row)))]
       // Only the editor can show the rest of a shortened value.
       : ['Value', 'wrap', (row) => (isWritable ? h('code', { class: 'json preview' }, cut(row.value)) : code(row.value))],
-    isWritable && ['Actions', 'row-menu', actions],
-  ].filter(Boolean);
+  ];
+  const columns = [...content, isWritable && ['Actions', 'row-menu', actions]].filter(Boolean);
   return table(`Rows of ${container}`, columns,
     rows.map((row) => ({ key: row.key, cells: columns.map(([, , cell]) => cell(row)) })), 'rows compact');
 }

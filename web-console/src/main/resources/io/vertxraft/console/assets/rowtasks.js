@@ -1,25 +1,67 @@
-// The buttons and the dialog that retry or remove tasks in the Rows tab: one task, or all of a tag in batches.
+// The tasks in the Rows tab: their columns, and the buttons and the dialog that retry or remove one task or a list.
 
 import { post } from './api.js';
 import { byId, h } from './dom.js';
-import { plural } from './format.js';
+import { count, plural } from './format.js';
 import { indented } from './jsontree.js';
 import { done, failure, onConfirm, Outcome } from './outcome.js';
+import { when } from './time.js';
+
+const FAILED = 'raft.tasks.failed';
+const BATCH = 500;
+const TEXT_CHARS = 300;
+const STATES = { WAITING: 'Waiting', RUNNING: 'Running', APPLYING: 'Result waits', FAILED: 'Failed' };
 
 const tasks = (number) => plural(number, 'task', 'tasks');
-const isFailed = (container) => container.name === 'raft.tasks.failed';
+const below = (text) => text && h('div', { class: 'muted' }, text);
+const cut = (text) => (text?.length > TEXT_CHARS ? `${text.slice(0, TEXT_CHARS)}…` : text);
 
-/** The buttons for a selection, which is `data-row` or `data-tag`. Only a failed task can be retried. */
+function nextRun({ waitsForKey, dueAtMs }) {
+  return waitsForKey ? 'After the earlier tasks of its key' : dueAtMs === null ? '–' : when(dueAtMs);
+}
+
+/** The columns of rows that describe their tasks, each with a title, a class and a cell. */
+export const TASK_COLUMNS = [
+  ['Task', 'wrap', ({ task }) => [h('code', {}, task.tag), ' ', h('code', { class: 'task-id' }, task.id),
+    task.value && h('code', { class: 'json preview muted' }, cut(task.value))]],
+  ['Key', 'wrap derived', ({ task }) => task.key ?? '–'],
+  ['State', 'derived due', ({ task }) => [STATES[task.state], below(task.sinceMs && `since ${when(task.sinceMs)}`)]],
+  ['Attempts', 'derived number', ({ task }) => count(task.attempts)],
+  ['Next run', 'wrap derived', ({ task }) => nextRun(task)],
+  ['Last failure', 'wrap task-error', ({ task }) => (task.error === null ? '–'
+    : [task.error || 'Not recorded, because the state was full', below(task.failedAtMs && when(task.failedAtMs))])],
+];
+
+/** The buttons for a selection, which is `data-row` or `data-tag`, or else the search. Only a failed task can be retried. */
 export function taskButtons(container, selection, suffix = '') {
-  return h('span', { class: 'task-buttons' }, [isFailed(container) && 'Retry', 'Remove'].filter(Boolean).map((verb) => h('button',
+  return h('span', { class: 'task-buttons' }, [container === FAILED && 'Retry', 'Remove'].filter(Boolean).map((verb) => h('button',
     { class: 'button', type: 'button', 'data-act': 'rows-tasks', 'data-verb': verb, 'aria-haspopup': 'dialog', ...selection },
     `${verb}${suffix}…`)));
 }
 
-/** A line for each tag that has tasks in a container. */
-export function taskTags(container, isWritable) {
+/** A line for each tag that has tasks in a container. During a search, one line for its result instead. */
+export function taskTags(container, isWritable, found) {
+  if (container?.tags && found !== undefined) {
+    return found?.total > 1 && h('li', { 'data-key': ':' }, h('span', {}, `${tasks(found.total)} match`),
+      isWritable && taskButtons(found.container, {}, ' all'));
+  }
   return (container?.tags ?? []).filter(({ rows }) => rows > 0).map(({ tag, rows }) => h('li', { 'data-key': tag },
-    h('span', {}, h('code', {}, tag), `: ${tasks(rows)}`), isWritable && taskButtons(container, { 'data-tag': tag }, ' all')));
+    h('span', {}, h('code', {}, tag), `: ${tasks(rows)}`), isWritable && taskButtons(container.name, { 'data-tag': tag }, ' all')));
+}
+
+/** Returns the keys of the tasks that a request selects, or null if `goesOn` ends that early. */
+async function listKeys(request, goesOn) {
+  const keys = [];
+  let [after, total] = [null, Infinity];
+  do {
+    const page = await post('rows/read', { ...request, after, limit: 1000 });
+    keys.push(...page.rows.map(({ key }) => key));
+    [after, total] = [page.next, Math.min(total, page.total)];
+    if (!goesOn(`Counting: ${tasks(keys.length)} so far.`)) {
+      return null;
+    }
+  } while (after && keys.length < total);
+  return keys;
 }
 
 export class TaskDialog {
@@ -31,34 +73,57 @@ export class TaskDialog {
     onConfirm(byId('task-confirm'), () => this.run());
   }
 
-  /** Asks before `verb` is applied to a row, or else to all tasks of a tag. */
-  open(container, { verb, tag }, row) {
-    const kind = isFailed(container) ? 'failed' : 'waiting';
-    const title = row ? `${verb} the ${kind} task ${row.key}` : `${verb} all ${kind} tasks of ${tag}`;
-    this.change = { verb, title, body: { container: container.name, key: row?.key, tag } };
+  /** Asks before `verb` is applied to a row, or else to the tasks that a tag or the search selects now. */
+  async open(container, { verb, tag }, row, search) {
+    const kind = container === FAILED ? 'failed' : 'waiting';
+    const title = row ? `${verb} the ${kind} task ${row.key}` : `${verb} ${kind} tasks${tag ? ` of ${tag}` : ''}`;
+    const change = { verb, title, container, keys: row ? [row.key] : null };
+    this.change = change;
     byId('task-title').textContent = row ? `${verb} this ${kind} task?` : `${title}?`;
     byId('task-about').textContent = verb === 'Retry' ? 'A retried task is due at once, and has all its attempts again.'
-      : `A removal cannot be undone.${isFailed(container) ? '' : ' A running attempt continues, but its result is discarded.'}`;
-    Object.assign(byId('task-json'), { hidden: !row, textContent: row && `${row.key}\n${indented(row.value)}` });
-    Object.assign(byId('task-confirm'), { hidden: false, textContent: row ? verb : `${verb} all` });
+      : `A removal cannot be undone.${container === FAILED ? '' : ' A running attempt continues, but its result is discarded.'}`;
+    Object.assign(byId('task-json'), { hidden: !row, textContent: row && `${row.key}\n${indented(row.task?.value ?? row.value)}` });
+    Object.assign(byId('task-confirm'), { hidden: !row, textContent: verb });
     this.outcome.clear();
     byId('task').showModal();
+    if (!row) {
+      await this.count(change, { container, ...tag ? { prefix: `${tag}:` } : search });
+    }
+  }
+
+  async count(change, request) {
+    const say = (result) => {
+      const isShown = this.change === change && byId('task').open;
+      if (isShown) {
+        this.outcome.say(result);
+      }
+      return isShown;
+    };
+    try {
+      change.keys = await listKeys(request, (text) => say({ kind: 'muted', text }));
+      const listed = change.keys && tasks(change.keys.length);
+      if (listed && say({ kind: '', text: `This changes ${listed}. Tasks that arrive from now on stay as they are.` })) {
+        Object.assign(byId('task-confirm'), { hidden: change.keys.length === 0, textContent: `${change.verb} ${listed}` });
+      }
+    } catch (problem) {
+      say({ kind: 'critical', label: 'Failed', text: problem.message });
+    }
   }
 
   /** Closing the dialog stops the change after the current batch. */
   async run() {
-    const { verb, title, body } = this.change;
-    let [changed, after] = [0, null];
+    const { verb, title, container, keys } = this.change;
+    let [changed, from, after] = [0, 0, null];
     const total = () => `${verb === 'Retry' ? 'Retried' : 'Removed'} ${tasks(changed)}`;
     byId('task-leave').focus();
     byId('task-confirm').hidden = true;
     await this.outcome.send(title, async (progress) => {
       try {
         while (progress(`${total()} so far. Close this dialog to stop after the current batch.`)) {
-          const batch = await post(`rows/${verb.toLowerCase()}-tasks`, { ...body, after });
-          [changed, after] = [changed + batch.tasks, batch.next];
-          if (!after) {
-            return done(`${total()}.`);
+          const batch = await post(`rows/${verb.toLowerCase()}-tasks`, { container, keys: keys.slice(from, from + BATCH), after });
+          [changed, from, after] = [changed + batch.tasks, batch.next ? from : from + BATCH, batch.next];
+          if (from >= keys.length) {
+            return done(`${total()}.${changed < keys.length ? ` ${tasks(keys.length - changed)} had left the list.` : ''}`);
           }
         }
         return { kind: 'warning', label: 'Stopped', text: `${total()}. The others are unchanged.` };

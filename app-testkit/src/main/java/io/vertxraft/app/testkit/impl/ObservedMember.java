@@ -78,6 +78,11 @@ public final class ObservedMember<S> extends DelegatingStateMachine
     }
 
     @Override
+    public String lateness(long timeMs) {
+      return records.lateness(timeMs);
+    }
+
+    @Override
     public Future<Void> pause(Future<?> step, long waitMsMax) {
       return records.pause(step, waitMsMax);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
@@ -33,6 +34,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -125,6 +127,10 @@ class ConsoleTasksTest {
     for (int i = 0; i < fields.length; i += 2) {
       body.put(fields[i], fields[i + 1]);
     }
+    return post(operation, body);
+  }
+
+  private JsonObject post(String operation, JsonObject body) {
     return send(
         HttpRequest.newBuilder(URI.create(url + "api/v1/rows/" + operation))
             .headers("Content-Type", "application/json", "X-Raft-Console", "1")
@@ -161,7 +167,9 @@ class ConsoleTasksTest {
   void aModelWithTasksListsTheirContainersWhileTheyAreEmpty() {
     deploy("a", false, raft -> {});
 
-    assertThat(post("read", null).getJsonArray("containers").stream().map(JsonObject.class::cast))
+    assertThat(
+            post("read", new JsonObject()).getJsonArray("containers").stream()
+                .map(JsonObject.class::cast))
         .extracting(each -> each.getString("name") + " " + each.containsKey("tags"))
         .containsExactly("sent false", WAITING + " true", FAILED + " true", "raft.timers false");
     assertThat(post("read", FAILED, "prefix", "mail:").getJsonArray("rows")).isEmpty();
@@ -186,6 +194,41 @@ class ConsoleTasksTest {
     assertThat(send(audit).encode())
         .contains("rows/retry-tasks", "{\"container\":\"raft.tasks.failed\",\"tasks\":1}")
         .doesNotContain("secret", attempts.get(0).id().toString());
+  }
+
+  @Test
+  void anIdFindsItsTaskInEitherContainerWithItsStateAndTimes() {
+    long startMs = System.currentTimeMillis();
+    RaftApp<State> app = withFailed(new Enqueue(1, "first", 0));
+    outcome = Promise.<Write<?>>promise().future();
+    app.apply(new Enqueue(1, "second", 0)).await();
+    Await.until(() -> attempts.size() == 2);
+
+    JsonObject page = post("read", WAITING, "prefix", attempts.get(0).id().toString());
+
+    assertThat(page.getString("container")).isEqualTo(FAILED);
+    JsonObject failed = page.getJsonArray("rows").getJsonObject(0).getJsonObject("task");
+    assertThat(failed.getMap())
+        .containsEntry("state", "FAILED")
+        .containsEntry("attempts", 1)
+        .containsEntry("dueAtMs", null)
+        .containsEntry("value", "{\"text\":\"first\"}");
+    assertThat(failed.getString("error")).endsWith("the receiver is down");
+    assertThat(failed.getLong("failedAtMs")).isBetween(startMs, System.currentTimeMillis());
+    JsonObject running = first(WAITING).getJsonObject("task");
+    assertThat(running.getMap()).containsEntry("state", "RUNNING").containsEntry("attempts", 1);
+    assertThat(running.getLong("sinceMs")).isGreaterThanOrEqualTo(failed.getLong("failedAtMs"));
+  }
+
+  @Test
+  void aListChangesOnlyItsOwnTasksAndSkipsThoseThatHaveGone() {
+    withFailed(new Enqueue(3, "", 0));
+    JsonArray keys = JsonArray.of(first(FAILED).getString("key"), "mail:" + new UUID(0, 0));
+
+    JsonObject batch = post("remove-tasks", JsonObject.of("container", FAILED, "keys", keys));
+
+    assertThat(batch.getInteger("tasks")).isOne();
+    assertThat(total(FAILED)).isEqualTo(2);
   }
 
   @Test

@@ -351,6 +351,20 @@ class TasksTest extends RunnerFixture {
   }
 
   @Test
+  void aTagIsLateOnceADueTaskHasNotRunForAMinute() {
+    options.setConcurrency(1).setTimeoutMs(600_000);
+    start(this::record);
+    apply(new Post("long"));
+    pass(1_000);
+    apply(new Post("behind"));
+
+    assertThat(leader.machine.tasks().lateness(60_999)).isNull();
+    assertThat(leader.machine.tasks().lateness(61_000)).contains("tasks of send have been due");
+    leader.machine.servesAsLeader(false);
+    assertThat(leader.machine.tasks().lateness(61_000)).isNull();
+  }
+
+  @Test
   void theStatusCountsTasksByTagWithTheTimeOfTheOldest() {
     record Other() {}
     Member<Mail> member = new Member<>(Mail.MODEL.task("send.later", Other.class));

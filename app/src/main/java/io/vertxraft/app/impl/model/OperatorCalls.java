@@ -9,6 +9,7 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.app.impl.browse.RowCorrection;
+import io.vertxraft.app.impl.browse.TaskBrowser;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.service.Expiry;
@@ -178,9 +179,13 @@ public final class OperatorCalls {
   private static JsonObject browse(ManagedState<?> rows, Browse query, List<String> taskTags) {
     String name = query.get().getString("container");
     RowBrowser browser = new RowBrowser(rows, query.timers());
-    return (name == null
-            ? browser.containers(taskTags)
-            : browser.page(name, RowFilter.of(query.get())))
+    if (name == null) {
+      return browser.containers(taskTags).put(TYPED, true);
+    }
+    RowFilter filter = RowFilter.of(query.get());
+    return (RowIndex.WITH_TASKS.contains(name)
+            ? new TaskBrowser(browser).page(name, filter)
+            : browser.page(name, filter))
         .put(TYPED, true);
   }
 

@@ -19,6 +19,8 @@ import java.util.function.Function;
  * Thread-safe, unless a method says otherwise.
  */
 public final class TaskFeed implements WorkerRecords {
+  private static final long LATE_MS = 60_000;
+
   private final Function<Moment, Buffer> records;
   private final AtomicBoolean isDue = new AtomicBoolean();
 
@@ -106,6 +108,22 @@ public final class TaskFeed implements WorkerRecords {
 
   public TaskView view() {
     return view;
+  }
+
+  @Override
+  public String lateness(long timeMs) {
+    TaskView late = view.at(timeMs - LATE_MS);
+    List<String> tags =
+        leads && timeMs >= LATE_MS
+            ? late.waitingTags().stream().filter(late::hasUnserved).toList()
+            : List.of();
+    return tags.isEmpty()
+        ? null
+        : format(
+            "tasks of %s have been due for over a minute: see 'raftctl rows tasks', and check that"
+                + " the leader has their worker, that its receiver answers, that its concurrency"
+                + " suffices, and that the state has room for its results",
+            String.join(", ", tags));
   }
 
   /** Returns what an operator should know. */

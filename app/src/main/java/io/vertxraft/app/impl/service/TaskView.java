@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The tasks of a state at one log time; see {@link Tasks}. No method visits a task that it does not
- * return. Immutable.
+ * The tasks of a state at one log time; see {@link Tasks}. Only the methods that list tasks take a
+ * time that grows with their number. Immutable.
  */
 public record TaskView(Table waiting, Table queue, Table turns, Table failed, long timeMs) {
   public static final TaskView EMPTY =
@@ -110,6 +110,16 @@ public record TaskView(Table waiting, Table queue, Table turns, Table failed, lo
   /** Returns the rows of the queue that have a tag and are due, in their order. */
   public Iterable<Map.Entry<byte[], byte[]>> due(String tag) {
     return queue.rows().range(start(tag), endOfDue(tag), false);
+  }
+
+  /** Returns whether a due task of a tag is not running. */
+  public boolean hasUnserved(String tag) {
+    for (Map.Entry<byte[], byte[]> queued : due(tag)) {
+      if (new QueueMark(queued.getValue()).state() != TaskState.RUNNING) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns what decodes the task of a row of the queue, and retains no other row. */

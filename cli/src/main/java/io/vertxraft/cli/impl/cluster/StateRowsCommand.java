@@ -12,7 +12,6 @@ import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.rows.RowJson;
 import io.vertxraft.impl.text.Words;
 import java.io.IOException;
@@ -38,8 +37,9 @@ import picocli.CommandLine.Parameters;
       StateRowsCommand.Get.class,
       StateRowsCommand.Put.class,
       StateRowsCommand.Remove.class,
-      StateRowsCommand.RetryTasks.class,
-      StateRowsCommand.RemoveTasks.class,
+      TasksCommand.class,
+      TaskChangeCommand.Retry.class,
+      TaskChangeCommand.Remove.class,
       StateRowsCommand.Call.class
     },
     mixinStandardHelpOptions = true)
@@ -133,7 +133,7 @@ public final class StateRowsCommand extends ConsoleCommand {
       description = {
         "Prints up to 100 rows of a container or index as JSON lines; --limit allows 1000.",
         "For an index, --row, --prefix, --from and --to are its values. The container raft.timers"
-            + " has the pending timers, raft.tasks the waiting tasks, and raft.tasks.failed the failed ones. The revision goes to standard error."
+            + " has the pending timers. The revision goes to standard error."
       },
       mixinStandardHelpOptions = true)
   static final class Get extends Request {
@@ -245,65 +245,6 @@ public final class StateRowsCommand extends ConsoleCommand {
     @Override
     JsonObject send(ConsoleClient console) throws IOException {
       return console.rows("remove", row(console, expected), true);
-    }
-  }
-
-  /** Changes one task, or all with a tag in batches. */
-  abstract static class TaskChange extends Request {
-    @Option(names = "--row", paramLabel = "KEY", description = "One task, by its key TAG:ID.")
-    private String key;
-
-    @Option(names = "--tag", paramLabel = "TAG", description = "All tasks with this tag.")
-    private String tag;
-
-    final JsonObject change(ConsoleClient console, String operation, String container) {
-      if ((key == null) == (tag == null)) {
-        throw new IllegalArgumentException("pass either --row for one task, or --tag for all");
-      }
-      JsonObject request = JsonObject.of("container", container, "key", key, "tag", tag);
-      long tasks = 0;
-      while (true) {
-        JsonObject batch = console.rows(operation, request, true);
-        tasks += batch.getLong("tasks");
-        if (batch.getString("next") == null) {
-          return JsonObject.of("container", container, "tasks", tasks);
-        }
-        err().println(format("%d tasks so far", tasks));
-        request.put("after", batch.getString("next"));
-      }
-    }
-
-    @Override
-    final List<byte[]> lines(JsonObject total) {
-      return List.of(line(total.encode()));
-    }
-  }
-
-  @Command(
-      name = "retry-tasks",
-      description =
-          "Makes failed tasks due again, with all their attempts, and prints their number.",
-      mixinStandardHelpOptions = true)
-  static final class RetryTasks extends TaskChange {
-    @Override
-    JsonObject send(ConsoleClient console) {
-      return change(console, "retry-tasks", RowIndex.FAILED_TASKS);
-    }
-  }
-
-  @Command(
-      name = "remove-tasks",
-      description = "Removes failed tasks, and prints their number. This cannot be undone.",
-      mixinStandardHelpOptions = true)
-  static final class RemoveTasks extends TaskChange {
-    @Option(
-        names = "--waiting",
-        description = "Waiting tasks instead. The result of a running attempt is then discarded.")
-    private boolean isWaiting;
-
-    @Override
-    JsonObject send(ConsoleClient console) {
-      return change(console, "remove-tasks", isWaiting ? RowIndex.TASKS : RowIndex.FAILED_TASKS);
     }
   }
 

@@ -317,18 +317,31 @@ class RowsBrowserTest {
     assertThat(page.locator("#rows button:text-matches('Edit|Add row')")).hasCount(0);
     capture("tasks-desktop");
 
+    assertThat(rows.first()).containsText(Pattern.compile("Failed.*since.*<img src=x"));
+    String id = rows.nth(7).locator(".task-id").textContent();
+    choose("raft.tasks");
+    search(id);
+    assertThat(rows).containsText(id);
+    choose("raft.tasks.failed");
+    assertThat(rows).hasCount(50);
+
     rows.first().getByText("Remove…").click();
-    assertThat(page.locator("#task-json")).containsText("<img src=x");
+    assertThat(page.locator("#task-json")).containsText("<script>");
     capture("tasks-dialog");
     page.click("#task-confirm");
     assertThat(page.locator("#task-outcome")).hasText("Done: Removed 1 task.");
     page.click("#task-leave");
     assertThat(page.locator("#rows-tags")).containsText("send: 601 tasks");
 
+    page.fill("#rows-text", "send:" + id.substring(0, 8));
+    page.press("#rows-text", "Enter");
+    assertThat(page.locator("#rows-tags")).containsText("tasks match");
     page.click("#rows-tags button:text('Retry all…')");
+    assertThat(page.locator("#task-confirm")).hasText("Retry 601 tasks");
+    capture("tasks-count");
     page.click("#task-confirm");
     assertThat(page.locator("#task-outcome")).hasText("Done: Retried 601 tasks.");
-    assertThat(page.locator("#rows-body")).containsText("No rows.");
+    assertThat(page.locator("#rows-body")).containsText("No row matches.");
   }
 
   @Test
@@ -341,7 +354,7 @@ class RowsBrowserTest {
     page.keyboard().press("Escape");
     batch.resume();
 
-    assertThat(notices).containsText("Remove all failed tasks of send. Stopped: Removed 500 tasks");
+    assertThat(notices).containsText("Remove failed tasks of send. Stopped: Removed 500 tasks");
     assertThat(page.locator("#rows-tags")).containsText("send: 102 tasks");
   }
 

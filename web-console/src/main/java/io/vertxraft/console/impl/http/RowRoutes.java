@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftEvent;
@@ -35,8 +36,8 @@ record RowRoutes(ConsoleImpl console) {
                   "limit"),
           "put", List.of("container", "value", "key", "expected"),
           "remove", List.of("container", "expected", "key"),
-          "retry-tasks", List.of("container", "key", "tag", "after"),
-          "remove-tasks", List.of("container", "key", "tag", "after"),
+          "retry-tasks", List.of("container", "key", "keys", "tag", "after"),
+          "remove-tasks", List.of("container", "key", "keys", "tag", "after"),
           "call", List.of("tag", "json"));
 
   private static final Map<String, List<String>> REQUIRED =
@@ -129,7 +130,14 @@ record RowRoutes(ConsoleImpl console) {
     for (String name : fields) {
       Class<?> type =
           Map.<String, Class<?>>of(
-                  "reverse", Boolean.class, "duplicates", Boolean.class, "limit", Integer.class)
+                  "reverse",
+                  Boolean.class,
+                  "duplicates",
+                  Boolean.class,
+                  "limit",
+                  Integer.class,
+                  "keys",
+                  JsonArray.class)
               .getOrDefault(name, String.class);
       boolean isRequired = REQUIRED.getOrDefault(operation, List.of()).contains(name);
       if (body.containsKey(name) ? !type.isInstance(body.getValue(name)) : isRequired) {
