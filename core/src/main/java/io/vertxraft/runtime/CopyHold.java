@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Records in the log that a group is a copy. That makes it read-only if its state machine
- * {@linkplain TimedState#actsByItself acts by itself}, and delays the new sessions of a {@link
+ * {@linkplain TimedState#actsByItself acts by itself}, and delays the new clients of a {@link
  * PresenceState}. Confined to the node's context, except for {@link #notice}.
  *
  * <p>A member that starts with copied data <em>marks</em> the end of its log in its directory,
@@ -133,11 +133,6 @@ final class CopyHold implements AppendPolicy.Copy {
   @Override
   public boolean startsReadOnly() {
     return timed != null;
-  }
-
-  @Override
-  public boolean delaysSessions() {
-    return hasPresence;
   }
 
   /**

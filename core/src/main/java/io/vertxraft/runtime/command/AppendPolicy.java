@@ -2,10 +2,12 @@ package io.vertxraft.runtime.command;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.PresenceState;
 import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
@@ -14,6 +16,7 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.context.Wrapped;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -37,9 +40,6 @@ public final class AppendPolicy {
     /** Returns whether that entry turns read-only mode on. */
     boolean startsReadOnly();
 
-    /** Returns whether new sessions wait for those that the copy has inherited. */
-    boolean delaysSessions();
-
     /** Returns the cause for which this leader must append that entry now, or null. */
     CopyCause dueCause();
 
@@ -53,6 +53,9 @@ public final class AppendPolicy {
   private final RaftCore core;
   private final AppliedState applied;
   private final LogTime time;
+
+  /** Null unless the clients of the state machine find each other. */
+  private final PresenceState presence;
 
   /** The term in which this member last led. The fields below belong to it. */
   private long term;
@@ -68,6 +71,9 @@ public final class AppendPolicy {
   /** Whether this leader has appended the entry that records a copy. */
   private boolean hasHeldCopy;
 
+  /** Whether this leader has found that no inherited session is left. */
+  private boolean hasNoInherited;
+
   /** The indexes of appended entries that open a session and may not be applied yet. */
   private final ArrayDeque<Long> opening = new ArrayDeque<>();
 
@@ -75,6 +81,7 @@ public final class AppendPolicy {
   public AppendPolicy(MemberContext parts, AppliedState applied, LogTime time, Copy copy) {
     this.host = parts.host();
     this.copy = copy;
+    this.presence = Wrapped.find(parts.stateMachine(), PresenceState.class);
     this.time = time;
     this.options = parts.options();
     this.core = parts.core();
@@ -117,10 +124,7 @@ public final class AppendPolicy {
   boolean isUndecided(Envelope.Kind kind) {
     return switch (kind) {
       case COMMAND -> !knowsMode();
-      case OPEN_SESSION ->
-          copy.delaysSessions()
-              ? !core.isReady() || copy.isMarked()
-              : rejectsOverflow() && !core.isReady();
+      case OPEN_SESSION -> rejectsOverflow() && !core.isReady();
       case READ_ONLY -> !knowsMode();
       default -> false;
     };
@@ -146,6 +150,7 @@ public final class AppendPolicy {
       searched = false;
       modeKnown = false;
       hasHeldCopy = false;
+      hasNoInherited = false;
       opening.clear();
     }
   }
@@ -189,7 +194,7 @@ public final class AppendPolicy {
     }
     return switch (Envelope.kindOfUnsealed(entry)) {
       case COMMAND -> command(Envelope.ofUnsealed(entry), index);
-      case OPEN_SESSION -> open(Envelope.ofUnsealed(entry), index);
+      case OPEN_SESSION -> rejectsOverflow() ? open(Envelope.ofUnsealed(entry), index) : null;
       case READ_ONLY -> {
         readOnly = Envelope.ofUnsealed(entry).sequence() != 0;
         yield null;
@@ -206,6 +211,9 @@ public final class AppendPolicy {
     if (readOnly) {
       return inReadOnlyMode();
     }
+    if (mayHaveInherited() && joins(command)) {
+      return awaitsInherited();
+    }
     return command.sessionId() == 0 || applied.hasSlotFor(command, index)
         ? null
         : new Rejected(
@@ -215,6 +223,34 @@ public final class AppendPolicy {
                     + " replies are unacknowledged: retry with backoff",
                 command.sessionId()),
             null);
+  }
+
+  /** Until a leader is ready, the entry that records a copy may be in its log, but not applied. */
+  private boolean mayHaveInherited() {
+    if (presence == null || hasNoInherited) {
+      return false;
+    }
+    hasNoInherited = core.isReady() && !copy.isMarked() && applied.inheritedUntilMs() == 0;
+    return !hasNoInherited;
+  }
+
+  private boolean joins(Envelope command) {
+    return CommandBodies.commandsOf(command).stream()
+        .map(part -> Buffer.buffer().appendBytes(part.bytes(), part.from(), part.length()))
+        .anyMatch(presence::joins);
+  }
+
+  private Rejected awaitsInherited() {
+    long untilMs = applied.inheritedUntilMs();
+    return new Rejected(
+        Rejected.Reason.OVERLOADED,
+        untilMs == 0
+            ? format("the leader of group '%s' is not ready: retry", options.getGroupId())
+            : format(
+                "group '%s' was restored, recovered or moved, and admits no node until its"
+                    + " inherited sessions have expired: retry in %d ms",
+                options.getGroupId(), Math.max(0, untilMs - time.nowMs())),
+        null);
   }
 
   private Rejected inReadOnlyMode() {
@@ -229,20 +265,6 @@ public final class AppendPolicy {
   }
 
   private Rejected open(Envelope request, long index) {
-    long inheritedUntilMs = copy.delaysSessions() ? applied.inheritedUntilMs() : 0;
-    if (inheritedUntilMs > 0) {
-      return new Rejected(
-          Rejected.Reason.OVERLOADED,
-          format(
-              "group '%s' was restored, recovered or moved, and opens no session until its"
-                  + " inherited sessions have expired: retry in %d ms",
-              options.getGroupId(), Math.max(0, inheritedUntilMs - time.nowMs())),
-          null);
-    }
-    return rejectsOverflow() ? reserveSession(request, index) : null;
-  }
-
-  private Rejected reserveSession(Envelope request, long index) {
     enterTerm();
     while (!opening.isEmpty() && opening.peek() <= applied.index()) {
       opening.poll();

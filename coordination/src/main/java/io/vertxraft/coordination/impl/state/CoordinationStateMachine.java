@@ -199,6 +199,17 @@ public final class CoordinationStateMachine implements StateMachine, PresenceSta
     return Capability.FORMAT_VERSION;
   }
 
+  /** Only the nodes of a Vert.x cluster send each other messages. */
+  @Override
+  public boolean joins(Buffer command) {
+    try {
+      return Protocol.decode(command).stream()
+          .anyMatch(op -> op instanceof Op.Hello hello && hello.clustered());
+    } catch (IllegalArgumentException refusedWhenApplied) {
+      return false;
+    }
+  }
+
   @Override
   public CommandValidator commandValidator() {
     return Protocol::validate;
