@@ -36,7 +36,10 @@ final class TransferCalls {
   /** Like {@link #begin}, but first lets the running attempts finish, which would be repeated. */
   Future<Void> request(String target) {
     EvaluatingState state = Wrapped.find(parts.stateMachine(), EvaluatingState.class);
-    if (state == null || state.workerRecords().isEmpty() || !core.isLeader()) {
+    boolean hasSuccessor =
+        core.configuration().voters().stream()
+            .anyMatch(id -> !id.equals(core.nodeId()) && (target == null || target.equals(id)));
+    if (state == null || state.workerRecords().isEmpty() || !core.isLeader() || !hasSuccessor) {
       return begin(target);
     }
     Promise<Void> transfer = Promise.promise();

@@ -84,10 +84,14 @@ final class Batch {
     }
   }
 
-  /** Has limits of its own, so that neither commands nor workers can starve the others. */
+  /**
+   * Has limits of its own, so that neither commands nor workers can starve the others. A result is
+   * a write, and so follows all timers of its moment.
+   */
   void runRecords(WorkerRecords workers, LongSupplier nanoTime) {
     long start = nanoTime.getAsLong();
     long recordedBytes = 0;
+    hasMoreRecords = hasMoreDue;
     for (Buffer effects; !hasMoreRecords && (effects = workers.evaluateNext(at)) != null; ) {
       records.add(encoder.effects(effects, false, 0, 0, 0));
       recordedBytes += effects.length();

@@ -353,9 +353,7 @@ public final class Evaluations {
     }
     // A batch can end between the entries that turn read-only mode on and off.
     boolean records = makesRecords() && !switchesMode;
-    Batch started =
-        new Batch(
-            moment, encoder, commands, isDue || (records && areRecordsDue), hasBackgroundWork());
+    Batch started = new Batch(moment, encoder, commands, isDue || records, hasBackgroundWork());
     if (CallStages.areMeasured(parts.scheduler())) {
       started.measure(queue.stream().limit(commands.size()).map(e -> e.proposal.stages).toList());
     }

@@ -1,5 +1,7 @@
 package io.vertxraft.app.scenarios.services;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.app.RaftModel;
@@ -62,7 +64,7 @@ final class Member<S> {
 
   /** Commits what is due at one moment, and returns the effects of a command. */
   Buffer evaluate(Buffer command) {
-    model.versionFor(Frame.parse(command));
+    assertThatCode(() -> machine.commandValidator().validate(command)).doesNotThrowAnyException();
     return machine.evaluate(runDue(), 1, command, ENTRY_BYTES);
   }
 

@@ -13,7 +13,9 @@ import io.vertxraft.app.AppClient;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Task;
+import io.vertxraft.app.TaskOptions;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.scenarios.services.Mail.Counts;
@@ -27,12 +29,14 @@ import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.tools.harness.Await;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -162,6 +166,39 @@ class ServicesInAGroupTest {
       cluster.restart("n1");
 
       assertThat(cluster.client().read(new Counts()).await()).isEqualTo(Map.of("a", 1L));
+    }
+  }
+
+  @Test
+  void aResultFollowsAllTimersThatAreDue() {
+    record Start(int timers) implements Write<Void> {}
+    record Tick() implements Write<Void> {}
+    record Seen() implements Write<Void> {}
+    RaftModel<Mail> model =
+        Mail.MODEL
+            .writeVoid(
+                "start",
+                Start.class,
+                (s, w, ctx) -> {
+                  IntStream.range(0, w.timers())
+                      .forEach(i -> ctx.schedule(Duration.ZERO, new Tick()));
+                  ctx.enqueue(new Send("a"), new TaskOptions().setDelay(Duration.ofMillis(1)));
+                })
+            .writeVoid("tick", Tick.class, (s, w, ctx) -> s.sent().merge("ticks", 1L, Long::sum))
+            .writeVoid(
+                "seen", Seen.class, (s, w, ctx) -> s.sent().put("seen", s.sent().get("ticks")));
+    Vertx vertx = PausingClock.install(Vertx.vertx());
+    try {
+      RaftApp<Mail> app = new RaftApp<>(model, new RaftAppOptions().setTemporary(true));
+      vertx
+          .deployVerticle(app.worker(Send.class, task -> Future.succeededFuture(new Seen())))
+          .await();
+
+      app.apply(new Start(20_000)).await();
+
+      awaitCounts(app, Map.of("ticks", 20_000L, "seen", 20_000L));
+    } finally {
+      vertx.close().await();
     }
   }
 

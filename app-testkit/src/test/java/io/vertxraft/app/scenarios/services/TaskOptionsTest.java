@@ -85,6 +85,17 @@ class TaskOptionsTest extends RunnerFixture {
   }
 
   @Test
+  void aNewTaskDoesNotPassOneThatWaitedUnderALowerLimit() {
+    List.of("a", "b").forEach(text -> leader.apply(new PostWith(text, "key", 0)));
+    options.setConcurrencyPerKey(3);
+    start(this::record);
+
+    post("c", "key");
+
+    assertThat(texts()).containsExactly("a", "b", "c");
+  }
+
+  @Test
   void aDelayHoldsATaskAndTheLaterOnesOfItsKey() {
     start(this::record);
     post("first", "a");

@@ -184,6 +184,19 @@ class TasksTest extends RunnerFixture {
   }
 
   @Test
+  void aLeaderStoresAFormerLeadersResultThatItsReleaseLacks() {
+    leader.apply(new Post("a"));
+    start(this::record);
+    changeLeader(RaftModel.transactional(Mail.class).task("send", Send.class));
+
+    finish(0, new Sent("a"));
+    pass(5_000);
+
+    assertThat(runs).hasSize(1);
+    assertThat(leader.waiting()).map(StoredTask::state).containsExactly(TaskState.APPLYING);
+  }
+
+  @Test
   void aSuccessOutlastsReadOnlyMode() {
     leader.apply(new Post("a"));
     start(this::record);

@@ -100,7 +100,7 @@ final class ServiceBugs {
         bug(
             "a task overtakes an earlier one of its key",
             "before an earlier task of its key has ended",
-            app("service.Tasks", ".size() < concurrencyPerKey", ".size() <= concurrencyPerKey")),
+            app("service.Tasks", ".size() == 0", ".size() <= 1")),
         bug(
             "a running task can be cancelled",
             "is cancelled although an attempt is recorded",

@@ -622,7 +622,7 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   /** Returns the lowest version at which this model runs, and not a predecessor. */
-  private int firstVersion() {
+  int firstVersion() {
     return conversion == null ? 0 : conversion.version();
   }
 

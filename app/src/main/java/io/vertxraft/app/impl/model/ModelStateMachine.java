@@ -557,6 +557,11 @@ public final class ModelStateMachine<S>
   public CommandValidator commandValidator() {
     return command -> {
       Frame frame = Frame.parse(command);
+      if (AttemptEnd.isIn(frame) && model.isTransactional()) {
+        // A result that this release cannot apply is stored, so that its worker is not repeated.
+        AttemptEnd.parse(frame);
+        return model.firstVersion();
+      }
       KeyedWrite keyed = KeyedWrite.isIn(frame) ? KeyedWrite.parse(frame) : null;
       int since = (keyed == null ? frame : keyed.write()).since();
       if (since > model.version()) {

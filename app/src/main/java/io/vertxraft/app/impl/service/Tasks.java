@@ -108,12 +108,12 @@ public final class Tasks {
               tag, bytes.length, bytesMax));
     }
     waiting.put(nameOf(tag, id), bytes, effects);
-    if (row.key() == null || turnsOf(tag, row.key()).size() < concurrencyPerKey.applyAsInt(tag)) {
+    if (row.key() == null || turnsOf(tag, row.key()).size() == 0) {
       admit(tag, id, row, QueueMark.WAITING, effects);
     } else {
       turns.put(KeyTurn.nameOf(tag, row), new KeyTurn(false, row.dueMs(), id).toBytes(), effects);
+      admitNext(tag, row, at, effects);
     }
-    admitNext(tag, row, at, effects);
   }
 
   private void admit(String tag, UUID id, TaskRow row, QueueMark mark, RowChanges effects) {
