@@ -64,6 +64,8 @@ class HostOverloadTest {
         .matches(alarm -> alarm.getText().matches("in group 'busy', .* pending writes.*"));
 
     hosts.run(2_000);
+    // With some seeds, a single call ends a few seconds after the others.
+    hosts.require(() -> outcomes.stream().allMatch(Future::isComplete), 5_000, "all calls end");
     assertThat(outcomes)
         .allMatch(
             each -> each.succeeded() || (each.cause() instanceof Rejected r && r.backlogMs() > 0));
