@@ -15,6 +15,11 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.host.HostBackups;
 import io.vertxraft.runtime.host.model.Roster;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.testkit.impl.sim.SimDisk;
+import io.vertxraft.tools.verification.host.SimHost;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,6 +226,33 @@ class DormantReplicasTest {
     hosts.await(hosts.host("n3").start());
 
     hosts.require(() -> !hosts.host("n3").stores("z"), 10_000, "the replica is deleted");
+  }
+
+  @Test
+  void aTombstoneOfAnAbandonedHistoryDeletesNoDormantReplica() {
+    create(true);
+    hosts.create("z", "n3", "n4");
+    hosts.run(5_000);
+    List<SimDisk> disks = hosts.hosts().stream().map(host -> host.machine().disk()).toList();
+    List<SimDisk.Copy> monday = disks.stream().map(SimDisk::copy).toList();
+    hosts.await(hosts.api("n1").destroyGroup("z"));
+    SimDisk.Copy tuesday = disks.get(3).copy();
+    hosts.hosts().forEach(SimHost::kill);
+    IntStream.range(0, disks.size()).forEach(i -> disks.get(i).restore(monday.get(i)));
+    hosts.startAll();
+    write("n3", "z");
+    hosts.run(5_000);
+    hosts.host("n3").kill();
+    hosts.host("n4").kill();
+    disks.get(3).restore(tuesday);
+    hosts.startAll().run(300);
+
+    HostParts n3 = hosts.host("n3").api().parts();
+    assertThat(n3.replicas().get("z").isDormant()).isTrue();
+    n3.scheduler().execute(() -> n3.calls().tell("n3", HostProtocol.AUDIT, GroupRef.any("z")));
+    hosts.run(5_000);
+
+    assertThat(hosts.host("n3").stores("z")).isTrue();
   }
 
   @Test

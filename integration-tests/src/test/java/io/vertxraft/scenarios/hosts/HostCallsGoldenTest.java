@@ -234,7 +234,9 @@ class HostCallsGoldenTest {
     RaftHost outsider = hosts.api("n2");
     hosts.await(outsider.undrain());
     hosts.await(outsider.createGroup("j", on("n1", "n2", "n3")));
+    // One of the two does not lead the registry.
     hosts.await(caller.setReplicaCount("j", 3));
+    hosts.await(outsider.setReplicaCount("j", 3));
     hosts.await(new HostBackups(caller).contents(false));
     hosts.await(
         HostedBackups.restore(

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host whose disk is rolled back to an older copy. */
@@ -130,12 +131,16 @@ class OlderCopyTest {
 
   /** Rolls all hosts back after an operation, writes to "g", and returns n2's abandoned volume. */
   private SimDisk.Copy abandon(Supplier<Future<?>> operation) {
+    return abandon("n2", operation);
+  }
+
+  private SimDisk.Copy abandon(String nodeId, Supplier<Future<?>> operation) {
     hosts.tolerate(cause -> cause instanceof StorageException).run(LifecycleFixture.SETTLE_MS);
     List<SimDisk.Copy> monday =
         hosts.hosts().stream().map(host -> host.machine().disk().copy()).toList();
     hosts.await(operation.get());
     hosts.run(LifecycleFixture.SETTLE_MS);
-    SimDisk.Copy tuesday = hosts.host("n2").machine().disk().copy();
+    SimDisk.Copy tuesday = hosts.host(nodeId).machine().disk().copy();
     for (int i = 0; i < monday.size(); i++) {
       hosts.hosts().get(i).kill();
       hosts.hosts().get(i).machine().disk().restore(monday.get(i));
@@ -154,11 +159,22 @@ class OlderCopyTest {
     hosts.run(LifecycleFixture.SETTLE_MS);
   }
 
-  @Test
-  void aTombstoneOfAnAbandonedHistoryDestroysNothing() {
+  private SimDisk.Copy abandonDestruction(String nodeId, boolean isForced) {
+    return abandon(
+        nodeId,
+        () ->
+            isForced
+                ? hosts.api("n1").forceDestroyGroup("g", null)
+                : hosts.api("n1").destroyGroup("g"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTombstoneOfAnAbandonedHistoryDestroysNothing(boolean isForced) {
     hosts.create("g", "n1", "n2", "n3");
 
-    restart("n2", abandon(() -> hosts.api("n1").destroyGroup("g")));
+    restart("n2", abandonDestruction("n2", isForced));
+    hosts.await(hosts.api("n1").createGroup("g", LifecycleFixture.on("n1", "n2", "n3")));
     hosts.host("n1").kill();
     hosts.run(LifecycleFixture.SETTLE_MS);
     hosts.host("n1").start();
@@ -166,6 +182,58 @@ class OlderCopyTest {
 
     assertThat(LifecycleFixture.holders(hosts, "g")).containsExactly("n1", "n3");
     assertThat(hosts.write("n1", "g").count()).isEqualTo(2);
+  }
+
+  /** Lets the registry's only voter n1 return with a destruction of "g", which n2 must keep. */
+  private void returnWithDestruction(boolean isForced, String... replicas) {
+    hosts = started(2);
+    hosts.create("g", replicas);
+    restart("n1", abandonDestruction("n1", isForced));
+    restart("n2", null);
+    restart("n2", null);
+
+    assertThat(LifecycleFixture.holders(hosts, "g")).containsExactly("n2");
+    assertThat(hosts.host("n2").api().parts().replicas().get("g").view().failure())
+        .contains("destroyed in another history");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDestructionFromTheRegistrysOnlyVoterDeletesNoWriteSinceTheRollback(boolean isForced) {
+    returnWithDestruction(isForced, "n2");
+
+    hosts.host("n1").wipe();
+    hosts.host("n1").start();
+    hosts.run(60_000);
+    hosts.await(hosts.api("n2").startReplica("g"));
+    hosts.run(LifecycleFixture.SETTLE_MS);
+
+    assertThat(hosts.write("n2", "g").count()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, n2", "true, n2", "false, n1 n2", "true, n1 n2"})
+  void aForcedDestructionDeletesAKeptReplica(boolean wasForced, String replicas) {
+    returnWithDestruction(wasForced, replicas.split(" "));
+
+    hosts.await(hosts.api("n1").forceDestroyGroup("g", null));
+
+    assertThat(LifecycleFixture.holders(hosts, "g")).isEmpty();
+  }
+
+  @Test
+  void aReplicaThatWasDownDuringADestructionAfterTheRollbackIsDeleted() {
+    hosts = started(2);
+    hosts.create("g", "n2");
+    abandonDestruction("n1", true);
+    hosts.host("n2").kill();
+    restart("n1", null);
+    hosts.await(hosts.api("n1").forceDestroyGroup("g", null));
+
+    hosts.host("n2").start();
+    hosts.run(LifecycleFixture.SETTLE_MS);
+
+    assertThat(LifecycleFixture.holders(hosts, "g")).isEmpty();
   }
 
   @ParameterizedTest

@@ -109,19 +109,21 @@ public final class GroupDestruction {
           .compose(
               found ->
                   found.live().isEmpty()
-                      ? notifyReplicas(
-                              groupId, found.replicas(held -> found.isDestroyed(held.identity())))
-                          .compose(done -> absent(groupId, status.wasUsed()))
+                      ? deleteLeftovers(groupId, found, status.wasUsed())
                       : end(groupId, request));
     }
     request.expect(status.groups().get(0).identity());
     return end(groupId, request);
   }
 
-  private static Future<Void> absent(String groupId, boolean wasUsed) {
-    return wasUsed
-        ? Future.succeededFuture()
-        : Future.failedFuture(LifecycleErrors.notFound(groupId));
+  /** Ends the destruction of an id without a group, whose former replicas may have been kept. */
+  private Future<Void> deleteLeftovers(String groupId, Holdings found, boolean wasUsed) {
+    return notifyReplicas(groupId, found.replicas(held -> found.isDestroyed(held.identity())))
+        .compose(
+            done ->
+                wasUsed
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(LifecycleErrors.notFound(groupId)));
   }
 
   /** Decides only once the group has a leader, so that a rejected call changes nothing. */
@@ -180,7 +182,8 @@ public final class GroupDestruction {
   private Future<Void> purge(String groupId, String nodeId, IdStatus status, Holdings found) {
     Set<Long> doomed = doomed(groupId, nodeId, status, found);
     if (doomed.isEmpty()) {
-      return absent(groupId, found.hasDestroyed() || (status != null && status.wasUsed()));
+      return deleteLeftovers(
+          groupId, found, found.hasDestroyed() || (status != null && status.wasUsed()));
     }
     List<Future<Void>> purges =
         status == null

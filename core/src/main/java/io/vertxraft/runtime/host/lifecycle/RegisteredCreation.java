@@ -135,7 +135,9 @@ final class RegisteredCreation {
 
   /** Succeeds if the registered group is the requested one, and has started. */
   private Future<Void> confirm(Registration group, Holdings found) {
-    if (found.isDestroyed(group.identity())) {
+    // While a replica may be left, the tombstone alone could be that of an abandoned history.
+    boolean isGone = found.started(group.identity()).isEmpty() && found.unreachable().isEmpty();
+    if (found.isDestroyed(group.identity()) && (group.phase() == Phase.ENDING || isGone)) {
       return registry.ended(groupId, group.identity()).compose(ended -> busy("is being destroyed"));
     }
     if (group.phase() == Phase.ENDING) {

@@ -121,7 +121,10 @@ public final class ReplicaAudit {
 
   private Future<Void> conclude(Replica replica, Holdings found) {
     if (found.isDestroyed(replica.identity())) {
-      return replicas.removeDestroyed(replica, found.endings(replica.identity()));
+      // The history of a dormant replica is not known until it opens.
+      return replica.isDormant()
+          ? Future.succeededFuture()
+          : replicas.removeDestroyed(replica, found.endings(replica.identity()));
     }
     Map<String, Holding.Held> started =
         // Only restored and adopted groups have no identity in their charter.

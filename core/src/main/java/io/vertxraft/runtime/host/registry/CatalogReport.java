@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host.registry;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.context.CallerFutures;
@@ -10,6 +12,7 @@ import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.spi.StorageException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -20,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Reports this host's replicas to the registry, which thereby learns the groups that it has not
- * created. Deletes the replicas of groups that it has ended. Confined to the host's context.
+ * created. Deletes the replicas of groups that it has ended in the {@linkplain FollowedHistory
+ * history that this host has followed}. Confined to the host's context.
  */
 final class CatalogReport {
   private final HostParts parts;
@@ -143,11 +147,32 @@ final class CatalogReport {
               } else {
                 replaced.remove(identity);
               }
-              if (status.phase() == Phase.ENDED) {
+              if (status.phase() == Phase.ENDED && client.isOfOtherHistory()) {
+                keep(replica);
+              } else if (status.phase() == Phase.ENDED) {
                 replicas
                     .destroyed(replica.groupId(), identity)
                     .onFailure(cause -> replica.reported(0));
               }
             });
+  }
+
+  /**
+   * Stops a replica that may hold the only copy of its writes, and whose id the registry has freed.
+   * It is reported again, because it may not run yet, and a deposed leader may have answered.
+   */
+  private void keep(Replica replica) {
+    replica.reported(0);
+    if (replica.node() != null && replica.view().failure() == null) {
+      replica
+          .node()
+          .control()
+          .fail(
+              new StorageException(
+                  StorageException.Kind.WRONG_OWNER,
+                  format(
+                      "%s keeps its replica of group '%s', which the registry reports as destroyed in another history, as after a restore from volume snapshots. If the volume of the registry's leader is the wrong one, start that node with the right one or an empty directory, and start this replica. Otherwise save what you need, and destroy the group by force",
+                      parts.nodeId(), replica.groupId())));
+    }
   }
 }

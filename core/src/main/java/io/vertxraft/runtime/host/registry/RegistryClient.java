@@ -66,6 +66,7 @@ public final class RegistryClient {
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final GroupRouter router;
+  private final FollowedHistory history;
   private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
   private boolean isBusy;
   private Throwable failure;
@@ -78,6 +79,15 @@ public final class RegistryClient {
     this.parts = parts;
     this.calls = calls;
     this.router = router;
+    this.history = new FollowedHistory(parts.stored());
+  }
+
+  /**
+   * Returns whether the answer that is being delivered reports an ended group from another history
+   * than this host has followed.
+   */
+  boolean isOfOtherHistory() {
+    return history.isContradicted();
   }
 
   /** Returns why the last request has failed, or null if it has succeeded. */
@@ -382,6 +392,7 @@ public final class RegistryClient {
                 }
               } else {
                 members = reply.members();
+                history.see(registry, reply.lineage());
               }
               parts.scheduler().execute(this::flush);
               for (int i = 0; i < batch.size(); i++) {

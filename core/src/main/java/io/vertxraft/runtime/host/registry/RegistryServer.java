@@ -4,9 +4,12 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
+import io.vertxraft.runtime.host.model.Registration.Phase;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
@@ -67,8 +70,26 @@ public final class RegistryServer {
           Roster roster = state.roster();
           Future<Void> unused = parts.cluster().adopt(roster);
           return new Applied(
-              done, members(own), roster.version() > request.version() ? roster : Roster.NONE);
+              done,
+              members(own),
+              roster.version() > request.version() ? roster : Roster.NONE,
+              lineage(own, operations, done));
         });
+  }
+
+  /** Returns the registry's terms if the caller needs them; see {@link FollowedHistory}. */
+  private static Lineage lineage(
+      Replica own, List<RegistryOperation> operations, List<Optional<IdStatus>> results) {
+    if (operations.stream().noneMatch(RegistryOperation.Enrol.class::isInstance)
+        && results.stream().flatMap(Optional::stream).noneMatch(id -> id.phase() == Phase.ENDED)) {
+      return Lineage.NONE;
+    }
+    ReplicaView view = own.view();
+    // Only a ready leader's last term is certainly committed.
+    if (!view.ready()) {
+      throw LifecycleErrors.rejected(Rejected.Reason.NOT_LEADER, "its leader is changing");
+    }
+    return view.lineage();
   }
 
   private static List<String> members(Replica own) {

@@ -12,6 +12,8 @@
  *   <li><b>Invariant.</b> An id becomes free only on proof of its group's terminal entry, or by a
  *       forced destruction. After the latter all hosts report their replicas again, and delete
  *       those of that group.
+ *   <li><b>Invariant.</b> A host deletes no replica for a registry whose log lacks the term to
+ *       which that host has reported.
  *   <li>Initial members that are down are absent in the charter, and join like any new replica.
  * </ul>
  *

@@ -455,7 +455,7 @@ public final class LocalReplicas {
         .compose(
             own -> {
               for (LogHistory ending : endings) {
-                if (!ending.isDivergedFrom(own)) {
+                if (isEndOf(ending, own)) {
                   return remove(replica, Tombstone.DESTROYED, ending.isKnown() ? ending : own);
                 }
               }
@@ -469,6 +469,16 @@ public final class LocalReplicas {
               }
               return Future.succeededFuture();
             });
+  }
+
+  /**
+   * A forced destruction writes no entry, so the history that it has ended can be a prefix of one
+   * that has continued after a rollback. If the group has only outlived it, the registry says so.
+   */
+  private static boolean isEndOf(LogHistory ending, LogHistory own) {
+    return ending.lineage().isEmpty()
+        || (!ending.isDivergedFrom(own)
+            && own.lineage().upTo(own.markIndex()).lastTerm() <= ending.lastTerm());
   }
 
   /**

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.protocol.Lineage;
 import io.vertxraft.runtime.host.model.IdStatus;
 import io.vertxraft.runtime.host.model.Roster;
 import java.util.List;
@@ -40,14 +41,18 @@ public final class RegistryMessages {
    * @param results one for each operation; empty if that names no group
    * @param members the registry's members
    * @param roster {@link Roster#NONE} unless it is newer than the sender's
+   * @param lineage the registry's terms if a node has enrolled or a group has ended; otherwise, and
+   *     from 0.0.10, none
    */
-  public record Applied(List<Optional<IdStatus>> results, List<String> members, Roster roster) {
+  public record Applied(
+      List<Optional<IdStatus>> results, List<String> members, Roster roster, Lineage lineage) {
 
     static Applied fromJson(JsonObject json) {
       return new Applied(
           RegistryOperation.decodeResults(json.getJsonArray("results")),
           JsonLists.strings(json.getJsonArray("members")),
-          Roster.fromJson(json.getJsonObject("roster")));
+          Roster.fromJson(json.getJsonObject("roster")),
+          Lineage.decode(json.getBinary("lineage", new byte[0])));
     }
 
     JsonObject toJson() {
@@ -57,6 +62,9 @@ public final class RegistryMessages {
               RegistryOperation.encodeResults(results),
               "members",
               new JsonArray(members));
+      if (!lineage.isEmpty()) {
+        json.put("lineage", lineage.encode());
+      }
       return roster.exists() ? json.put("roster", roster.toJson()) : json;
     }
   }
