@@ -1,6 +1,8 @@
 package io.vertxraft.impl.state;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * One replica's part of the {@link StateBudget} of its node. Thread-safe.
@@ -29,6 +31,13 @@ public final class StateAccount {
   /** Sets the budgets of the other hosts that hold the group. */
   public void peers(List<StateBudget> budgets) {
     peers = budgets;
+  }
+
+  /** Sets the source of the sizes of the replica's parts, which is called on any thread. */
+  public synchronized void partsFrom(Supplier<Map<StateParts.Part, Long>> sizes) {
+    if (!isClosed) {
+      own.parts().add(this, sizes);
+    }
   }
 
   /** Sets the size after a snapshot is loaded, whose rows the other hosts have already. */
@@ -74,6 +83,7 @@ public final class StateAccount {
   public synchronized void close() {
     loaded(0);
     saved(0);
+    own.parts().remove(this);
     isClosed = true;
   }
 }

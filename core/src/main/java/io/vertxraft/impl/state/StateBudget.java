@@ -38,6 +38,7 @@ public final class StateBudget {
   }
 
   private final AtomicLong bytes = new AtomicLong();
+  private final StateParts parts = new StateParts();
   private volatile Limit limit;
   private volatile boolean isAlarming;
 
@@ -70,6 +71,11 @@ public final class StateBudget {
 
   void add(long growth) {
     bytes.addAndGet(growth);
+    parts.changed(growth);
+  }
+
+  StateParts parts() {
+    return parts;
   }
 
   /** See {@link StateAccount#refusal}. */
@@ -92,10 +98,17 @@ public final class StateBudget {
     return isAlarming ? advice(used, current) : null;
   }
 
-  private static String advice(long used, Limit limit) {
+  /** The parts of another host's states are unknown here, and named by its own alarm. */
+  private String advice(long used, Limit current) {
+    String largest = parts.advice(used);
     return format(
-        "the state takes %s of the %s that %s allows: delete rows or timers, lower"
-            + " retainEventBytes, or raise the heap of %3$s, and its stateBytesMax if that is set",
-        Words.bytes(used), Words.bytes(limit.bytesMax), limit.nodeId);
+        "the state takes %s of the %s that %s allows%s, or raise the heap of %3$s, and its"
+            + " stateBytesMax if that is set",
+        Words.bytes(used),
+        Words.bytes(current.bytesMax),
+        current.nodeId,
+        largest.isEmpty()
+            ? ": delete rows, timers, tasks or idempotency keys, lower retainEventBytes"
+            : ", with " + largest);
   }
 }

@@ -215,6 +215,7 @@ public final class ModelStateMachine<S>
   @Override
   public void countIn(StateAccount newAccount) {
     account = newAccount;
+    newAccount.partsFrom(() -> PartSizes.of(replica));
   }
 
   @Override

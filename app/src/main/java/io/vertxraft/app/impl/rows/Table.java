@@ -83,7 +83,7 @@ public record Table(
   }
 
   /** Returns the approximate memory of the rows and their indexes. */
-  long heapBytes() {
+  public long heapBytes() {
     return bytes + padding + (long) rows.size() * OVERHEAD_BYTES + indexHeapBytes();
   }
 
