@@ -339,6 +339,7 @@ paths:
         | `rebalance` | optionally `replicaCount`, to which it raises every group's number of voters |
         | `delete-discarded` | optionally `force`; only for an application that discards a component |
         | `confirm-expiry` | optionally `force`; only for an application with an expiry |
+        | `remove-keys`, `erase-replies` | `scope`, `olderThanSeconds` or both; only for a transactional model |
         | `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
@@ -1048,6 +1049,10 @@ components:
               required: [overdue]
               properties:
                 overdue: {type: integer, format: int64, description: The rows that `confirm-expiry` removes at once.}
+            - type: object
+              required: [keys]
+              properties:
+                keys: {type: integer, format: int64, description: The keys that `remove-keys` or `erase-replies` has changed.}
             - {type: object, additionalProperties: true}
           description: Depends on the action.
     ReplicaCheck:

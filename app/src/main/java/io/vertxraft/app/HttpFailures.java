@@ -21,8 +21,9 @@ public final class HttpFailures {
    * StateIndex#DUPLICATE duplicate} of an index, 422 for another refusal or for data that a row or
    * log entry cannot hold, 413 for a call that is too large, 400 for one that is invalid or cannot
    * be encoded, 404 or 410 for a group that is unknown or destroyed, 507 if the state is full, 503
-   * for other rejections, which are safe to retry, and 500 if the outcome is unknown or the handler
-   * has {@linkplain WriteHandler#FAILED failed}. Other failures go to the next handler.
+   * for other rejections and a {@link TemporaryRefusalException}, which are safe to retry, and 500
+   * if the outcome is unknown or the handler has {@linkplain WriteHandler#FAILED failed}. Other
+   * failures go to the next handler.
    */
   public static void respond(RoutingContext context) {
     HttpOutcome outcome = HttpOutcome.of(context.failure());

@@ -118,6 +118,20 @@ public interface WriteContext {
   }
 
   /**
+   * Only for transactional models: erases the stored replies of the idempotency keys of a
+   * {@linkplain Idempotent#of(String, String, Write) scope}. The keys stay, so from this call on, a
+   * repeat is refused with {@link Idempotent#REPLY_ERASED}, and has no effect.
+   *
+   * <p>The leader rewrites the rows in the following entries. A key that the scope gets until then,
+   * such as that of this call, may lose its reply too.
+   *
+   * @throws IllegalStateException until an upgrade from release 0.0.10 is finalized
+   */
+  default void eraseReplies(String scope) {
+    throw new UnsupportedOperationException("this context does not support idempotency keys");
+  }
+
+  /**
    * Publishes an event to the readers of {@link AppClient#events()}.
    *
    * @param event of a {@linkplain RaftModel#event registered} class; it is encoded at once

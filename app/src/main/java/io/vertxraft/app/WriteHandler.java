@@ -26,7 +26,8 @@ public interface WriteHandler<S, W, R> {
    *
    * @return the reply, which is encoded at once and so may refer to the state
    * @throws CommandRefusedException to fail only this call. Its timers and events are discarded,
-   *     and so are its changes to a row state. Any other state keeps them, so validate first
+   *     and so are its changes to a row state. Any other state keeps them, so validate first. A
+   *     {@link TemporaryRefusalException} does not use up an idempotency key
    */
   R handle(S state, W write, WriteContext context);
 

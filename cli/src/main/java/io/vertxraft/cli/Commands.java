@@ -12,6 +12,7 @@ import io.vertxraft.cli.impl.cluster.EntriesCommand;
 import io.vertxraft.cli.impl.cluster.ExplainCommand;
 import io.vertxraft.cli.impl.cluster.FinalizeUpgradeCommand;
 import io.vertxraft.cli.impl.cluster.GroupsCommand;
+import io.vertxraft.cli.impl.cluster.KeysCommand;
 import io.vertxraft.cli.impl.cluster.MembersCommand;
 import io.vertxraft.cli.impl.cluster.NodesCommand;
 import io.vertxraft.cli.impl.cluster.OutagesCommand;
@@ -58,6 +59,8 @@ final class Commands {
           "finalize-upgrade",
           "delete-discarded",
           "confirm-expiry",
+          "remove-keys",
+          "erase-replies",
           "backup",
           "restore",
           "snapshot",
@@ -99,6 +102,8 @@ final class Commands {
       case "finalize-upgrade" -> FinalizeUpgradeCommand.class;
       case "delete-discarded" -> DeleteDiscardedCommand.class;
       case "confirm-expiry" -> ConfirmExpiryCommand.class;
+      case "remove-keys" -> KeysCommand.Remove.class;
+      case "erase-replies" -> KeysCommand.Erase.class;
       case "backup" -> BackupCommand.class;
       case "restore" -> RestoreCommand.class;
       case "snapshot" -> SnapshotCommand.class;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The requests and exit codes of {@code confirm-expiry} and {@code delete-discarded}. */
+/** The requests and exit codes of the commands that remove data for good. */
 class MaintenanceCommandsTest {
   private final ScriptedConsole console = new ScriptedConsole();
   private final StringWriter out = new StringWriter();
@@ -60,6 +60,18 @@ class MaintenanceCommandsTest {
     assertThat(request().getBoolean("force")).isFalse();
     assertThat(run("confirm-expiry", "--force")).isZero();
     assertThat(request().getBoolean("force")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"remove-keys", "erase-replies"})
+  void keysAreSelectedByScopeOrAge(String command) {
+    console.on("api/v1/actions/" + command, done("keys", 3));
+
+    assertThat(run(command, "--scope", "acme")).isZero();
+    assertThat(request().getString("scope")).isEqualTo("acme");
+    assertThat(request().getLong("olderThanSeconds")).isNull();
+    assertThat(run(command, "--older-than-seconds", "60")).isZero();
+    assertThat(request().getLong("olderThanSeconds")).isEqualTo(60);
   }
 
   @ParameterizedTest

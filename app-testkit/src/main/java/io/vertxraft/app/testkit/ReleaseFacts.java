@@ -28,6 +28,8 @@ import java.util.function.Supplier;
  * @param discards the paths that the release discards
  * @param reads the recorded queries
  * @param outputs the {@link Replay#checksums} of the calls
+ * @param digests the {@link KeyCheck#digestsOf keyed writes}; empty if release 0.0.10 has recorded
+ *     them
  * @param unrepeatable names a call that has other results when it is repeated, or is null
  */
 record ReleaseFacts(
@@ -38,6 +40,7 @@ record ReleaseFacts(
     List<RecordedIndex> indexes,
     List<Replay.Read> reads,
     List<Integer> outputs,
+    List<String> digests,
     String unrepeatable) {
 
   /** Establishes the facts by repeating the calls with other values in each part of the state. */
@@ -78,6 +81,7 @@ record ReleaseFacts(
         indexes,
         List.copyOf(reads),
         complete.checksums(),
+        KeyCheck.digestsOf(model, log),
         unrepeatable);
   }
 
@@ -118,15 +122,17 @@ record ReleaseFacts(
   JsonObject toJson() {
     JsonObject byPath = new JsonObject();
     uses.forEach((path, use) -> byPath.put(path, toJson(use)));
-    return new JsonObject()
-        .put("uses", byPath)
-        .put("uncalled", array(uncalled))
-        .put("scheduled", array(scheduled))
-        .put("discards", array(discards))
-        .put("indexes", JsonLists.array(indexes, ReleaseFacts::toJson))
-        .put("reads", JsonLists.array(reads, ReleaseFacts::toJson))
-        .put("outputs", new JsonArray(outputs))
-        .put("unrepeatable", unrepeatable);
+    JsonObject json =
+        new JsonObject()
+            .put("uses", byPath)
+            .put("uncalled", array(uncalled))
+            .put("scheduled", array(scheduled))
+            .put("discards", array(discards))
+            .put("indexes", JsonLists.array(indexes, ReleaseFacts::toJson))
+            .put("reads", JsonLists.array(reads, ReleaseFacts::toJson))
+            .put("outputs", new JsonArray(outputs))
+            .put("unrepeatable", unrepeatable);
+    return digests.isEmpty() ? json : json.put("digests", array(digests));
   }
 
   private static JsonObject toJson(Replay.Read read) {
@@ -166,6 +172,7 @@ record ReleaseFacts(
         JsonLists.objects(json.getJsonArray("indexes"), ReleaseFacts::indexFrom),
         JsonLists.objects(json.getJsonArray("reads"), ReleaseFacts::readFrom),
         json.getJsonArray("outputs").stream().map(Integer.class::cast).toList(),
+        json.containsKey("digests") ? texts(json, "digests") : List.of(),
         json.getString("unrepeatable"));
   }
 

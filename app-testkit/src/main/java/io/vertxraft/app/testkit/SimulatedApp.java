@@ -189,7 +189,7 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
             : outcome.result();
     if (reply != null) {
       oracles.received(frame, reply);
-      received(KeyedWrite.withoutKey(frame), reply);
+      received(KeyedWrite.withoutKey(frame), Replies.withoutOutcome(reply));
     }
   }
 

@@ -27,6 +27,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.impl.service.StoredTask;
+import io.vertxraft.app.impl.service.TaskState;
 import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
@@ -232,7 +233,8 @@ public final class TestModel<S> {
    * Makes one attempt of each task of a class that is due now, one after the other, and applies its
    * outcome. Of the tasks with one key, only the first is due. A failed attempt is due again after
    * its whole backoff, without jitter. If the worker is asynchronous, this waits for it in real
-   * time, and cancels it at its timeout.
+   * time, and cancels it at its timeout. A write that got a temporary refusal is repeated without
+   * the worker.
    *
    * @return the number of attempts
    * @throws AssertionError if the worker throws one, or for the reasons of {@link #apply}. If a
@@ -245,7 +247,11 @@ public final class TestModel<S> {
     for (Map.Entry<byte[], byte[]> queued : before.due(handler.tag())) {
       StoredTask task = before.readerOf(queued).get();
       // The result of an earlier one may have cancelled it.
-      if (stateMachine.tasks().view().find(task.name()).isPresent()) {
+      boolean exists = stateMachine.tasks().view().find(task.name()).isPresent();
+      if (exists && task.state() == TaskState.APPLYING) {
+        Frame stored = Frame.parse(task.mark().result());
+        execute(new AttemptEnd(task.name(), task.attempt(), 0, null, stored).toFrame(), 0);
+      } else if (exists) {
         Frame end = attempt(handler, task, options.getTimeoutMs()).toFrame();
         requireVersion("the result of " + ServiceCheck.nameOf(task.tag()), model.versionFor(end));
         execute(end, 0);

@@ -106,6 +106,7 @@ final class UpgradeCheck {
           .run(hasRows ? machine : null);
       if (hasRows) {
         new ServiceCheck(release, next, changes, upgrade, rollback).run(machine);
+        new KeyCheck(release, next, this::both).run(machine.rows());
       }
     }
   }

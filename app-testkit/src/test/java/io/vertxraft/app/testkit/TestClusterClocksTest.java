@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
-import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.TemporaryRefusalException;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.tools.harness.Await;
@@ -95,7 +95,7 @@ class TestClusterClocksTest {
 
     assertThatThrownBy(() -> cluster.client().apply(keyed).await())
         .isInstanceOfSatisfying(
-            CommandRefusedException.class,
+            TemporaryRefusalException.class,
             refusal -> assertThat(refusal.kind()).isEqualTo(WriteHandler.FAILED))
         .hasMessageContaining("the clocks of no quorum agree");
     cluster.client().apply(new Note("needs no time")).await();

@@ -9,12 +9,17 @@ import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.model.AttemptEnd;
+import io.vertxraft.app.impl.model.DataRefusals;
 import io.vertxraft.app.impl.model.Effects;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.KeyedWrite;
+import io.vertxraft.app.impl.model.KeyedWrite.Scoping;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Replies;
+import io.vertxraft.app.impl.model.TemporaryRefusals;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.service.IdempotencyKeys;
+import io.vertxraft.app.impl.service.KeyScopes;
 import io.vertxraft.impl.rows.KeyBytes;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
@@ -65,15 +70,20 @@ public final class ServiceOracles {
   private record Evaluation(
       Frame call, boolean isOfAttempt, int handlers, long timeMs, long passedMs) {}
 
-  private record Outcome(Frame write, Buffer reply, long untilMs) {}
+  private record Key(Scoping scoping, String text) {}
+
+  private record Outcome(KeyedWrite call, Buffer reply, long untilMs) {}
 
   /** The deadlines of the rows of one map, by key. */
   private record Expiring(IndexDefinition index, NavigableMap<byte[], Instant> deadlines) {}
 
   private final Map<Entry, Evaluation> evaluations = new HashMap<>();
-  private final Map<String, Outcome> outcomes = new HashMap<>();
+  private final Map<Key, Outcome> outcomes = new HashMap<>();
   private final Map<String, Set<Buffer>> repliesByKey = new HashMap<>();
   private final Map<String, Expiring> expiring = new HashMap<>();
+
+  /** The prefixes of the scopes whose replies a handler has erased. */
+  private final Set<String> erased = new HashSet<>();
 
   /** By term. A leader may rely on readings from before a membership change. */
   private final Map<Long, Set<Configuration>> configurations = new HashMap<>();
@@ -216,35 +226,58 @@ public final class ServiceOracles {
 
   // --- idempotency keys -------------------------------------------------------------------------
 
-  private void checkKey(KeyedWrite call, Evaluation origin, Buffer reply) {
+  private void checkKey(KeyedWrite call, Evaluation origin, Buffer received) {
     String key = call.key();
-    repliesByKey.computeIfAbsent(key, none -> new HashSet<>()).add(reply);
+    repliesByKey.computeIfAbsent(key, none -> new HashSet<>()).add(received);
+    Buffer reply = Replies.withoutOutcome(received);
     CommandRefusedException refusal = CommandRefusedException.in(reply);
-    Outcome first = outcomes.get(key);
+    boolean mayRetry =
+        refusal != null
+            && (refusal.kind().equals(WriteHandler.FAILED)
+                || Replies.forCaller(refusal) != refusal);
+    Key identity = new Key(call.scoping(), key);
+    Outcome first = outcomes.get(identity);
     if (origin.handlers() > 0) {
       require(
           first == null || origin.timeMs() > first.untilMs(),
           "KEY",
           "a second write with the retained key '%s' has run",
           key);
-      boolean mayRetry =
-          refusal != null
-              && (refusal.kind().equals(WriteHandler.FAILED)
-                  || Replies.forCaller(refusal) != refusal);
-      outcomes.put(
-          key,
-          mayRetry ? null : new Outcome(call.write(), reply, origin.timeMs() + call.retentionMs()));
-    } else if (first != null) {
-      boolean isOther =
-          refusal != null
-              && refusal.kind().equals(Idempotent.KEY_REUSED)
-              && !call.write().equals(first.write());
+      require(!Replies.isRepeated(received), "KEY", "the first use of '%s' claims a repeat", key);
+      // A refusal of the data may be kept, but need not be.
+      long untilMs = mayRetry ? Long.MIN_VALUE : origin.timeMs() + call.retentionMs();
+      boolean isUnused = mayRetry && !DataRefusals.includes(refusal);
+      outcomes.put(identity, isUnused ? null : new Outcome(call, reply, untilMs));
+    } else if (first == null) {
       require(
-          isOther || reply.equals(first.reply()),
+          mayRetry && !TemporaryRefusals.includes(refusal),
+          "KEY",
+          "a call with the unused key '%s' has an outcome without its handler",
+          key);
+    } else if (reply.equals(first.reply())) {
+      require(
+          Replies.isRepeated(received) == call.wantsOutcome(),
+          "KEY",
+          "a repeat with the key '%s' claims to be the first",
+          key);
+    } else {
+      require(
+          refusal != null && isJustified(refusal, call, first.call()),
           "KEY",
           "a call with the key '%s' has another outcome than the first",
           key);
     }
+  }
+
+  private boolean isJustified(CommandRefusedException refusal, KeyedWrite call, KeyedWrite first) {
+    if (refusal.kind().equals(Idempotent.REPLY_ERASED)) {
+      return call.scoping() == Scoping.SCOPED && erased.contains(KeyScopes.prefixIn(call.key()));
+    }
+    boolean isSame =
+        (call.fingerprint().isEmpty() || first.fingerprint().isEmpty())
+            ? call.write().equals(first.write())
+            : call.fingerprint().equals(first.fingerprint());
+    return refusal.kind().equals(Idempotent.KEY_REUSED) && !isSame;
   }
 
   /** Checks the reply or refusal that a caller has received. */
@@ -315,7 +348,11 @@ public final class ServiceOracles {
     @Override
     public void put(String container, byte[] key, byte[] value) {
       if (RowIndex.WITH_TEXT_KEYS.contains(container)) {
-        tasks.put(container, (String) KeyBytes.parts(key).get(0), value);
+        String text = (String) KeyBytes.parts(key).get(0);
+        tasks.put(container, text, value);
+        if (container.equals(RowIndex.KEY_EXPIRIES) && text.startsWith(IdempotencyKeys.ERASING)) {
+          erased.add(text.substring(IdempotencyKeys.ERASING.length()));
+        }
       } else {
         isOfHandler = true;
       }

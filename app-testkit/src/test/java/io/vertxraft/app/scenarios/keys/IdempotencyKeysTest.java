@@ -3,7 +3,6 @@ package io.vertxraft.app.scenarios.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Idempotent;
@@ -24,7 +23,6 @@ import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -32,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -186,47 +183,14 @@ class IdempotencyKeysTest {
   record Edit(String nick, Set<String> tags) implements Write<Long> {}
 
   @Test
-  void anEmptyValueIsUnsetAndASetHasNoOrder() {
+  void aSetHasNoOrder() {
     TestModel<Till> test = TestModel.of(counting(Edit.class));
-    test.apply(Idempotent.of("unset", new Edit(null, null)));
     test.apply(Idempotent.of("set", new Edit("?", new LinkedHashSet<>(List.of("a", "b")))));
     Set<String> reversed = new LinkedHashSet<>(List.of("b", "a"));
 
-    assertThat(test.apply(Idempotent.of("set", new Edit("?", reversed)))).isEqualTo(2);
-    assertThat(test.apply(Idempotent.of("unset", new Edit("", Set.of())))).isOne();
+    assertThat(test.apply(Idempotent.of("set", new Edit("?", reversed)))).isOne();
     assertThatThrownBy(() -> test.apply(Idempotent.of("set", new Edit("\ud83d", reversed))))
         .satisfies(isRefusal(Idempotent.KEY_REUSED));
-  }
-
-  record Defaults(
-      Integer limit,
-      BigDecimal fee,
-      Boolean urgent,
-      byte[] data,
-      JsonObject document,
-      JsonArray more,
-      OptionalInt count,
-      Optional<Integer> bonus,
-      Map<String, Long> counts)
-      implements Write<Long> {}
-
-  @Test
-  void whatAnEarlierReleaseIgnoresIsUnset() {
-    TestModel<Till> first = TestModel.of(counting(Patch.class));
-    first.apply(Idempotent.of("k", new Patch(null, null, null)));
-    Defaults same =
-        new Defaults(
-            0,
-            new BigDecimal("0.00000000"),
-            false,
-            new byte[0],
-            new JsonObject(),
-            new JsonArray(),
-            OptionalInt.empty(),
-            Optional.of(0),
-            Map.of());
-
-    assertThat(first.upgradeTo(counting(Defaults.class)).apply(Idempotent.of("k", same))).isOne();
   }
 
   @Test

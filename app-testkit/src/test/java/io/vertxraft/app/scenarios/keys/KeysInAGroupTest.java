@@ -42,6 +42,8 @@ class KeysInAGroupTest {
       cluster.restart(cluster.killLeader());
 
       assertThat(cluster.client().apply(FIVE).await()).isEqualTo(5);
+      assertThat(cluster.client().apply(FIVE.withOutcome()).await())
+          .isEqualTo(new Idempotent.Outcome<>(5L, true));
       assertThat(cluster.client().read(new Balance()).await()).isEqualTo(5);
     }
 

@@ -46,10 +46,30 @@ final class ServiceBugs {
         bug(
             "another write with a key gets no refusal, and a repetition does",
             "has another outcome than the first",
+            app("model.KeyedWrites", "!keyed.repeats(", "keyed.repeats(")),
+        bug(
+            "a fingerprint is not stored",
+            "has another outcome than the first",
+            app("model.KeyedWrites", "digest, keyed.fingerprint(), reply", "digest, \"\", reply")),
+        bug(
+            "a repeat is reported as a first outcome",
+            "claims to be the first",
+            app("model.KeyedWrites", "first.reply(), true", "first.reply(), false")),
+        bug(
+            "a temporary refusal uses up its key",
+            "has an outcome without its handler",
+            app("model.Fork", "TemporaryRefusals.includes(refusal)", "false")),
+        bug(
+            "a plain key enters a scope",
+            "KEY",
+            app("model.KeyedWrite", "KeyScopes.prefixIn(key) == null", "true")),
+        bug(
+            "an erased key can be used again",
+            "a second write with the retained key",
             app(
-                "service.IdempotencyKeys",
-                "!outcome[0].equals(digest)",
-                "outcome[0].equals(digest)")),
+                "model.KeyedWrites",
+                "        first == null\n",
+                "first == null || first.isErased()\n")),
         bug(
             Profile.CLOCK,
             "expiry trusts the leader's clock alone",

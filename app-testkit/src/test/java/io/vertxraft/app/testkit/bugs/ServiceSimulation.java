@@ -7,6 +7,7 @@ import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.TaskOptions;
+import io.vertxraft.app.TemporaryRefusalException;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
@@ -30,6 +31,8 @@ public final class ServiceSimulation {
 
   record Withdraw(long order) implements Write<Boolean> {}
 
+  record Forget(String scope) implements Write<Void> {}
+
   record Ship(long order) {}
 
   record Shipped(long order) implements Write<Void> {}
@@ -39,6 +42,7 @@ public final class ServiceSimulation {
           .write("place", Place.class, ServiceSimulation::place)
           .writeVoid("shipped", Shipped.class, ServiceSimulation::shipped)
           .write("withdraw", Withdraw.class, ServiceSimulation::withdraw)
+          .writeVoid("forget", Forget.class, (s, w, ctx) -> ctx.eraseReplies(w.scope()))
           .task("ship", Ship.class, (s, ship, error, ctx) -> s.orders().remove(ship.order()));
 
   private ServiceSimulation() {}
@@ -46,6 +50,8 @@ public final class ServiceSimulation {
   private static long place(Orders state, Place place, WriteContext context) {
     if (place.keptMs() < 0) {
       throw new CommandRefusedException("INVALID", "keptMs is negative");
+    } else if (context.timeMs() % 10 == 0) {
+      throw new TemporaryRefusalException("BUSY", "retry later");
     }
     long id = context.revision();
     Instant keptUntil = context.now().plusMillis(place.keptMs());
@@ -79,9 +85,16 @@ public final class ServiceSimulation {
     var placed = replies.to(Place.class);
     if (!placed.isEmpty() && random.chance(0.2)) {
       return new Withdraw(placed.get(placed.size() - 1).value());
+    } else if (random.chance(0.02)) {
+      return new Forget("a");
     }
-    return Idempotent.of("k" + random.below(100), new Place(random.between(-1, 4) * 1_500))
-        .retainedFor(Duration.ofSeconds(3));
+    String key = "k" + random.below(50);
+    Place place = new Place(random.between(-1, 4) * 1_500);
+    Idempotent<Long> keyed =
+        (random.chance(0.5) ? Idempotent.of("a", key, place) : Idempotent.of("1:a/" + key, place))
+            .retainedFor(Duration.ofSeconds(3));
+    keyed = random.chance(0.3) ? keyed.withFingerprint(key) : keyed;
+    return random.chance(0.5) ? keyed.withOutcome() : keyed;
   }
 
   /** Returns the report of the first seed that fails, or an empty text. */

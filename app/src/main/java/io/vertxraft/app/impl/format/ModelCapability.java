@@ -22,7 +22,10 @@ public enum ModelCapability {
   KEPT_CONTAINERS(4),
 
   /** Every leader records attempts and obeys the keys of tasks. Before, one may do neither. */
-  TASK_OPTIONS(5);
+  TASK_OPTIONS(5),
+
+  /** Every leader reads exact idempotency keys, and erases replies. Before, one may do neither. */
+  EXACT_KEYS(5);
 
   /** The newest format version. */
   public static final int FORMAT_VERSION = values()[values().length - 1].formatVersion;

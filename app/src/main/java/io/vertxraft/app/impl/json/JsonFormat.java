@@ -287,8 +287,8 @@ public final class JsonFormat {
   }
 
   /** Returns a text that is equal for equal writes; see {@link WriteContent}. */
-  public String contentOf(Object write) {
-    return content().of(write);
+  public String contentOf(Object write, boolean isExact) {
+    return content().of(write, isExact);
   }
 
   private synchronized WriteContent content() {

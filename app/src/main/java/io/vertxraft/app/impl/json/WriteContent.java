@@ -37,33 +37,62 @@ final class WriteContent {
           .configure(JsonWriteFeature.ESCAPE_NON_ASCII.mappedFeature(), true)
           .configure(JsonNodeFeature.WRITE_PROPERTIES_SORTED, true);
 
-  private final ObjectMapper mapper;
+  private static final ObjectMapper SORTING_WITH_SCALES =
+      SORTING.copy().configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
+
+  private final ObjectMapper exact;
+
+  /** Gives the text of release 0.0.10. */
+  private final ObjectMapper loose;
 
   /** Derives the text from the mapper of writes, which is not modified. */
   WriteContent(ObjectMapper writes) {
-    SimpleModule module = new SimpleModule("vertx-raft-content");
-    this.mapper = writes.copy().registerModule(module.setSerializerModifier(new WithoutUnset()));
+    this.exact = withoutUnset(writes, true);
+    this.loose = withoutUnset(writes, false);
   }
 
-  String of(Object write) {
+  private static ObjectMapper withoutUnset(ObjectMapper writes, boolean isExact) {
+    SimpleModule module = new SimpleModule("vertx-raft-content");
+    return writes.copy().registerModule(module.setSerializerModifier(new WithoutUnset(isExact)));
+  }
+
+  /**
+   * Returns the text of a write.
+   *
+   * @param isExact false to omit every component that is 0, false or empty, and the scale of
+   *     numbers
+   */
+  String of(Object write, boolean isExact) {
+    ObjectMapper sorting = isExact ? SORTING_WITH_SCALES : SORTING;
     try {
-      return SORTING.writeValueAsString(SORTING.readTree(mapper.writeValueAsString(write)));
+      String json = (isExact ? exact : loose).writeValueAsString(write);
+      return sorting.writeValueAsString(sorting.readTree(json));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   private static final class WithoutUnset extends BeanSerializerModifier {
+    private final boolean isExact;
+
+    WithoutUnset(boolean isExact) {
+      this.isExact = isExact;
+    }
+
     @Override
     public List<BeanPropertyWriter> changeProperties(
         SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
-      properties.replaceAll(each -> each.isUnwrapping() ? each : new IfSet(each));
+      properties.replaceAll(each -> each.isUnwrapping() ? each : new IfSet(each, isExact));
       return properties;
     }
   }
 
-  /** Omits what is null, 0, false or empty. */
+  /** Omits what a release without the component would leave in it. */
   private static final class IfSet extends BeanPropertyWriter {
+    private static final List<Object> ABSENT =
+        List.of(
+            Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty());
+
     private static final List<Object> EMPTY =
         List.of(
             false,
@@ -72,35 +101,37 @@ final class WriteContent {
             Map.of(),
             JsonObject.of(),
             JsonArray.of(),
-            OptionalInt.empty(),
-            OptionalLong.empty(),
-            OptionalDouble.empty(),
             OptionalInt.of(0),
             OptionalLong.of(0),
             OptionalDouble.of(0));
 
-    IfSet(BeanPropertyWriter always) {
+    private final boolean keepsEmpty;
+
+    IfSet(BeanPropertyWriter always, boolean isExact) {
       super(always);
+      this.keepsEmpty = isExact && !always.getType().isPrimitive();
     }
 
     @Override
     public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
         throws Exception {
       Object value = get(bean);
-      if (value != null && !isUnset(value)) {
+      if (value != null && !ABSENT.contains(value) && (keepsEmpty || !isEmpty(value))) {
         super.serializeAsField(bean, out, provider);
       }
     }
 
-    private static boolean isUnset(Object value) {
+    private static boolean isEmpty(Object value) {
       if (value instanceof Number number) {
         return number instanceof BigDecimal exact ? exact.signum() == 0 : number.doubleValue() == 0;
       } else if (value instanceof Optional<?> optional) {
-        return optional.map(IfSet::isUnset).orElse(true);
+        return optional.map(IfSet::isEmpty).orElse(true);
       } else if (value instanceof Collection<?> elements) {
         return elements.isEmpty();
       }
-      return value.getClass().isArray() ? Array.getLength(value) == 0 : EMPTY.contains(value);
+      return value.getClass().isArray()
+          ? Array.getLength(value) == 0
+          : EMPTY.contains(value) || ABSENT.contains(value);
     }
   }
 }

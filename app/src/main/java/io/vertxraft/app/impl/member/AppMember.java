@@ -247,11 +247,13 @@ public final class AppMember {
       MaintenanceStep.of(model).stream()
           .filter(MaintenanceStep::isOffered)
           .forEach(step -> console.offer(new MaintenanceAction(this, step)));
+      console.offer(new KeyAction(this, false));
+      console.offer(new KeyAction(this, true));
     }
   }
 
   /** The console listens shortly before the client exists. */
-  private Future<AppClient> clientOf(RaftNode replica) {
+  Future<AppClient> clientOf(RaftNode replica) {
     return started
         .future()
         .compose(now -> replica.status())
@@ -283,9 +285,8 @@ public final class AppMember {
 
   /** Counts for a step in all groups of this host's cluster. */
   public Future<Long> countInAllGroups(MaintenanceStep step) {
-    Maintenance maintenance = new Maintenance(vertx, step);
     return step.counter()
-        .map(counter -> maintenance.inAllGroups(host(), id -> counter.apply(clientOf(id))))
+        .map(counter -> inAllGroups(step.words().noun(), counter))
         .orElse(Future.succeededFuture(0L));
   }
 
@@ -299,9 +300,15 @@ public final class AppMember {
   /** Runs a step in all groups of this host's cluster, each after a check. */
   public Future<Long> runInAllGroups(MaintenanceStep step, boolean force) {
     Maintenance maintenance = new Maintenance(vertx, step);
-    Function<String, Future<Long>> inGroup =
-        id -> check(step, force).compose(checked -> maintenance.run(clientOf(id)));
-    return check(step, force).compose(checked -> maintenance.inAllGroups(host(), inGroup));
+    Function<AppClient, Future<Long>> inGroup =
+        group -> check(step, force).compose(checked -> maintenance.run(group));
+    return check(step, force).compose(checked -> inAllGroups(step.words().noun(), inGroup));
+  }
+
+  /** Runs a {@link GroupSweep} over this host's cluster. */
+  Future<Long> inAllGroups(String noun, Function<AppClient, Future<Long>> inGroup) {
+    GroupSweep sweep = new GroupSweep(vertx, noun, id -> inGroup.apply(clientOf(id)));
+    return started.future().compose(now -> sweep.run(host()));
   }
 
   /**

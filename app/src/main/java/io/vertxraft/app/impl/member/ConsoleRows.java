@@ -117,7 +117,7 @@ record ConsoleRows(
     if (RowIndex.WITH_TEXT_KEYS.contains(name)) {
       throw new IllegalArgumentException(
           format(
-              "%s belongs to the library, and takes no corrections: for tasks, use retry-tasks or remove-tasks",
+              "%s belongs to the library, and takes no corrections: for tasks, use retry-tasks or remove-tasks; for idempotency keys, remove-keys",
               name));
     }
     Form form = forms().valuesOf(name);

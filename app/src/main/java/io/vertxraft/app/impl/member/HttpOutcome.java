@@ -5,6 +5,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.index.Duplicates;
 import io.vertxraft.app.impl.model.DataRefusals;
+import io.vertxraft.app.impl.model.TemporaryRefusals;
 import io.vertxraft.app.impl.model.UnencodableCall;
 
 /** The HTTP status and the error code of a failed call, as {@code HttpFailures} describes them. */
@@ -17,6 +18,8 @@ public record HttpOutcome(int status, String code) {
     if (failure instanceof CommandRefusedException refused) {
       if (DataRefusals.includes(refused)) {
         return new HttpOutcome(422, DataRefusals.CODE);
+      } else if (TemporaryRefusals.includes(refused)) {
+        return new HttpOutcome(503, refused.kind());
       }
       int status = Duplicates.indexOf(refused) != null ? 409 : 422;
       return new HttpOutcome(

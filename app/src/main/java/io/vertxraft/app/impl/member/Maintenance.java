@@ -7,8 +7,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
-import io.vertxraft.GroupFilter;
-import io.vertxraft.GroupInfo;
 import io.vertxraft.HostStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
@@ -21,7 +19,6 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -147,68 +144,5 @@ public record Maintenance(Vertx vertx, MaintenanceStep step) {
                 step.words().noun(), cause.getMessage()),
             null)
         : cause;
-  }
-
-  /**
-   * Adds up the numbers of all groups, one after another. A group that fails does not stop the
-   * others.
-   */
-  Future<Long> inAllGroups(RaftHost host, Function<String, Future<Long>> inGroup) {
-    return idsOf(host, null, new ArrayList<>())
-        .compose(ids -> new Sweep(ids.iterator(), inGroup).start());
-  }
-
-  private static Future<List<String>> idsOf(RaftHost host, String after, List<String> ids) {
-    return host.listGroups(new GroupFilter().setAfter(after).setLimit(GroupFilter.LIMIT_MAX))
-        .compose(
-            page -> {
-              page.groups().stream().map(GroupInfo::groupId).forEach(ids::add);
-              return page.next() == null
-                  ? Future.succeededFuture(ids)
-                  : idsOf(host, page.next(), ids);
-            });
-  }
-
-  private final class Sweep {
-    private final Iterator<String> ids;
-    private final Function<String, Future<Long>> inGroup;
-    private final Promise<Long> done = Promise.promise();
-    private long sum;
-    private int failures;
-    private String firstFailure;
-
-    Sweep(Iterator<String> ids, Function<String, Future<Long>> inGroup) {
-      this.ids = ids;
-      this.inGroup = inGroup;
-    }
-
-    Future<Long> start() {
-      next();
-      return done.future();
-    }
-
-    private void next() {
-      if (ids.hasNext()) {
-        String id = ids.next();
-        inGroup
-            .apply(id)
-            .onComplete(count -> sum += count, cause -> failed(id, cause))
-            .onComplete(ended -> vertx.runOnContext(later -> next()));
-      } else if (failures == 0) {
-        done.complete(sum);
-      } else {
-        done.fail(
-            new IllegalStateException(
-                format(
-                    "the %s has not ended in %d groups, so repeat it; the first is %s",
-                    step.words().noun(), failures, firstFailure)));
-      }
-    }
-
-    private void failed(String id, Throwable cause) {
-      if (failures++ == 0) {
-        firstFailure = format("'%s': %s", id, cause.getMessage());
-      }
-    }
   }
 }

@@ -91,14 +91,21 @@ final class EffectsWriter implements RowChanges {
 
   /** Returns the effects, or null if they exceed the limit. */
   byte[] finish(Revisions revisions, Buffer reply) {
-    if (isFull || length + (long) reply.length() > bytesMax) {
+    isFull |= length + (long) reply.length() > bytesMax;
+    if (isFull) {
       return null;
     }
     begin(Operation.END).number(revisions.revision());
     number(revisions.revision() - revisions.lastCall()).number(revisions.lastTimer());
     byte[] all = Arrays.copyOf(bytes, length + reply.length());
     reply.getBytes(all, length);
-    return all.length > bytesMax ? null : all;
+    isFull = all.length > bytesMax;
+    return isFull ? null : all;
+  }
+
+  /** Returns whether the effects have exceeded the limit. */
+  boolean isFull() {
+    return isFull;
   }
 
   int length() {

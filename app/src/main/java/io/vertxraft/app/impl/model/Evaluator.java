@@ -170,13 +170,14 @@ final class Evaluator<S> {
       return undone.finish(replica.revisions(), NO_REPLY);
     }
     undone.removeTimer(timer.id());
-    boolean isFull = StateSize.isFull(outcome.cause());
-    if (!isFull && outcome.cause() instanceof CommandRefusedException refusal) {
+    boolean isTemporary =
+        StateSize.isFull(outcome.cause()) || TemporaryRefusals.includes(outcome.cause());
+    if (!isTemporary && outcome.cause() instanceof CommandRefusedException refusal) {
       if (!applied.isProbed()) {
         applied.endedChains().refused(tag, refusal);
       }
     } else {
-      if (!isFull) {
+      if (!isTemporary) {
         fork.report(outcome, at, "it runs again in a minute");
       }
       Timer later = new Timer(timer.id(), at.timeMs() + POSTPONED_MS, 0, tag, timer.payload());

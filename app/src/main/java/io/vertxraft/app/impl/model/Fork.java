@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.TemporaryRefusalException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.json.StoredJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -235,7 +236,9 @@ final class Fork<S> {
   /** Returns whether a refusal tells the caller not to retry. */
   static boolean isFinal(CommandRefusedException refusal) {
     return DataRefusals.includes(refusal)
-        || !(refusal.kind().equals(WriteHandler.FAILED) || StateSize.isFull(refusal));
+        || !(refusal.kind().equals(WriteHandler.FAILED)
+            || StateSize.isFull(refusal)
+            || TemporaryRefusals.includes(refusal));
   }
 
   private CommandRefusedException refusalOfFailure(Outcome outcome, Moment at) {
@@ -260,8 +263,10 @@ final class Fork<S> {
             : format(
                 "the handler of %s threw %s after log index %d; %s",
                 subject(), Thrown.name(cause), at.lastIndex(), consequence);
-    // A disputed time is no fault of the handler, and has the alarm CLOCK_SKEW.
-    if (!applied.isProbed() && !(cause instanceof DisputedTime)) {
+    if (cause instanceof DisputedTime) {
+      // It is no fault of the handler, and has the alarm CLOCK_SKEW.
+      return new TemporaryRefusalException(WriteHandler.FAILED, message);
+    } else if (!applied.isProbed()) {
       applied.failures().report(subject(), message, cause, at.timeMs());
     }
     return new CommandRefusedException(WriteHandler.FAILED, message);

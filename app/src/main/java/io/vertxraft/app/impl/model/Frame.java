@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.model;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.Idempotent;
+import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.format.CallMarks;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.util.List;
@@ -39,8 +39,8 @@ public record Frame(int since, String tag, Buffer payload, String ignored) {
    * @throws io.vertxraft.app.impl.json.WriteLimits.TooLarge as soon as it is exceeded
    */
   public static Frame of(Registered<?> registered, Object value, int bytesMax) {
-    if (value instanceof Idempotent<?> keyed) {
-      return KeyedWrite.frameOf(keyed, of(registered, keyed.write(), bytesMax));
+    if (value instanceof Write<?> keyed && KeyedWrite.hasKey(keyed)) {
+      return KeyedWrite.frameOf(keyed, of(registered, KeyedWrite.withoutKey(keyed), bytesMax));
     }
     Buffer payload = registered.encodeCall(value, bytesMax);
     Encoding encoding = registered.encoding();

@@ -9,6 +9,7 @@ import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.app.impl.service.IdempotencyKeys;
 import io.vertxraft.app.impl.service.TaskRow;
 import io.vertxraft.app.impl.service.Tasks;
 import io.vertxraft.impl.bytes.Digests;
@@ -239,6 +240,18 @@ final class HandlerCall implements WriteContext {
     requireOpen();
     return effects != null
         && fork.tasks().cancel(requireNonNull(taskId, "taskId"), moment, effects);
+  }
+
+  @Override
+  public void eraseReplies(String scope) {
+    requireOpen();
+    if (effects == null) {
+      throw new IllegalStateException(
+          "only a transactional model has idempotency keys: remove the call of eraseReplies");
+    } else if (!ModelCapability.EXACT_KEYS.isIn(at.formatVersion())) {
+      throw new NeedsUpgrade("eraseReplies needs " + ModelCapability.EXACT_KEYS.remedy());
+    }
+    new IdempotencyKeys(replica.managed()).eraseScope(requireNonNull(scope, "scope"), effects);
   }
 
   @Override

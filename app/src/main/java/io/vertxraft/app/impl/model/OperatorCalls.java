@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 
 /**
  * The calls with which an operator browses and corrects rows, changes tasks, deletes discarded
- * values and confirms an expiry. Only a member with {@code console.rows} registers the first three,
- * so any other rejects them. They have tags that no application can use, and the log holds only
- * their effects.
+ * values, confirms an expiry and changes idempotency keys. Only a member with {@code console.rows}
+ * registers the first three, so any other rejects them. They have tags that no application can use,
+ * and the log holds only their effects.
  */
 public final class OperatorCalls {
   /** The kind of the refusal of an invalid request. */
@@ -89,6 +89,11 @@ public final class OperatorCalls {
     }
   }
 
+  /** Has the request of {@link KeyCorrection#apply}. */
+  public record ChangeKeys(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
+    static final String TAG = "$changeKeys";
+  }
+
   private static final Map<Class<?>, String> BUILT_IN =
       Map.of(
           Delete.class,
@@ -96,7 +101,9 @@ public final class OperatorCalls {
           ConfirmExpiry.class,
           ConfirmExpiry.TAG,
           CountOverdue.class,
-          CountOverdue.TAG);
+          CountOverdue.TAG,
+          ChangeKeys.class,
+          ChangeKeys.TAG);
 
   private interface Handler<C> {
     JsonObject handle(ManagedState<?> rows, C call, WriteContext context);
@@ -141,6 +148,14 @@ public final class OperatorCalls {
               (rows, query, none) ->
                   JsonObject.of(
                       "rows", new Expiry(rows).countOverdue(query.get().getInstant("now"))));
+      case ChangeKeys.TAG ->
+          call(
+              model,
+              Kind.WRITE,
+              tag,
+              ChangeKeys.class,
+              ChangeKeys::new,
+              (rows, write, call) -> KeyCorrection.apply(rows, write.get(), (HandlerCall) call));
       default -> null;
     };
   }

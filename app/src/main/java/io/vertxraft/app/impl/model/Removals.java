@@ -51,10 +51,11 @@ final class Removals {
     while (removed < removable
         && out.length() < Declarations.ENTRY_BYTES
         && rows.removeNext(at, out)) {
-      removed = before - rows.weight();
+      // An erased reply leaves its row.
+      removed = Math.max(removed + 1, before - rows.weight());
     }
     removable -= removed;
-    knownWeight -= removed;
+    knownWeight -= before - rows.weight();
     if (removed == 0) {
       return null;
     }

@@ -7,7 +7,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CodecException;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.Revised;
+import io.vertxraft.app.TemporaryRefusalException;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.impl.json.JsonMapping;
@@ -26,6 +28,11 @@ public final class Replies {
   private static final byte NULL = 2;
   private static final byte NOT_ENCODED = 3;
   private static final byte QUERY_FAILED = 4;
+
+  /** These precede the reply to a caller that has asked for an {@link Idempotent.Outcome}. */
+  private static final byte FIRST = 5;
+
+  private static final byte REPEATED = 6;
 
   private Replies() {}
 
@@ -51,6 +58,23 @@ public final class Replies {
     return Buffer.buffer().appendByte(QUERY_FAILED).appendString(message);
   }
 
+  static Buffer asOutcome(Buffer reply, boolean isRepeated) {
+    return Buffer.buffer(1 + reply.length())
+        .appendByte(isRepeated ? REPEATED : FIRST)
+        .appendBuffer(reply);
+  }
+
+  /** Returns whether a reply states that it is repeated. */
+  public static boolean isRepeated(Buffer reply) {
+    return reply.length() > 0 && reply.getByte(0) == REPEATED;
+  }
+
+  /** Returns a reply without the statement whether it is repeated. */
+  public static Buffer withoutOutcome(Buffer reply) {
+    boolean hasOutcome = isRepeated(reply) || (reply.length() > 0 && reply.getByte(0) == FIRST);
+    return hasOutcome ? reply.getBuffer(1, reply.length()) : reply;
+  }
+
   static Buffer atRevision(long revision, Buffer reply) {
     return Buffer.buffer(Long.BYTES + reply.length()).appendLong(revision).appendBuffer(reply);
   }
@@ -68,6 +92,7 @@ public final class Replies {
     return switch (status) {
       case VALUE -> (R) value(request, reply.slice(1, reply.length()));
       case NULL -> null;
+      case FIRST, REPEATED -> (R) outcome(request, withoutOutcome(reply), status == REPEATED);
       case NOT_ENCODED ->
           throw failure(request, "encoded: " + reply.getString(1, reply.length()), null);
       case QUERY_FAILED -> throw new VertxException(reply.getString(1, reply.length()), true);
@@ -85,9 +110,20 @@ public final class Replies {
    * that the write keeps its place in its session, but it is the leader's rejection.
    */
   public static RuntimeException forCaller(CommandRefusedException refusal) {
+    if (TemporaryRefusals.includes(refusal)) {
+      return new TemporaryRefusalException(refusal.kind(), refusal.getMessage());
+    }
     return StateSize.isFull(refusal)
         ? new Rejected(Rejected.Reason.STATE_FULL, refusal.getMessage(), null)
         : refusal;
+  }
+
+  private static Object outcome(Registered<?> request, Buffer reply, boolean isRepeated) {
+    CommandRefusedException refusal = CommandRefusedException.in(reply);
+    if (refusal != null && isRepeated) {
+      throw new Idempotent.RepeatedRefusalException(refusal);
+    }
+    return new Idempotent.Outcome<Object>(decode(request, reply), isRepeated);
   }
 
   private static Object value(Registered<?> request, Buffer payload) {

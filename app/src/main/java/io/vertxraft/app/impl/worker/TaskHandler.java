@@ -4,13 +4,13 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.util.Objects.requireNonNull;
 
 import io.vertx.core.Future;
-import io.vertxraft.app.Idempotent;
 import io.vertxraft.app.Task;
 import io.vertxraft.app.TaskWorker;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.AttemptEnd;
 import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -86,7 +86,7 @@ public final class TaskHandler<T> {
   }
 
   private Frame encode(Write<?> result) {
-    if (result instanceof Idempotent) {
+    if (KeyedWrite.hasKey(result)) {
       throw new IllegalArgumentException(
           "the worker returned an Idempotent write: remove the key, since it is applied once anyway");
     }

@@ -37,7 +37,7 @@ record WebhooksApi(AppClient app) {
   }
 
   private Future<JsonObject> accept(RoutingContext http) {
-    String key = http.request().getHeader("Idempotency-Key");
+    String key = Idempotent.keyIn(http.request().getHeader("Idempotency-Key"));
     return app.apply(Idempotent.of(key, new Accept(http.pathParam("receiver"), eventOf(http))))
         .map(
             id -> {
