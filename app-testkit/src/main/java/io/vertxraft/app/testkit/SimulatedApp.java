@@ -56,6 +56,9 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
 
   private static final double SLOW_ATTEMPT_CHANCE = 0.1;
 
+  private static final int FINALIZE_REQUESTS_MAX = 5;
+  private static final long FINALIZE_MS_MAX = 30_000;
+
   /** A transfer waits for most attempts, but not for all. */
   private static final long FINISH_MS_MAX = 1_000;
 
@@ -152,6 +155,9 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
 
   @Override
   public void setUp(UnaryOperator<Buffer> group) {
+    if (!model.taskTags().isEmpty()) {
+      awaitNewestFormat();
+    }
     setup.accept(
         new Caller() {
           @Override
@@ -162,6 +168,17 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
             return Replies.decode(model.writeOf(write), reply);
           }
         });
+  }
+
+  /** A fault during the first moments could leave the group on a format without TaskOptions. */
+  private void awaitNewestFormat() {
+    Future<?> finalized = Future.failedFuture("not requested");
+    for (int request = 0; request < FINALIZE_REQUESTS_MAX && finalized.failed(); request++) {
+      if (cluster.runUntil(() -> cluster.leader() != null, FINALIZE_MS_MAX)) {
+        finalized = cluster.leader().runtime().finalizeUpgrade();
+        cluster.runUntil(finalized::isComplete, FINALIZE_MS_MAX);
+      }
+    }
   }
 
   private Frame frameOf(Write<?> write) {

@@ -181,8 +181,10 @@ public final class Evaluations {
     return areRecordsDue && makesRecords();
   }
 
+  /** Not before the first command, for the reason of {@link EvaluatingState#hasBackgroundWork}. */
   private boolean makesRecords() {
     return workers.isPresent()
+        && (applied.hasCommands() || core.log().firstIndex() > 1)
         && serves
         && allowsBackground.getAsBoolean()
         && state.evaluatesAt(applied.applicationVersion());

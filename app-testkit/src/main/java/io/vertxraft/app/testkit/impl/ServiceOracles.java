@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Idempotent;
+import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.model.AttemptEnd;
@@ -98,6 +99,9 @@ public final class ServiceOracles {
   private long committedTimeMs;
   private int handlers;
 
+  /** Whether no quorum agreed on the time of day in the latest evaluation. */
+  private boolean isTimeDisputed;
+
   public ServiceOracles(Model<?> model) {
     empty = model.isTransactional() ? new ManagedState<>(model.schema()) : null;
     if (empty != null) {
@@ -147,6 +151,7 @@ public final class ServiceOracles {
   private Buffer evaluate(
       SimNode leader, Moment at, Frame call, boolean isOfAttempt, Supplier<Buffer> evaluation) {
     handlers = 0;
+    isTimeDisputed = at.isWallDisputed();
     checkTimeOfDay(leader, at);
     Buffer effects = evaluation.get();
     if (effects != null) {
@@ -309,15 +314,17 @@ public final class ServiceOracles {
           0,
           () -> map.deadlines().values().stream().filter(at -> at.isBefore(now)).count());
     }
-    tasks
-        .workers()
-        .forEach(
-            (tag, options) ->
-                awaitNone(
-                    "TASK",
-                    format("due tasks '%s'", tag),
-                    options.getTimeoutMs(),
-                    tasks.dueAt(tag, committedTimeMs)));
+    tasks.workers().forEach(this::awaitOutcomes);
+  }
+
+  /** Wrong clocks outlast the faults of a run, and a result that reads the time waits for them. */
+  private void awaitOutcomes(String tag, WorkerOptions options) {
+    LongSupplier due = tasks.dueAt(tag, committedTimeMs);
+    awaitNone(
+        "TASK",
+        format("due tasks '%s'", tag),
+        options.getTimeoutMs(),
+        () -> isTimeDisputed && tasks.hasStoredResult(tag) ? 0 : due.getAsLong());
   }
 
   private void awaitNone(String rule, String what, long extraMs, LongSupplier count) {

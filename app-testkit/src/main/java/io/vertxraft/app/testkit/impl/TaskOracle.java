@@ -179,6 +179,12 @@ public final class TaskOracle {
         "a result is applied without the end of its task");
   }
 
+  boolean hasStoredResult(String tag) {
+    return tasks.values().stream()
+        .anyMatch(
+            task -> task.hasStoredResult && !task.hasEnded && task.name.startsWith(tag + ":"));
+  }
+
   /** Returns what counts those of a tag's tasks that are due now, and still lack an outcome. */
   LongSupplier dueAt(String tag, long timeMs) {
     List<String> due = new ArrayList<>(places);

@@ -30,6 +30,7 @@ import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.tools.harness.Await;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -166,6 +167,27 @@ class ServicesInAGroupTest {
       cluster.restart("n1");
 
       assertThat(cluster.client().read(new Counts()).await()).isEqualTo(Map.of("a", 1L));
+    }
+  }
+
+  /** An earlier entry would keep a group whose members report late from its format version. */
+  @Test
+  void workersAppendNothingBeforeTheFirstWrite() {
+    Vertx vertx = PausingClock.install(Vertx.vertx());
+    try {
+      List<Long> lastIndexes = new ArrayList<>();
+      for (RaftModel<Mail> model : List.of(Mail.WITHOUT_TASKS, Mail.MODEL)) {
+        RaftApp<Mail> app = new RaftApp<>(model, new RaftAppOptions().setTemporary(true));
+        vertx.deployVerticle(app).await();
+        Await.until(
+            "its format", () -> app.node().status().await().getEffectiveFormatVersion() > 0);
+        app.read(new Counts()).await();
+        lastIndexes.add(app.node().status().await().getLastIndex());
+      }
+
+      assertThat(lastIndexes.get(1)).isEqualTo(lastIndexes.get(0));
+    } finally {
+      vertx.close().await();
     }
   }
 

@@ -65,11 +65,11 @@ final class EvaluationBugs {
               runtime("command.Evaluations", "private long term;", "private long term, forkTerm;"),
               runtime(
                   "command.Evaluations",
-                  "parts.stateMachineContext().call(() -> run(started, restarts));",
+                  "parts.stateMachineContext().call(() -> run(started, restarts, records));",
                   """
                   boolean forks = restarts && (forkTerm == 0 || forkTerm == term);
                   forkTerm = term;
-                  parts.stateMachineContext().call(() -> run(started, forks));
+                  parts.stateMachineContext().call(() -> run(started, forks, records));
                   """)),
           EvaluationBugs::aLeaderLosesItsEntriesAndLeadsAgain,
           RULE);
