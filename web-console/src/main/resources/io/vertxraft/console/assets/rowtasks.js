@@ -2,7 +2,7 @@
 
 import { post } from './api.js';
 import { byId, h } from './dom.js';
-import { count, plural } from './format.js';
+import { plural } from './format.js';
 import { indented } from './jsontree.js';
 import { done, failure, onConfirm, Outcome } from './outcome.js';
 import { when } from './time.js';
@@ -17,19 +17,17 @@ const below = (text) => text && h('div', { class: 'muted' }, text);
 const cut = (text) => (text?.length > TEXT_CHARS ? `${text.slice(0, TEXT_CHARS)}…` : text);
 
 function nextRun({ waitsForKey, dueAtMs }) {
-  return waitsForKey ? 'After the earlier tasks of its key' : dueAtMs === null ? '–' : when(dueAtMs);
+  return waitsForKey ? 'next run after the earlier tasks of its key' : dueAtMs && `next run ${when(dueAtMs)}`;
 }
 
 /** The columns of rows that describe their tasks, each with a title, a class and a cell. */
 export const TASK_COLUMNS = [
-  ['Task', 'wrap', ({ task }) => [h('code', {}, task.tag), ' ', h('code', { class: 'task-id' }, task.id),
-    task.value && h('code', { class: 'json preview muted' }, cut(task.value))]],
-  ['Key', 'wrap derived', ({ task }) => task.key ?? '–'],
-  ['State', 'derived due', ({ task }) => [STATES[task.state], below(task.sinceMs && `since ${when(task.sinceMs)}`)]],
-  ['Attempts', 'derived number', ({ task }) => count(task.attempts)],
-  ['Next run', 'wrap derived', ({ task }) => nextRun(task)],
-  ['Last failure', 'wrap task-error', ({ task }) => (task.error === null ? '–'
-    : [task.error || 'Not recorded, because the state was full', below(task.failedAtMs && when(task.failedAtMs))])],
+  ['Task', 'wrap task-cell', ({ task }) => h('div', {}, h('div', {}, h('b', {}, task.tag), task.key !== null && [', key ', h('code', {}, task.key)]),
+    h('code', { class: 'task-id' }, task.id), task.value && h('code', { class: 'json preview muted' }, cut(task.value)))],
+  ['State', 'wrap task-cell', ({ task }) => h('div', {}, `${STATES[task.state]}, ${plural(task.attempts, 'attempt', 'attempts')}`,
+    below(task.sinceMs && `since ${when(task.sinceMs)}`), below(nextRun(task)))],
+  ['Last failure', 'wrap task-cell', ({ task }) => (task.error === null ? '–'
+    : h('div', {}, task.error || 'Not recorded, because the state was full', below(task.failedAtMs && when(task.failedAtMs))))],
 ];
 
 /** The buttons for a selection, which is `data-row` or `data-tag`, or else the search. Only a failed task can be retried. */
