@@ -48,6 +48,12 @@ class KeyActionsTest {
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 
+  private static String confirmed(String action, String preview) {
+    return action
+        + "?previewed="
+        + new JsonObject(preview).getJsonObject("effect").getString("version");
+  }
+
   private static JsonObject config(Path data) {
     return JsonObject.of("bootstrap", "auto", "nodeId", "n1", "data", data.toString())
         .put("members", "n1=127.0.0.1:" + FreePorts.next())
@@ -67,13 +73,14 @@ class KeyActionsTest {
 
     assertThat(act(url, "remove-keys", new JsonObject()))
         .contains("REFUSED", "no keys are selected");
-    assertThat(act(url, "remove-keys?dryRun=true", scope))
-        .contains("removes 1500 idempotency keys");
-    assertThat(act(url, "remove-keys", scope)).contains("\"keys\":1500");
+    String preview = act(url, "remove-keys?dryRun=true", scope);
+    assertThat(preview).contains("removes 1500 idempotency keys");
+    app.apply(Idempotent.of("a", "meanwhile", ONE)).await();
+    assertThat(act(url, confirmed("remove-keys", preview), scope)).contains("\"keys\":1501");
 
     assertThat(app.apply(Idempotent.of("b", "k", ONE).withOutcome()).await())
         .isEqualTo(new Idempotent.Outcome<>(1L, true));
-    assertThat(app.apply(Idempotent.of("a", "k999", ONE)).await()).isEqualTo(1_502);
+    assertThat(app.apply(Idempotent.of("a", "k999", ONE)).await()).isEqualTo(1_503);
   }
 
   @Test
@@ -89,9 +96,13 @@ class KeyActionsTest {
 
     assertThat(act(url, "erase-replies", new JsonObject()))
         .contains("REFUSED", "no keys are selected");
-    assertThat(act(url, "erase-replies?dryRun=true", scope))
-        .contains("the replies of 2 idempotency");
-    assertThat(act(url, "erase-replies", scope)).contains("\"keys\":2");
+    String preview = act(url, "erase-replies?dryRun=true", scope);
+    assertThat(preview).contains("the replies of 2 idempotency");
+    groups.host().replica("g1").setReadOnly(true).await();
+    assertThat(act(url, confirmed("erase-replies", preview), scope))
+        .contains("the erasure has not ended in 1 groups");
+    groups.host().replica("g1").setReadOnly(false).await();
+    assertThat(act(url, "erase-replies", scope)).contains("\"keys\":1");
 
     assertThatThrownBy(() -> groups.group("g2").apply(keyed).await())
         .hasMessageContaining("its reply has been erased");

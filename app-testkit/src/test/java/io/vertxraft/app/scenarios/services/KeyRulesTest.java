@@ -341,6 +341,16 @@ class KeyRulesTest {
   }
 
   @Test
+  void aHandlerErasesRepliesInAFullState() {
+    leader.apply(Idempotent.of("a", "k", TEA));
+    leader.fill();
+
+    leader.apply(new Forget("a"));
+
+    assertRefused(Idempotent.REPLY_ERASED, () -> leader.apply(Idempotent.of("a", "k", TEA)));
+  }
+
+  @Test
   void anErasureEndsAlsoIfItsKeysAreRemovedFirst() {
     leader.apply(Idempotent.of("a", "k", TEA));
     leader.apply(new Forget("a"));

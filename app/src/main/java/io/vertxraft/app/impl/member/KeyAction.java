@@ -85,9 +85,20 @@ record KeyAction(AppMember member, boolean isErasure) implements ClusterAction {
         keys);
   }
 
+  /** A group that cannot count must not keep the others from the change. */
   @Override
   public Future<String> effectOnAll(JsonObject parameters) {
-    return inAllGroups(parameters, true).map(keys -> effect("the cluster", keys));
+    return requestOf(parameters, true)
+        .compose(
+            valid ->
+                inAllGroups(parameters, true)
+                    .map(keys -> effect("the cluster", keys))
+                    .otherwise(
+                        cause ->
+                            format(
+                                "every group that accepts writes changes its keys, whose number is"
+                                    + " unknown: %s",
+                                cause.getMessage())));
   }
 
   @Override

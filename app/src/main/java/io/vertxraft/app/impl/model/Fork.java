@@ -176,7 +176,7 @@ final class Fork<S> {
       Buffer reply = handler.apply(call);
       byte[] effects = out.finish(replica.revisions(), reply);
       if (effects != null) {
-        size.require(room, out.emittedBytes());
+        size.require(room, call.exemptBytes(), out.emittedBytes());
         isCommitting = true;
         Set<String> dropped = rows.commit();
         emittedBytes = out.emittedBytes();

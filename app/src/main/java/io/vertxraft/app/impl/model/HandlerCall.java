@@ -52,6 +52,7 @@ final class HandlerCall implements WriteContext {
   private Random random;
   private List<Runnable> undo;
   private List<EventLog.Entry> emitted;
+  private long exemptBytes;
   private boolean ended;
 
   HandlerCall(
@@ -251,7 +252,14 @@ final class HandlerCall implements WriteContext {
     } else if (!ModelCapability.EXACT_KEYS.isIn(at.formatVersion())) {
       throw new NeedsUpgrade("eraseReplies needs " + ModelCapability.EXACT_KEYS.remedy());
     }
+    long before = replica.storedBytes();
     new IdempotencyKeys(replica.managed()).eraseScope(requireNonNull(scope, "scope"), effects);
+    exemptBytes += replica.storedBytes() - before;
+  }
+
+  /** Returns the size of the marks of erasures, which a full state accepts because they free it. */
+  long exemptBytes() {
+    return exemptBytes;
   }
 
   @Override

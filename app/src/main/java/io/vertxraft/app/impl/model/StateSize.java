@@ -60,10 +60,11 @@ final class StateSize {
   /**
    * Checks the changes of the current call.
    *
+   * @param exemptBytes the part of its growth that does not count
    * @throws CommandRefusedException if they do not fit
    */
-  void require(Room room, long emittedBytes) {
-    CommandRefusedException refusal = refusal(room, 0, emittedBytes);
+  void require(Room room, long exemptBytes, long emittedBytes) {
+    CommandRefusedException refusal = refusal(room, -exemptBytes, emittedBytes);
     if (refusal != null) {
       throw refusal;
     }

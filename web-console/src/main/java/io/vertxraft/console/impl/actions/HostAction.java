@@ -13,6 +13,7 @@ import java.util.function.Function;
  * @param changes what it affects: group or node
  * @param preview predicts the effect from the parameters; a rejection or an {@link
  *     IllegalArgumentException} refuses the action
+ * @param basis returns what a confirmation covers
  */
 record HostAction(
     String name,
@@ -21,7 +22,8 @@ record HostAction(
     String changes,
     List<ActionParameter> parameters,
     Function<JsonObject, Future<ActionRuns.Preview>> preview,
-    Function<JsonObject, Future<ReportingAction.Report>> run) {
+    Function<JsonObject, Future<ReportingAction.Report>> run,
+    Function<ActionRuns.Preview, String> basis) {
 
   static HostAction of(ClusterAction action) {
     return new HostAction(
@@ -31,7 +33,20 @@ record HostAction(
         "node",
         action.parameters(),
         given -> action.effectOnAll(given).map(HostAction::allow),
-        action::reportOnAll);
+        action::reportOnAll,
+        preview -> action.description());
+  }
+
+  /** Creates an action whose confirmation covers the text of its effect. */
+  HostAction(
+      String name,
+      String title,
+      String description,
+      String changes,
+      List<ActionParameter> parameters,
+      Function<JsonObject, Future<ActionRuns.Preview>> preview,
+      Function<JsonObject, Future<ReportingAction.Report>> run) {
+    this(name, title, description, changes, parameters, preview, run, ActionRuns.Preview::text);
   }
 
   static ActionRuns.Preview allow(String text) {

@@ -100,7 +100,7 @@ public final class HostActions {
             preview ->
                 new ActionRuns.Plan(
                     preview,
-                    List.of(preview.text()),
+                    List.of(action.basis().apply(preview)),
                     () -> action.run().apply(parameters).andThen(done -> changed.run())));
   }
 
