@@ -590,6 +590,10 @@ final class GroupMember {
     return copy.notice(ofState);
   }
 
+  String alarmText(String code) {
+    return health.alarmText(code);
+  }
+
   /** See {@link Transport.Receiver#mayDial}; may be called on any thread. */
   boolean mayDial(PeerAddress listed) {
     return parts.addresses().mayDial(listed);

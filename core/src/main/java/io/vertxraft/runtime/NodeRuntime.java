@@ -198,6 +198,12 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
     return running == null ? ofState : running.notice(ofState);
   }
 
+  /** Returns the text of an alarm that concerns no peer, or null; may be called on any thread. */
+  public String alarmText(String code) {
+    GroupMember running = member();
+    return running == null ? null : running.alarmText(code);
+  }
+
   /** Returns the backlog that this leader reports, or null; may be called on any thread. */
   public BacklogReport backlog() {
     return calls.proposals().backlog();

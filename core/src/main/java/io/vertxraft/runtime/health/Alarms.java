@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -31,7 +31,7 @@ final class Alarms {
     private final String code;
     private final String peer;
     private final long since;
-    private String text;
+    volatile String text;
     private String toldText;
     private long toldAt;
 
@@ -45,7 +45,7 @@ final class Alarms {
   private final RaftOptions options;
   private final MemberEvents events;
   private final boolean isHosted;
-  private final Map<String, Raised> raised = new TreeMap<>();
+  private final Map<String, Raised> raised = new ConcurrentSkipListMap<>();
 
   Alarms(RaftOptions options, MemberEvents events, boolean isHosted) {
     this.isHosted = isHosted;
@@ -94,6 +94,12 @@ final class Alarms {
   /** Returns whether an alarm that concerns no peer is raised. */
   boolean isRaised(String code) {
     return raised.containsKey(code);
+  }
+
+  /** Returns the text of an alarm that concerns no peer, or null; may be called on any thread. */
+  String textOf(String code) {
+    Raised alarm = raised.get(code);
+    return alarm == null ? null : alarm.text;
   }
 
   /** Returns the peers for which an alarm with this code is raised. */

@@ -94,6 +94,11 @@ public final class MemberHealth {
     monitor.watchTasks(lateness);
   }
 
+  /** Returns the text of an alarm that concerns no peer, or null; may be called on any thread. */
+  public String alarmText(String code) {
+    return monitor.alarmText(code);
+  }
+
   /** Sets the source of the time that a write to the log takes, in nanoseconds. */
   public void watchWrites(LongSupplier nanos) {
     monitor.watchWrites(nanos);

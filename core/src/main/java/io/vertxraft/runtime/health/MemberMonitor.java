@@ -169,6 +169,10 @@ final class MemberMonitor {
     largeState = state;
   }
 
+  String alarmText(String code) {
+    return alarms.textOf(code);
+  }
+
   void watchTasks(Supplier<String> lateness) {
     lateTasks = lateness;
   }

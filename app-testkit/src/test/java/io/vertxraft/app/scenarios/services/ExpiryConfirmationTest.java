@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,8 @@ class ExpiryConfirmationTest {
     AppGroups groups = AppGroups.start(vertx, EXPIRING, config).await();
     Function<String, Future<Long>> rows = id -> groups.group(id).read(new Count());
     ids.forEach(id -> assertThat(groups.countOverdueRows(id).await()).isEqualTo(100));
+    Supplier<String> status = () -> groups.host().status().await().toJson().encode();
+    Await.until("the host's alarm", () -> status.get().contains("3 groups are affected; in group"));
 
     assertThat(groups.confirmExpiry("a", false).await()).isEqualTo(100);
     Await.until("the removal in a", () -> rows.apply("a").await() == 1);
@@ -117,5 +120,6 @@ class ExpiryConfirmationTest {
 
     assertThat(groups.confirmExpiry(false).await()).isEqualTo(200);
     Await.until("all removals", () -> ids.stream().allMatch(id -> rows.apply(id).await() == 1));
+    Await.until("its end", () -> !status.get().contains(RaftAlarm.EXPIRY_UNCONFIRMED));
   }
 }

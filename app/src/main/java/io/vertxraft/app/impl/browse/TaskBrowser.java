@@ -50,6 +50,8 @@ public record TaskBrowser(RowBrowser rows) {
     boolean hasBegun = task.state() == TaskState.RUNNING || task.state() == TaskState.APPLYING;
     boolean isQueued = task.place() != null && task.state() != TaskState.RUNNING;
     Long dueAtMs = row.dueAtMs() != 0 ? Long.valueOf(row.dueAtMs()) : waitsSinceMs;
+    // A result that waits for room keeps the time of its attempt.
+    isQueued &= !hasBegun || (dueAtMs != null && dueAtMs > task.mark().sinceMs());
     return JsonObject.of("id", task.id().toString(), "tag", task.tag(), "key", row.key())
         .put("state", task.state().name())
         .put("sinceMs", hasBegun ? Long.valueOf(task.mark().sinceMs()) : waitsSinceMs)

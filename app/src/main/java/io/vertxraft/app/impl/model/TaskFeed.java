@@ -133,7 +133,7 @@ public final class TaskFeed implements WorkerRecords {
     if (!tasks.failed().rows().isEmpty()) {
       notices.add(
           format(
-              "%s has %d failed tasks: correct the cause, and retry or remove them",
+              "%s has %d failed tasks, which hold up any later ones of their keys: correct the cause, and retry or remove them",
               RowIndex.FAILED_TASKS, tasks.failed().rows().size()));
     }
     List<String> unserved = new ArrayList<>(tasks.waitingTags());

@@ -58,7 +58,8 @@ abstract class TaskChangeCommand extends ConsoleCommand {
       err().println(format("raftctl: there is no such %s: see 'raftctl rows tasks ID'", kind));
       return ExitCodes.REFUSED;
     }
-    err().println(format("%s to %s", Words.count(keys.size(), kind, kind + "s"), verb()));
+    String count = Words.count(keys.size(), kind, kind + "s");
+    err().println(format("%s to %s%s", count, verb(), dryRun ? "; nothing was changed" : ""));
     if (!dryRun && !isConfirmed(keys)) {
       err().println("raftctl: cancelled; nothing was changed");
       return ExitCodes.REFUSED;

@@ -30,8 +30,9 @@ import java.util.stream.Collectors;
 
 /**
  * Raises the alarms that concern all groups of a host: one for each node that is down or has other
- * timing, one for all leaderless replicas, one for all diverged ones, one for all backlogs, and
- * those about TLS, disk space and the size of the states. Confined to the host's context.
+ * timing, one for all leaderless replicas, one for all diverged ones, one for all backlogs, one for
+ * each kind of work that waits in its groups, and those about TLS, disk space and the size of the
+ * states. Confined to the host's context.
  */
 public final class NodeAlarms {
   private static final Logger LOG = Logs.of(NodeAlarms.class);
@@ -41,6 +42,10 @@ public final class NodeAlarms {
 
   /** An election that takes longer raises an alarm. */
   private static final int LEADERLESS_TIMEOUTS = 10;
+
+  /** The alarms of a leader about work that waits. */
+  private static final List<String> OF_LEADERS =
+      List.of(RaftAlarm.TASKS_LATE, RaftAlarm.EXPIRY_UNCONFIRMED);
 
   private final HostParts parts;
   private final Registry registry;
@@ -54,6 +59,9 @@ public final class NodeAlarms {
 
   /** The groups with a backlog at the last tick, or null. */
   private String backlog;
+
+  /** The texts of {@link #OF_LEADERS} at the last tick, by their codes. */
+  private final Map<String, String> ofLeaders = new TreeMap<>();
 
   /** When each raised alarm was logged, by its code and node. */
   private Map<String, Long> logged = Map.of();
@@ -84,6 +92,7 @@ public final class NodeAlarms {
     addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
     addLocal(alarms, RaftAlarm.STATE_LIMIT, parts.states().alarm(), now);
     addLocal(alarms, RaftAlarm.BACKLOG, backlog, now);
+    ofLeaders.forEach((code, text) -> addLocal(alarms, code, text, now));
     addLocal(alarms, RaftAlarm.REGISTRY_UNAVAILABLE, registry.trouble(), now);
     addLocal(alarms, RaftAlarm.DUPLICATE_GROUP, duplicates(), now);
     addLocal(alarms, RaftAlarm.REPLICATION_GAP, gaps(), now);
@@ -138,6 +147,21 @@ public final class NodeAlarms {
     }
     leaderlessSince = found;
     backlog = backlogs();
+    OF_LEADERS.forEach(code -> ofLeaders.put(code, inLedGroups(code)));
+  }
+
+  /** Names the first group whose leader here has an alarm, or returns null. */
+  private String inLedGroups(String code) {
+    String first = null;
+    int groups = 0;
+    for (Replica replica : parts.replicas().all().values()) {
+      NodeRuntime node = replica.view().leads() ? replica.node() : null;
+      String text = node == null ? null : node.alarmText(code);
+      if (text != null && groups++ == 0) {
+        first = format("in group '%s', %s", replica.groupId(), text);
+      }
+    }
+    return groups > 1 ? format("%d groups are affected; %s", groups, first) : first;
   }
 
   /** Names one group with a backlog, preferably one in which no write succeeds. */
