@@ -175,7 +175,8 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
     Future<?> finalized = Future.failedFuture("not requested");
     for (int request = 0; request < FINALIZE_REQUESTS_MAX && finalized.failed(); request++) {
       if (cluster.runUntil(() -> cluster.leader() != null, FINALIZE_MS_MAX)) {
-        finalized = cluster.leader().runtime().finalizeUpgrade();
+        RaftNode leader = cluster.leader().runtime();
+        finalized = leader.finalizeUpgrade();
         cluster.runUntil(finalized::isComplete, FINALIZE_MS_MAX);
       }
     }
