@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Q17, the injected bug of hosts that the simulator cannot find because it has no metrics. */
+/** The injected bug of hosts that the simulator cannot find because it has no metrics. */
 @Tag("integration")
 class MetricCardinalityTest {
   private static final PlantedBug GROUP_LABEL_BY_DEFAULT =
@@ -32,7 +32,7 @@ class MetricCardinalityTest {
                   host.listGroups(new GroupFilter()).result().groups().stream()
                       .map(io.vertxraft.GroupInfo::groupId).toList())""")),
           null,
-          "Q17",
+          "bounded series",
           null);
 
   /** Returns whether the number of series grows with the groups, under the default options. */

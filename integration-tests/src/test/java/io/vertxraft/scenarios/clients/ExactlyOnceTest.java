@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Fifty clients that retry unanswered commands, through kills, pauses and partitions, to members
  * that take snapshots meanwhile: a counter holds each acknowledged addition once, each that ended
- * unknown once or not at all, and none that was rejected (R-06, R-10).
+ * unknown once or not at all, and none that was rejected.
  */
 class ExactlyOnceTest {
   private static final int CLIENTS = 50;

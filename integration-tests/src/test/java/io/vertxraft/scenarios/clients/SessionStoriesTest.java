@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whole members in virtual time: a retried command is applied once. */
+/** Whole members in virtual time: a retried command is applied once. */
 class SessionStoriesTest {
   private static final long T = 500;
   private static final int KEY = 2;
@@ -215,7 +215,7 @@ class SessionStoriesTest {
     assertThat(total(leader)).isEqualTo(12);
   }
 
-  // --- resolving outcomes (R-06, R-08) ----------------------------------------------------------
+  // --- resolving outcomes ------------------------------------------------------------------------
 
   private CommandFate fateOf(SimNode node, Unknown unknown) {
     Future<CommandFate> fate = node.runtime().resolve(unknown.term(), unknown.index());

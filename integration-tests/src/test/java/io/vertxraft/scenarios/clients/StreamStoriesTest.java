@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Whole members in virtual time: streams of commands, and change feeds. */
+/** Whole members in virtual time: streams of commands, and change feeds. */
 class StreamStoriesTest {
   private static final long T = 500;
 

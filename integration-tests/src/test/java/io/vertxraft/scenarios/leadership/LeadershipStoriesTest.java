@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whole members in virtual time: leadership and read consistency. */
+/** Whole members in virtual time: leadership and read consistency. */
 class LeadershipStoriesTest {
   private static final long T = 500;
   private static final int KEY = 0;
@@ -201,7 +201,7 @@ class LeadershipStoriesTest {
     assertThat(status(leader).getFollowers()).allMatch(follower -> follower.isClockSuspect());
   }
 
-  // --- three members, then one
+  // --- three members, then one -------------------------------------------------------------------
   // -------------------------------------------------------------
 
   @Test
@@ -314,7 +314,7 @@ class LeadershipStoriesTest {
         .isTrue();
   }
 
-  // --- a disk that does not answer (R-19) -------------------------------------------------------
+  // --- a disk that does not answer ---------------------------------------------------------------
 
   @Test
   void aLeaderWhoseDiskStallsTransfersLeadershipAndReportsWhyAndCommandsContinue() {

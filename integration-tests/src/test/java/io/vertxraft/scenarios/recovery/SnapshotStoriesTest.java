@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whole members in virtual time: snapshots under faults. */
+/** Whole members in virtual time: snapshots under faults. */
 class SnapshotStoriesTest {
   private static final int SMALL = 4_000;
   private static final int LARGE = 200_000;

@@ -1,6 +1,6 @@
 package io.vertxraft.testkit.impl.oracle;
 
-/** The names that violation reports show beside invariant ids. */
+/** The names that violation reports show beside the ids of {@code docs/internals/invariants.md}. */
 final class InvariantNames {
   private InvariantNames() {}
 
@@ -23,7 +23,6 @@ final class InvariantNames {
       case "I9" -> "Monotonic Hard State";
       case "I10" -> "Lease Exclusivity";
       case "I11" -> "Membership Safety";
-      case "I12" -> "Session Deduplication";
       case "I13" -> "Snapshot Consistency";
       case "I14" -> "Bounded Resources";
       case "I15" -> "Replica Equality";
@@ -57,7 +56,6 @@ final class InvariantNames {
       case "L5" -> "Quiescence";
       case "L6" -> "Service under Load";
       case "L7" -> "Progress on a Limited Disk";
-      case "D1" -> "Determinism";
       case "R-01" -> "Command Ordering";
       case "R-06" -> "Single Outcome";
       case "R-09" -> "At-Most-Once Append";
@@ -72,6 +70,7 @@ final class InvariantNames {
       case "R-49" -> "Directory Ownership";
       case "R-50" -> "No Spurious Stop";
       case "SELF" -> "No Spurious Failure";
+      case "SPEC" -> "Specification";
       default -> null;
     };
   }

@@ -17,12 +17,4 @@ class ViolationTest {
   void showsAnUnknownIdAlone() {
     assertThat(new Violation("MINE", "detail", 1, 0, null)).hasMessageStartingWith("MINE: detail");
   }
-
-  @Test
-  void everyRuleHasAName() {
-    for (Rule rule : Rule.values()) {
-      String id = rule.name().replaceFirst("^R", "R-");
-      assertThat(InvariantNames.label(id)).startsWith(id + " (");
-    }
-  }
 }

@@ -13,7 +13,7 @@ final class ClockBugs {
   private static final PlantedBug SLEEP_NOT_NOTICED =
       new PlantedBug(
           "sleep-not-noticed",
-          "#5",
+          "sofa-jraft 25",
           "A leader trusts its lease after its clock was paused by a system suspend.",
           List.of(
               runtime("context.ConsensusHost", "if (epoch != sleep.epoch()) {", "if (epoch < 0) {"),

@@ -22,7 +22,7 @@ final class CommitBugs {
   private static final PlantedBug COMMIT_OF_EARLIER_TERMS =
       new PlantedBug(
           "commit-of-earlier-terms",
-          "#1",
+          "logcabin 44",
           "A leader commits entries of earlier terms by counting their copies.",
           List.of(consensus("Leader", OWN_TERM_CHECK, "")),
           CommitBugs::figure8,
@@ -44,7 +44,7 @@ final class CommitBugs {
   private static final PlantedBug MATCH_INDEX_STARTS_AT_LAST =
       new PlantedBug(
           "match-index-starts-at-last",
-          "#21",
+          "async-raft 113",
           "A new leader initializes every match index to its own last index.",
           List.of(
               consensus(
@@ -57,7 +57,7 @@ final class CommitBugs {
   private static final PlantedBug PROGRESS_OF_AN_EARLIER_REIGN =
       new PlantedBug(
           "progress-of-an-earlier-reign",
-          "#21",
+          "async-raft 113",
           "A re-elected leader reuses the follower progress of its previous term.",
           List.of(
               consensus(
@@ -98,7 +98,7 @@ final class CommitBugs {
   private static final PlantedBug LEADER_COUNTS_BEFORE_ITS_DISK =
       new PlantedBug(
           "leader-counts-before-its-disk",
-          "#9",
+          "hashicorp/raft 507",
           "A leader counts itself for entries that are not on its disk yet.",
           List.of(
               consensus(
@@ -109,7 +109,7 @@ final class CommitBugs {
   private static final PlantedBug LONE_VOTER_COMMITS_BEFORE_ITS_DISK =
       new PlantedBug(
           "lone-voter-commits-before-its-disk",
-          "#7",
+          "etcd 14370",
           "A single-member group commits a command while its write is in flight.",
           List.of(
               consensus(
@@ -127,7 +127,7 @@ final class CommitBugs {
   private static final PlantedBug WRITE_OUTLIVES_ITS_TRUNCATION =
       new PlantedBug(
           "write-outlives-its-truncation",
-          "#24",
+          "nebula 2419",
           "A write that completes after its entries were truncated still marks them as"
               + " durable. To expose this, a leader's first message carries entries, which is"
               + " allowed.",
@@ -155,7 +155,7 @@ final class CommitBugs {
   private static final PlantedBug DURABLE_MARK_SURVIVES_TRUNCATION =
       new PlantedBug(
           "durable-mark-survives-truncation",
-          "#24",
+          "nebula 2419",
           "A deposed leader keeps its durable index when its log is truncated.",
           List.of(
               consensus(

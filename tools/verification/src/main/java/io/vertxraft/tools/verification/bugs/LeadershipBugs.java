@@ -46,7 +46,7 @@ final class LeadershipBugs {
   private static final PlantedBug PRE_VOTE_HIDES_TERMS =
       new PlantedBug(
           "pre-vote-hides-terms",
-          "#22",
+          "hashicorp/raft 524",
           "Pre-vote replies count only in the member's own term, and their higher terms"
               + " are ignored.",
           List.of(
@@ -64,7 +64,7 @@ final class LeadershipBugs {
   private static final PlantedBug PRE_VOTE_AGAINST_A_LIVE_LEADER =
       new PlantedBug(
           "pre-vote-against-a-live-leader",
-          "#22",
+          "hashicorp/raft 524",
           "A member in contact with its leader helps a partitioned member to depose"
               + " that leader.",
           List.of(
@@ -79,7 +79,7 @@ final class LeadershipBugs {
   private static final PlantedBug NO_CHECK_QUORUM =
       new PlantedBug(
           "no-check-quorum",
-          "#23",
+          "openraft 2080",
           "A leader that gets no responses does not step down.",
           List.of(consensus("Leader", "if (!rounds.quorumIsAlive(now)) {", "if (false) {")),
           LeadershipBugs::everybodyHearsTheLeaderAndItHearsNobody,
@@ -88,7 +88,7 @@ final class LeadershipBugs {
   private static final PlantedBug ROLLBACK_ON_STEP_DOWN =
       new PlantedBug(
           "rollback-on-step-down",
-          "#24",
+          "nebula 2419",
           "A member that becomes follower in a new term truncates entries that it does"
               + " not know to be committed.",
           List.of(

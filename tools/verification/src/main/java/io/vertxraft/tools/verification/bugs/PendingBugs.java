@@ -10,8 +10,8 @@ final class PendingBugs {
     return List.of(
         PlantedBug.pending(
             "applied-index-apart-from-state",
-            "#6",
-            "R-13",
+            "etcd 13766",
+            "built-in durable state",
             "A durable state machine does not write its state and applied index atomically."));
   }
 }

@@ -7,13 +7,12 @@ import java.util.List;
  * An injectable bug.
  *
  * @param name the name that selects it
- * @param source where it was seen: a row of the list of real bugs as {@code #12}, a project and its
- *     issue, or "classic"
+ * @param source where it was seen: a project and its issue, or "classic"
  * @param description what the mutated product does wrong, in one sentence
  * @param edits the source changes; empty for a pending bug
  * @param scenario a scripted scenario that finds it; null if there are no edits
- * @param rule id of the invariant that the scenario sees violated; for a pending bug, the id of the
- *     missing feature
+ * @param rule id of the invariant that the scenario sees violated; for a pending bug, the missing
+ *     feature
  * @param profile the fault profile in which random runs search for it
  */
 public record PlantedBug(
@@ -46,9 +45,9 @@ public record PlantedBug(
     return new PlantedBug(name, source, description, edits, scenario, rule, otherProfile);
   }
 
-  /** A bug that the product cannot have before {@code requirement} is built. */
-  static PlantedBug pending(String name, String source, String requirement, String description) {
-    return new PlantedBug(name, source, description, List.of(), null, requirement);
+  /** A bug that the product cannot have before {@code feature} is built. */
+  static PlantedBug pending(String name, String source, String feature, String description) {
+    return new PlantedBug(name, source, description, List.of(), null, feature);
   }
 
   /** Returns whether the product cannot have the bug yet. */

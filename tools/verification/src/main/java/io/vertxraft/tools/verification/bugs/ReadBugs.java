@@ -12,7 +12,7 @@ final class ReadBugs {
   private static final PlantedBug READ_INDEX_BEFORE_OWN_TERM =
       new PlantedBug(
           "read-index-before-own-term",
-          "#2",
+          "etcd 7331",
           "A new leader gives a read index before an entry of its own term is committed.",
           List.of(
               consensus(
@@ -25,7 +25,7 @@ final class ReadBugs {
   private static final PlantedBug READ_WITHOUT_QUORUM =
       new PlantedBug(
           "read-without-quorum",
-          "#3",
+          "etcd 741",
           "A leader answers a read before a quorum has confirmed that it still leads.",
           List.of(
               consensus(
@@ -38,7 +38,7 @@ final class ReadBugs {
   private static final PlantedBug READ_CONFIRMED_BY_OLD_ANSWERS =
       new PlantedBug(
           "read-confirmed-by-old-answers",
-          "#4",
+          "etcd 20418",
           "Late answers to an earlier round of heartbeats confirm a later read.",
           List.of(
               consensus(
@@ -51,7 +51,7 @@ final class ReadBugs {
   private static final PlantedBug LEASE_READ_BY_ROLE_ALONE =
       new PlantedBug(
           "lease-read-by-role-alone",
-          "#5",
+          "sofa-jraft 25",
           "A lease read checks only the role, so it is served after the lease has expired.",
           List.of(
               consensus(

@@ -13,7 +13,7 @@ final class ReplicationBugs {
   private static final PlantedBug HEARTBEAT_COMMITS_UNPROVEN_ENTRIES =
       new PlantedBug(
           "heartbeat-commits-unproven-entries",
-          "#12",
+          "copycat 265",
           "A heartbeat commits whatever the follower has at the leader's commit index.",
           List.of(
               consensus(
@@ -30,7 +30,7 @@ final class ReplicationBugs {
   private static final PlantedBug APPEND_COMMITS_UNPROVEN_ENTRIES =
       new PlantedBug(
           "append-commits-unproven-entries",
-          "#12",
+          "copycat 265",
           "AppendEntries commits up to the follower's last entry, not to the last one it proves.",
           List.of(
               consensus(
@@ -43,7 +43,7 @@ final class ReplicationBugs {
   private static final PlantedBug FOLLOWER_CONFIRMS_ITS_LAST_INDEX =
       new PlantedBug(
           "follower-confirms-its-last-index",
-          "#8",
+          "yugabyte-db 32875",
           "A follower acknowledges its last index instead of the last one that the"
               + " leader's message verifies.",
           List.of(
@@ -85,7 +85,7 @@ final class ReplicationBugs {
   private static final PlantedBug REPAIR_NEVER_GOES_BACK =
       new PlantedBug(
           "repair-never-goes-back",
-          "#14",
+          "hashicorp/raft 697",
           "A leader whose probe is rejected retries at the same index.",
           List.of(
               consensus(

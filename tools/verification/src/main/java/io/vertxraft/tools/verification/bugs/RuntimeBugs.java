@@ -25,7 +25,7 @@ final class RuntimeBugs {
   private static final PlantedBug REPLY_BEFORE_DURABLE =
       new PlantedBug(
           "reply-before-durable",
-          "#8",
+          "yugabyte-db 32875",
           "Votes and acknowledgements are sent when their write is issued, not after fsync.",
           List.of(
               runtime(
@@ -42,7 +42,7 @@ final class RuntimeBugs {
   private static final PlantedBug REPEATED_APPEND_CONFIRMED_EARLY =
       new PlantedBug(
           "repeated-append-confirmed-early",
-          "#8",
+          "yugabyte-db 32875",
           "The answer to a repeated AppendEntries overtakes the write of the first.",
           List.of(runtime("LogWriter", "} else if (inFlight.isEmpty()) {", "} else if (true) {")),
           RuntimeBugs::followersDisksAreSlow,
@@ -74,7 +74,7 @@ final class RuntimeBugs {
   private static final PlantedBug REJECTED_BUT_APPLIED =
       new PlantedBug(
           "rejected-but-applied",
-          "#25",
+          "classic",
           "A deposed leader rejects its pending commands with NOT_LEADER although they"
               + " may commit.",
           List.of(
@@ -93,7 +93,7 @@ final class RuntimeBugs {
   private static final PlantedBug FORWARD_APPLIED_TWICE =
       new PlantedBug(
           "forward-applied-twice",
-          "#25",
+          "classic",
           "A forwarded command that the network repeats is appended again.",
           List.of(
               runtime("context.PeerCalls", "if (request.requestId() <= newest) {", "if (false) {")),
@@ -103,7 +103,7 @@ final class RuntimeBugs {
   private static final PlantedBug REPLY_TO_THE_WRONG_PROPOSAL =
       new PlantedBug(
           "reply-to-the-wrong-proposal",
-          "#25",
+          "classic",
           "A reply of the state machine goes to the oldest proposal, whatever its index.",
           List.of(
               runtime(

@@ -25,7 +25,7 @@ final class SessionBugs {
   private static final PlantedBug RETRY_APPLIED_TWICE =
       new PlantedBug(
           "retry-applied-twice",
-          "#25",
+          "classic",
           "A retried session command is applied twice.",
           List.of(
               runtime(
@@ -38,7 +38,7 @@ final class SessionBugs {
   private static final PlantedBug SESSIONS_NOT_IN_SNAPSHOT =
       new PlantedBug(
           "sessions-not-in-snapshot",
-          "#25",
+          "classic",
           "A snapshot holds the state but not the session table.",
           List.of(
               runtime("snapshot.SnapshotSave", "applier.sessions().encode(),", "Buffer.buffer(),")),
@@ -48,7 +48,7 @@ final class SessionBugs {
   private static final PlantedBug REPEATED_IN_ONE_BATCH =
       new PlantedBug(
           "repeated-in-one-batch",
-          "#25",
+          "classic",
           "A command is known as applied only once the state machine has answered its batch.",
           List.of(
               runtime(

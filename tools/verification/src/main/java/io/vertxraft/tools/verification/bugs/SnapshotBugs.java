@@ -12,7 +12,7 @@ final class SnapshotBugs {
   private static final PlantedBug OLD_SNAPSHOT_TRUNCATES_LOG =
       new PlantedBug(
           "old-snapshot-truncates-log",
-          "#13",
+          "camunda 6092",
           "A snapshot replaces newer entries that arrived while it was being fetched.",
           List.of(
               consensus(
@@ -29,7 +29,7 @@ final class SnapshotBugs {
   private static final PlantedBug CONFLICT_AT_SNAPSHOT_INDEX_KEPT =
       new PlantedBug(
           "conflict-at-snapshot-index-kept",
-          "#14",
+          "hashicorp/raft 697",
           "A log is kept although its entry at the snapshot's last index conflicts with"
               + " the snapshot.",
           List.of(
@@ -43,7 +43,7 @@ final class SnapshotBugs {
   private static final PlantedBug CONFLICT_KEPT_AFTER_A_CRASH =
       new PlantedBug(
           "conflict-kept-after-a-crash",
-          "#14",
+          "hashicorp/raft 697",
           "A crash before the log is replaced leaves a log that contradicts the snapshot.",
           List.of(
               runtime(
@@ -56,7 +56,7 @@ final class SnapshotBugs {
   private static final PlantedBug SNAPSHOT_INSTALLED_WHILE_APPLYING =
       new PlantedBug(
           "snapshot-installed-while-applying",
-          "#15",
+          "NuRaft 407",
           "A snapshot is loaded while the state machine is still applying an earlier batch.",
           List.of(
               runtime(
@@ -69,7 +69,7 @@ final class SnapshotBugs {
   private static final PlantedBug READ_BEFORE_APPLIED_AFTER_A_SNAPSHOT =
       new PlantedBug(
           "read-before-applied-after-a-snapshot",
-          "#15",
+          "NuRaft 407",
           "Entries read from disk are applied although a snapshot was installed during"
               + " the read.",
           List.of(runtime("apply.Applier", "      readEpoch++;\n", "")),
@@ -79,7 +79,7 @@ final class SnapshotBugs {
   private static final PlantedBug SNAPSHOT_AHEAD_OF_LOG_AT_START =
       new PlantedBug(
           "snapshot-ahead-of-log-at-start",
-          "#16",
+          "canonical/raft 199",
           "A member whose snapshot is ahead of its log after a crash does not start.",
           List.of(
               runtime("MemberRecovery", "fitLog(manifest, !continues)", "fitLog(manifest, false)")),
@@ -89,7 +89,7 @@ final class SnapshotBugs {
   private static final PlantedBug APPEND_BEFORE_SNAPSHOT_MISPLACED =
       new PlantedBug(
           "append-before-snapshot-misplaced",
-          "#17",
+          "redisraft",
           "AppendEntries that begins before the log is taken for the beginning of a new one.",
           List.of(
               consensus(
@@ -102,7 +102,7 @@ final class SnapshotBugs {
   private static final PlantedBug SNAPSHOT_DOES_NOT_RAISE_TERM =
       new PlantedBug(
           "snapshot-does-not-raise-term",
-          "#17",
+          "redisraft",
           "A member that receives a snapshot of a later term does not adopt that term.",
           List.of(
               consensus("Snapshots", "if (snapshotTerm > state.term()) {", "if (lastIndex < 0) {")),
@@ -112,7 +112,7 @@ final class SnapshotBugs {
   private static final PlantedBug LOAD_NOT_AWAITED =
       new PlantedBug(
           "load-not-awaited",
-          "#17",
+          "redisraft",
           "Entries after a snapshot are applied while the state machine is still loading it.",
           List.of(
               runtime(

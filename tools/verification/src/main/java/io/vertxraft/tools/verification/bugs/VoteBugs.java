@@ -50,7 +50,7 @@ final class VoteBugs {
   private static final PlantedBug VOTE_NOT_PERSISTED =
       new PlantedBug(
           "vote-not-persisted",
-          "#10",
+          "PySyncObj 202",
           "A vote given in a term that is known already is not written to disk.",
           List.of(
               consensus(
@@ -63,7 +63,7 @@ final class VoteBugs {
   private static final PlantedBug TERM_NOT_PERSISTED =
       new PlantedBug(
           "term-not-persisted",
-          "#10",
+          "PySyncObj 202",
           "A term learned from another member is not written to disk.",
           List.of(
               consensus(
@@ -119,7 +119,7 @@ long given = 1 + votes.values().stream().filter(vote -> vote).count();
   private static final PlantedBug LEAD_BEFORE_OWN_VOTE_IS_DURABLE =
       new PlantedBug(
           "lead-before-own-vote-is-durable",
-          "#11",
+          "kafka 10527",
           "A candidate counts its own vote before it is on disk, and so leads a term twice.",
           List.of(
               consensus(
@@ -132,7 +132,7 @@ long given = 1 + votes.values().stream().filter(vote -> vote).count();
   private static final PlantedBug REPEATED_VOTE_REFUSED =
       new PlantedBug(
           "repeated-vote-refused",
-          "#24",
+          "nebula 2419",
           "A duplicated vote request is rejected although the member voted for that"
               + " candidate.",
           List.of(

@@ -31,7 +31,12 @@ final class BugCommands {
     for (PlantedBug bug : BugBank.all()) {
       String where = bug.isPending() ? "needs " + bug.rule() : "violates " + bug.rule();
       out.printf(
-          Locale.ROOT, "%-40s %-8s %-12s %s%n", bug.name(), bug.source(), where, bug.description());
+          Locale.ROOT,
+          "%-40s %-27s %-12s %s%n",
+          bug.name(),
+          bug.source(),
+          where,
+          bug.description());
     }
     return ExitCode.OK;
   }

@@ -153,6 +153,7 @@ class BugHuntTest {
 
     assertThat(bytes.toString(StandardCharsets.UTF_8))
         .containsPattern("\\| commit-without-quorum \\| classic \\| I7 \\| [1-5] \\| I7 x 1 \\|")
-        .contains("| applied-index-apart-from-state | #6 | needs R-13 | | |");
+        .contains(
+            "| applied-index-apart-from-state | etcd 13766 | needs built-in durable state | | |");
   }
 }

@@ -83,11 +83,11 @@ class BugPlanterTest {
   }
 
   @Test
-  void aPendingBugNamesTheRequirementItWaitsFor() {
+  void aPendingBugNamesTheFeatureItWaitsFor() {
     assertThatThrownBy(() -> planter.plant(BugBank.find("applied-index-apart-from-state")))
         .isInstanceOf(PlantingException.class)
         .hasMessageContaining("'applied-index-apart-from-state'")
-        .hasMessageContaining("R-13");
+        .hasMessageContaining("built-in durable state");
   }
 
   @Test

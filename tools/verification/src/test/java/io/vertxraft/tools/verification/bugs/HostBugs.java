@@ -8,42 +8,29 @@ import java.util.List;
 
 /** Injectable bugs of hosts, nearly all reported in another implementation. */
 final class HostBugs {
-  /**
-   * @param script the name of the script in {@code HostScenarios} that finds the bug
-   */
-  record HostBug(String script, PlantedBug bug) {
-    @Override
-    public String toString() {
-      return script + " " + bug.name();
-    }
-  }
-
   private HostBugs() {}
 
-  static List<HostBug> all() {
-    List<HostBug> all = new ArrayList<>(wakeUps());
+  static List<PlantedBug> all() {
+    List<PlantedBug> all = new ArrayList<>(wakeUps());
     all.addAll(quiescence());
     all.addAll(lifecycle());
     all.addAll(operation());
     return all;
   }
 
-  private static HostBug bug(
-      String script, String name, String source, String rule, SourceEdit... edits) {
-    return new HostBug(script, new PlantedBug(name, source, name, List.of(edits), null, rule));
+  private static PlantedBug bug(String name, String source, String rule, SourceEdit... edits) {
+    return new PlantedBug(name, source, name, List.of(edits), null, rule);
   }
 
-  private static List<HostBug> wakeUps() {
+  private static List<PlantedBug> wakeUps() {
     return List.of(
         bug(
-            "Q1",
             "node-loss-wakes-nobody",
             "pingcap/tidb 34906",
             "L4",
             consensus(
                 "Follower", "if (isQuiescent() && quiescence.isLost(leaderId)) {", "if (false) {")),
         bug(
-            "Q2",
             "follower-sleeps-again-by-itself",
             "tikv 16429",
             "L4",
@@ -52,19 +39,16 @@ final class HostBugs {
                 "wake(WakeCause.MESSAGE, now);",
                 "if (!(message instanceof io.vertxraft.protocol.PreVoteRequest)) wake(WakeCause.MESSAGE, now);")),
         bug(
-            "Q4",
             "leader-hash-ignored",
             "cockroach 315",
             "L4",
             runtime("host.liveness.LeaderDigests", "ledHash ^ shared.followed.hash", "0")),
         bug(
-            "Q5",
             "stalled-host-answers-pings",
             "tikv 18916",
             "L4",
             runtime("host.liveness.HostLiveness", "stalls.check(now)", "null")),
         bug(
-            "Q6",
             "returning-follower-never-repaired",
             "cockroach 9446",
             "L4",
@@ -73,7 +57,6 @@ final class HostBugs {
                 "this::needsHeartbeat",
                 "each -> acknowledged.containsKey(each.nodeId()) && needsHeartbeat(each)")),
         bug(
-            "Q7",
             "epoch-ignored",
             "tikv 19219",
             "L4",
@@ -83,16 +66,14 @@ final class HostBugs {
                 "true")));
   }
 
-  private static List<HostBug> quiescence() {
+  private static List<PlantedBug> quiescence() {
     return List.of(
         bug(
-            "Q3",
             "leader-stops-after-sending",
             "cockroach 9372",
             "R-37",
             consensus("LeaderQuiescence", "isDead(each, now) || sleeps(each)", "true")),
         bug(
-            "Q8",
             "feature-bit-assumed",
             "tikv 7747",
             "R-37",
@@ -105,7 +86,6 @@ final class HostBugs {
                 "isDead(each, now) || sleeps(each)",
                 "isDead(each, now) || sleeps(each) || !each.isHosted()")),
         bug(
-            "Q9",
             "quiescence-during-a-change",
             "tikv 6672",
             "L5",
@@ -114,7 +94,6 @@ final class HostBugs {
                 "private boolean isChanging() {",
                 "private boolean isChanging() { if (true) return false;")),
         bug(
-            "Q10",
             "waking-renews-the-lease",
             "cockroach 133672",
             "R-39",
@@ -138,10 +117,9 @@ final class HostBugs {
                 """)));
   }
 
-  private static List<HostBug> lifecycle() {
+  private static List<PlantedBug> lifecycle() {
     return List.of(
         bug(
-            "Q11",
             "incarnation-reused",
             "braft 203",
             "I21",
@@ -164,7 +142,6 @@ final class HostBugs {
                 public RecoveredLog recovered() {\
                 """)),
         bug(
-            "Q12",
             "deletion-before-tombstone",
             "ratis 148",
             "I20",
@@ -173,7 +150,6 @@ final class HostBugs {
                 "run.node().control().markDestroyed();",
                 "run.node().control().markDestroyed(); run.node().stateMachine().destroy();")),
         bug(
-            "Q13",
             "deletion-on-append",
             "yugabyte-db 82",
             "I20",
@@ -183,7 +159,6 @@ final class HostBugs {
                 "view.committedIndex(),",
                 "view.committedIndex() + (proof == view.committed() ? 0 : 1),")),
         bug(
-            "Q14",
             "founders-not-stored",
             "ratis 1564",
             "L4",
@@ -196,10 +171,9 @@ final class HostBugs {
                 """)));
   }
 
-  private static List<HostBug> operation() {
+  private static List<PlantedBug> operation() {
     return List.of(
         bug(
-            "Q15",
             "balancing-to-a-recovering-node",
             "redpanda 2092",
             "R-37",
@@ -208,7 +182,6 @@ final class HostBugs {
                 "now - peer.since() >= STABLE_TIMEOUTS",
                 "now - peer.since() >= 0")),
         bug(
-            "Q16",
             "drain-means-priority-0",
             "redpanda 23973",
             "L4",
@@ -217,7 +190,6 @@ final class HostBugs {
                 "isNeededToLead) && !isDamaged()",
                 "isNeededToLead) && !draining.getAsBoolean() && !isDamaged()")),
         bug(
-            "Q17",
             "empty-host-trusts-the-first-roster",
             "classic",
             "I38",

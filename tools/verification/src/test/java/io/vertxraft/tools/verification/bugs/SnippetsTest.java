@@ -3,7 +3,6 @@ package io.vertxraft.tools.verification.bugs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.vertxraft.tools.verification.bugs.HostBugs.HostBug;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +11,7 @@ class SnippetsTest {
   @Test
   void eachSnippetOfAnInjectedBugOccursOnceInItsSource() {
     ProductSources sources = ProductSources.current();
-    Stream<PlantedBug> bugs =
-        Stream.concat(BugBank.plantable().stream(), HostBugs.all().stream().map(HostBug::bug));
+    Stream<PlantedBug> bugs = Stream.concat(BugBank.plantable().stream(), HostBugs.all().stream());
 
     assertAll(bugs.map(bug -> () -> assertThat(BugPlanter.edit(sources, bug)).isNotEmpty()));
   }

@@ -32,34 +32,36 @@ public final class HostScenarios {
 
   private static final Map<String, Runnable> SCRIPTS =
       Map.ofEntries(
-          Map.entry("Q1", HostScenarios::failoverNeedsNoRequest),
-          Map.entry("Q2", HostScenarios::aRefusedVoteStillWakes),
-          Map.entry("Q3", HostScenarios::quiescenceIsAcknowledged),
-          Map.entry("Q4", HostScenarios::aLiveNodeIsNotALiveLeader),
-          Map.entry("Q5", HostScenarios::stalledNodesLoseLeadership),
-          Map.entry("Q6", HostScenarios::aReturningFollowerIsRepaired),
-          Map.entry("Q7", HostScenarios::aRestartedFollowerLearnsLeaderAndCommitIndex),
-          Map.entry("Q8", HostScenarios::quiescenceIsNegotiated),
-          Map.entry("Q9", HostScenarios::transfersStayAwake),
-          Map.entry("Q10", HostScenarios::wakingRenewsNoLease),
-          Map.entry("Q11", HostScenarios::aReplicaThatIsAddedAgainIsANewVoter),
-          Map.entry("Q12", HostScenarios::destroyedGroupsStayDestroyed),
-          Map.entry("Q13", HostScenarios::dataIsDeletedOnlyAfterACommittedRemoval),
-          Map.entry("Q14", HostScenarios::creationSurvivesRestarts),
-          Map.entry("Q15", HostScenarios::leadersMoveOnlyToHealthyNodes),
-          Map.entry("Q16", HostScenarios::drainedNodesCanStillLead),
-          Map.entry("Q17", HostScenarios::emptyHostsJoinNoUnnamedCluster));
+          Map.entry("node-loss-wakes-nobody", HostScenarios::failoverNeedsNoRequest),
+          Map.entry("follower-sleeps-again-by-itself", HostScenarios::aRefusedVoteStillWakes),
+          Map.entry("leader-stops-after-sending", HostScenarios::quiescenceIsAcknowledged),
+          Map.entry("leader-hash-ignored", HostScenarios::aLiveNodeIsNotALiveLeader),
+          Map.entry("stalled-host-answers-pings", HostScenarios::stalledNodesLoseLeadership),
+          Map.entry(
+              "returning-follower-never-repaired", HostScenarios::aReturningFollowerIsRepaired),
+          Map.entry("epoch-ignored", HostScenarios::aRestartedFollowerLearnsLeaderAndCommitIndex),
+          Map.entry("feature-bit-assumed", HostScenarios::quiescenceIsNegotiated),
+          Map.entry("quiescence-during-a-change", HostScenarios::transfersStayAwake),
+          Map.entry("waking-renews-the-lease", HostScenarios::wakingRenewsNoLease),
+          Map.entry("incarnation-reused", HostScenarios::aReplicaThatIsAddedAgainIsANewVoter),
+          Map.entry("deletion-before-tombstone", HostScenarios::destroyedGroupsStayDestroyed),
+          Map.entry("deletion-on-append", HostScenarios::dataIsDeletedOnlyAfterACommittedRemoval),
+          Map.entry("founders-not-stored", HostScenarios::creationSurvivesRestarts),
+          Map.entry("balancing-to-a-recovering-node", HostScenarios::leadersMoveOnlyToHealthyNodes),
+          Map.entry("drain-means-priority-0", HostScenarios::drainedNodesCanStillLead),
+          Map.entry(
+              "empty-host-trusts-the-first-roster", HostScenarios::emptyHostsJoinNoUnnamedCluster));
 
   private HostScenarios() {}
 
   /**
-   * Plays the script of a rule.
+   * Plays the script that finds the named injected bug.
    *
    * @return the id and the report of the violated invariant; empty if there is none
    */
-  public static List<String> play(String rule) {
+  public static List<String> play(String bug) {
     try {
-      SCRIPTS.get(rule).run();
+      SCRIPTS.get(bug).run();
       return List.of();
     } catch (Violation e) {
       return List.of(e.oracleId(), e.getMessage());

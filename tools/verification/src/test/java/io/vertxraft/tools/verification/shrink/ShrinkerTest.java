@@ -28,7 +28,7 @@ class ShrinkerTest {
       fails |= crashed && fault.kind() == FaultKind.CUT;
     }
     return new SimulationResult(
-        plan, fails ? "I0" : null, fails ? "broken" : null, "", plan.ms(), 0, 0, 0, 0, null);
+        plan, fails ? "TEST" : null, fails ? "broken" : null, "", plan.ms(), 0, 0, 0, 0, null);
   }
 
   private static SimulationPlan failing() {
