@@ -21,7 +21,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.console.RaftConsoleOptions;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.testkit.LocalNetwork;
@@ -192,7 +192,7 @@ final class ThreeNodes implements AutoCloseable {
 
   /** Does what a server does at the start of its shutdown, and stays in that phase. */
   void announceShutdown(String id) {
-    nodes.get(id).advertise().accept(Observation.STOPPING, "true");
+    nodes.get(id).advertise().accept(OwnAttributes.STOPPING, "true");
   }
 
   void fillDisk(String id) {

@@ -2,7 +2,7 @@ package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,13 +17,13 @@ public final class Attributes {
   /** The library's attributes, which do not count towards the limit. */
   private static final List<String> OWN =
       List.of(
-          Observation.STOPPING,
-          Observation.STOP_INTENT,
-          Observation.REFILLING,
-          Observation.RECOVERING,
-          Observation.UNRECOVERED,
-          Observation.DISCARDS,
-          Observation.EXPIRIES);
+          OwnAttributes.STOPPING,
+          OwnAttributes.STOP_INTENT,
+          OwnAttributes.REFILLING,
+          OwnAttributes.RECOVERING,
+          OwnAttributes.UNRECOVERED,
+          OwnAttributes.DISCARDS,
+          OwnAttributes.EXPIRIES);
 
   private volatile Map<String, String> all = Map.of();
 
@@ -34,7 +34,7 @@ public final class Attributes {
 
   /** Returns whether the node has announced its shutdown. */
   public boolean isStopping() {
-    return all.containsKey(Observation.STOPPING);
+    return all.containsKey(OwnAttributes.STOPPING);
   }
 
   /** Sets an attribute, or removes it if the value is null. */

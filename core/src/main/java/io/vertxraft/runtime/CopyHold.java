@@ -4,9 +4,9 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.state.PresenceState;
 import io.vertxraft.impl.state.TimedState;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.runtime.command.AppendPolicy;
 import io.vertxraft.runtime.command.AppliedState;
@@ -194,10 +194,10 @@ final class CopyHold implements AppendPolicy.Copy {
   /** Sets the mode in a status that has the state machine's notice, and adds the reason. */
   void describe(RaftStatus target) {
     Map<String, String> attributes = target.getAttributes();
-    String both = notice(attributes.get(Observation.NOTICE));
+    String both = notice(attributes.get(OwnAttributes.NOTICE));
     target
         .setReadOnly(isReadOnly())
-        .setAttributes(Observation.with(attributes, Observation.NOTICE, both));
+        .setAttributes(OwnAttributes.with(attributes, OwnAttributes.NOTICE, both));
   }
 
   /** Returns a state machine's notice, after the reason why this copy is read-only. */

@@ -19,7 +19,7 @@ import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.net.PortGuard;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.process.Vitals;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.context.ConfirmedAddresses;
 import io.vertxraft.runtime.context.CurrentMembers;
@@ -401,7 +401,7 @@ final class NodeLifecycle {
   Future<Void> close() {
     if (!closing) {
       closing = true;
-      attributes.put(Observation.STOPPING, "true");
+      attributes.put(OwnAttributes.STOPPING, "true");
       leave().onComplete(done -> shutDown());
     }
     return closed.future();

@@ -27,7 +27,7 @@ import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.runtime.apply.ChangeFeed;
 import io.vertxraft.runtime.apply.RemoteFeeds;
 import io.vertxraft.runtime.command.CommandStreamImpl;
@@ -147,7 +147,7 @@ public final class RaftNodes {
 
   /** Publishes that a node or host is about to stop, which fails its readiness check. */
   public static Future<Void> announceStop(BiConsumer<String, String> advertise) {
-    advertise.accept(Observation.STOPPING, "true");
+    advertise.accept(OwnAttributes.STOPPING, "true");
     return Future.succeededFuture();
   }
 }

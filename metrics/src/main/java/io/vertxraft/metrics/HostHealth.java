@@ -9,7 +9,7 @@ import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.Map;
 
@@ -30,8 +30,8 @@ final class HostHealth {
   static Status serves(HostStatus status) {
     boolean runs =
         status.state() == NodeState.RUNNING
-            && !status.attributes().containsKey(Observation.STOPPING)
-            && !status.attributes().containsKey(Observation.REFILLING);
+            && !status.attributes().containsKey(OwnAttributes.STOPPING)
+            && !status.attributes().containsKey(OwnAttributes.REFILLING);
     return runs && served(status) > 0 ? answer(status, null, "is serving") : ready(status);
   }
 
@@ -42,7 +42,7 @@ final class HostHealth {
         - replicas.get(GroupState.FAILED)
         - replicas.get(GroupState.STOPPED)
         - replicas.get(GroupState.NO_LEADER)
-        - count(status, Observation.RECOVERING);
+        - count(status, OwnAttributes.RECOVERING);
   }
 
   private static int count(HostStatus status, String attribute) {
@@ -58,13 +58,13 @@ final class HostHealth {
   }
 
   private static String notYet(HostStatus status) {
-    if (status.attributes().containsKey(Observation.STOPPING)) {
+    if (status.attributes().containsKey(OwnAttributes.STOPPING)) {
       return RaftHealth.STOPPING;
     }
     if (status.state() != NodeState.RUNNING) {
       return "is starting";
     }
-    for (String lack : List.of(Observation.AWAITS_BOOTSTRAP, Observation.REFILLING)) {
+    for (String lack : List.of(OwnAttributes.AWAITS_BOOTSTRAP, OwnAttributes.REFILLING)) {
       if (status.attributes().containsKey(lack)) {
         return "is not ready: " + status.attributes().get(lack);
       }
@@ -72,7 +72,7 @@ final class HostHealth {
     Map<GroupState, Integer> replicas = status.replicas();
     int failed = replicas.get(GroupState.FAILED);
     int running = status.replicaCount() - failed - replicas.get(GroupState.STOPPED);
-    int recovering = count(status, Observation.RECOVERING);
+    int recovering = count(status, OwnAttributes.RECOVERING);
     if (recovering > 0) {
       return format(
           "is not ready: %d of its %d running replicas have not replayed their logs",
@@ -84,7 +84,7 @@ final class HostHealth {
           "is not ready: %d of its %d running replicas have no leader", leaderless, running);
     }
     // A failure during the recovery indicates a bad release, whose rollout must stop.
-    boolean isAtFault = count(status, Observation.UNRECOVERED) > 0 || served(status) <= 0;
+    boolean isAtFault = count(status, OwnAttributes.UNRECOVERED) > 0 || served(status) <= 0;
     // The leaderless ones count too, because they may be about to fail.
     return isAtFault && failed > 1 && 2 * (failed + leaderless) > running + failed
         ? format("is not ready: %d of its %d replicas have failed", failed, status.replicaCount())

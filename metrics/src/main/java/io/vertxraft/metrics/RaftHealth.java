@@ -20,6 +20,7 @@ import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.ServingLeader;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -159,7 +160,7 @@ public final class RaftHealth {
 
   /** Returns why the member is not ready, or null. */
   private static String notYet(RaftStatus status) {
-    if (status.getAttributes().containsKey(Observation.STOPPING)) {
+    if (status.getAttributes().containsKey(OwnAttributes.STOPPING)) {
       return STOPPING;
     }
     if (status.getState() == NodeState.STARTING) {
@@ -168,8 +169,8 @@ public final class RaftHealth {
     if (status.getState() == NodeState.WAITING) {
       return "is not a member of a group yet: add it with 'raftctl members add'";
     }
-    if (status.getAttributes().containsKey(Observation.AWAITS_BOOTSTRAP)) {
-      return "is not ready: " + status.getAttributes().get(Observation.AWAITS_BOOTSTRAP);
+    if (status.getAttributes().containsKey(OwnAttributes.AWAITS_BOOTSTRAP)) {
+      return "is not ready: " + status.getAttributes().get(OwnAttributes.AWAITS_BOOTSTRAP);
     }
     if (status.getState() == NodeState.REMOVED) {
       return "was removed from the group: close it, or add it again";

@@ -15,7 +15,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.quorum.GroupOverview;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -219,8 +219,8 @@ class HostMetricsTest {
       String explanation) {
     ScriptedHost host = new ScriptedHost(quiescent);
     host.states.put(GroupState.FAILED, failed);
-    host.attributes.put(Observation.RECOVERING, recovering);
-    host.attributes.put(Observation.UNRECOVERED, unrecovered);
+    host.attributes.put(OwnAttributes.RECOVERING, recovering);
+    host.attributes.put(OwnAttributes.UNRECOVERED, unrecovered);
 
     Status readiness = Future.future(RaftHealth.readiness(host.host())).await();
 
@@ -229,7 +229,7 @@ class HostMetricsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {Observation.STOPPING, Observation.REFILLING})
+  @ValueSource(strings = {OwnAttributes.STOPPING, OwnAttributes.REFILLING})
   void a_host_that_stops_or_lacks_its_data_does_not_serve(String attribute) {
     ScriptedHost host = new ScriptedHost(3);
     host.attributes.put(attribute, "true");
@@ -238,7 +238,7 @@ class HostMetricsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {Observation.AWAITS_BOOTSTRAP, Observation.REFILLING})
+  @ValueSource(strings = {OwnAttributes.AWAITS_BOOTSTRAP, OwnAttributes.REFILLING})
   void a_host_that_waits_for_its_data_is_alive_but_not_ready(String attribute) {
     ScriptedHost host = new ScriptedHost(0);
     host.attributes.put(attribute, "it has started empty");

@@ -16,7 +16,7 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.WitnessStatus;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -170,7 +170,7 @@ class RaftHealthTest {
             "n2 has no leader: it cannot reach n1 (refused), n3 (refused)"),
         Arguments.of(
             "one that stops",
-            Scripted.follower().setAttributes(Map.of(Observation.STOPPING, "true")),
+            Scripted.follower().setAttributes(Map.of(OwnAttributes.STOPPING, "true")),
             true,
             false,
             "n2 is shutting down: use another member"));

@@ -18,7 +18,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.context.PausingClock;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.tools.harness.Await;
 import java.io.IOException;
@@ -226,11 +226,12 @@ class BootstrapFileTest {
   @Test
   void aSoleHostReportsFromItsStartThatItWaits() {
     RaftHost host = startHost("n1", List.of(MEMBERS.get(0)));
-    assertThat(host.status().await().attributes()).containsKey(Observation.AWAITS_BOOTSTRAP);
+    assertThat(host.status().await().attributes()).containsKey(OwnAttributes.AWAITS_BOOTSTRAP);
 
     host.bootstrap().await();
 
-    assertThat(host.status().await().attributes()).doesNotContainKey(Observation.AWAITS_BOOTSTRAP);
+    assertThat(host.status().await().attributes())
+        .doesNotContainKey(OwnAttributes.AWAITS_BOOTSTRAP);
   }
 
   @Test
@@ -242,13 +243,13 @@ class BootstrapFileTest {
     String command = format("touch '%s'", directory.resolve("n1").resolve("bootstrap"));
     Await.until("the alarm", () -> alarms(n1).contains(command));
     assertThat(creation.isComplete()).isFalse();
-    assertThat(n1.status().await().attributes().get(Observation.AWAITS_BOOTSTRAP))
+    assertThat(n1.status().await().attributes().get(OwnAttributes.AWAITS_BOOTSTRAP))
         .contains(command);
 
     Path file = request("n2");
 
     creation.await();
     Await.until("the deletion of the file", () -> Files.notExists(file));
-    assertThat(n1.status().await().attributes()).doesNotContainKey(Observation.AWAITS_BOOTSTRAP);
+    assertThat(n1.status().await().attributes()).doesNotContainKey(OwnAttributes.AWAITS_BOOTSTRAP);
   }
 }

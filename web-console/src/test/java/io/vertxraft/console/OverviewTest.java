@@ -10,7 +10,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -52,7 +52,7 @@ class OverviewTest {
   @Test
   void aNodeWithoutAGroupShowsItsAdviceEvenIfItsPeersAreDown() {
     RaftStatus empty = Reports.lost("n1", RaftRole.FOLLOWER, 0).setLastIndex(0);
-    empty.setAttributes(Map.of(Observation.AWAITS_BOOTSTRAP, "no group: run `touch`"));
+    empty.setAttributes(Map.of(OwnAttributes.AWAITS_BOOTSTRAP, "no group: run `touch`"));
 
     JsonObject banner = frame(Views.of(empty)).toJson().getJsonObject("banner");
 
@@ -126,7 +126,7 @@ class OverviewTest {
   void aBacklogIsNamedAndWritesAreNotCalledAvailable() {
     String work = "3 pending writes and 900 overdue timers";
     n2.getAlarms().add(new RaftAlarm().setCode(RaftAlarm.BACKLOG).setText("behind " + work));
-    n2.setAttributes(Map.of(Observation.BACKLOG, work));
+    n2.setAttributes(Map.of(OwnAttributes.BACKLOG, work));
 
     JsonObject banner = frame(Views.of(n1, n2, n3)).toJson().getJsonObject("banner");
     assertThat(banner.getString("headline")).contains("Degraded", work);
@@ -134,7 +134,7 @@ class OverviewTest {
     assertThat(banner.getString("nextStep")).contains("send fewer writes");
     assertThat(banner.getString("writes")).isEqualTo("AVAILABLE");
 
-    n2.setAttributes(Map.of(Observation.BACKLOG, work, Observation.STALLED, "true"));
+    n2.setAttributes(Map.of(OwnAttributes.BACKLOG, work, OwnAttributes.STALLED, "true"));
     assertThat(frame(Views.of(n1, n2, n3)).toJson().getJsonObject("banner").getMap())
         .containsEntry("effect", "No write succeeds: writes wait behind " + work + ".")
         .containsEntry("writes", "UNAVAILABLE");

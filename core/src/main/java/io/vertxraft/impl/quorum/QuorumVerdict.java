@@ -4,6 +4,7 @@ import io.vertxraft.FollowerStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -315,14 +316,16 @@ public final class QuorumVerdict {
   /** Returns whether writes can commit. */
   public Writes writes() {
     Writes writes = isOutside() ? Writes.UNKNOWN : summary.writes();
-    return writes == Writes.AVAILABLE && ofLeader(Observation.STALLED).isPresent()
+    return writes == Writes.AVAILABLE && ofLeader(OwnAttributes.STALLED).isPresent()
         ? Writes.UNAVAILABLE
         : writes;
   }
 
   /** Returns the work behind which writes wait although a quorum would commit them. */
   public Optional<String> backlog() {
-    return summary.writes() == Writes.AVAILABLE ? ofLeader(Observation.BACKLOG) : Optional.empty();
+    return summary.writes() == Writes.AVAILABLE
+        ? ofLeader(OwnAttributes.BACKLOG)
+        : Optional.empty();
   }
 
   private Optional<String> ofLeader(String attribute) {

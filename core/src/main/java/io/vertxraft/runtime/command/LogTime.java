@@ -4,9 +4,9 @@ import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.TimedState;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Wrapped;
@@ -190,7 +190,8 @@ public final class LogTime {
   /** Adds a leader's log time to its status, so that a console can show when timers are due. */
   public void describe(RaftStatus target) {
     String timeMs = core.isLeader() && core.isReady() ? Long.toString(nowMs()) : null;
-    target.setAttributes(Observation.with(target.getAttributes(), Observation.LOG_TIME_MS, timeMs));
+    target.setAttributes(
+        OwnAttributes.with(target.getAttributes(), OwnAttributes.LOG_TIME_MS, timeMs));
   }
 
   /** Returns whether this member leads, and can append entries. */

@@ -15,8 +15,8 @@ import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.StrictRestart;
 import io.vertxraft.impl.json.JsonLists;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.state.ObservedState;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
@@ -301,15 +301,16 @@ final class MemberMonitor {
     boolean waits =
         awaitsBootstrap() && !hasEnded && CurrentMembers.state(options, core) == NodeState.RUNNING;
     Map<String, String> attributes =
-        Observation.with(target.getAttributes(), Observation.NOTICE, observed.notice());
+        OwnAttributes.with(target.getAttributes(), OwnAttributes.NOTICE, observed.notice());
     if (waiting != null) {
-      attributes = Observation.with(attributes, Observation.BACKLOG, waiting.work());
+      attributes = OwnAttributes.with(attributes, OwnAttributes.BACKLOG, waiting.work());
       attributes =
-          Observation.with(attributes, Observation.STALLED, waiting.isStalled() ? "true" : null);
+          OwnAttributes.with(
+              attributes, OwnAttributes.STALLED, waiting.isStalled() ? "true" : null);
     }
     target.setAttributes(
-        Observation.with(
-            attributes, Observation.AWAITS_BOOTSTRAP, waits ? bootstrap.advice() : null));
+        OwnAttributes.with(
+            attributes, OwnAttributes.AWAITS_BOOTSTRAP, waits ? bootstrap.advice() : null));
   }
 
   /** Drops all alarms, because the member has stopped. */

@@ -32,9 +32,9 @@ import io.vertxraft.impl.host.ShardRegistry;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.net.PortGuard;
 import io.vertxraft.impl.quorum.GroupOverview;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.impl.state.ObservedState;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.Attributes;
@@ -317,7 +317,7 @@ public final class HostRuntime
   private Future<Void> shutDown() {
     if (!isClosing) {
       isClosing = true;
-      advertise(Observation.STOPPING, "true");
+      advertise(OwnAttributes.STOPPING, "true");
       Future<Running> host = opened == null ? Future.succeededFuture() : opened.otherwiseEmpty();
       host.compose(parts -> parts == null ? Future.succeededFuture() : stop(parts))
           .transform(done -> access.close())
@@ -460,7 +460,7 @@ public final class HostRuntime
   @Override
   public void advertise(String name, String value) {
     attributes.put(name, value);
-    if (name.equals(Observation.STOPPING)) {
+    if (name.equals(OwnAttributes.STOPPING)) {
       // The verdict on a single group sees only the status of its replicas.
       replicas.all().values().stream()
           .map(Replica::node)

@@ -15,6 +15,7 @@ import io.vertxraft.impl.quorum.QuorumVerdict.Risk;
 import io.vertxraft.impl.quorum.QuorumVerdict.Safety;
 import io.vertxraft.impl.quorum.QuorumVerdict.State;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -168,7 +169,7 @@ class QuorumVerdictTest {
   void aStoppingMemberDoesNotCountButStillAcknowledges(int stopping) {
     Group group = well(3);
     List<Observation> seen = observe(group, 1);
-    seen.get(stopping).status().setAttributes(Map.of(Observation.STOPPING, "true"));
+    seen.get(stopping).status().setAttributes(Map.of(OwnAttributes.STOPPING, "true"));
     QuorumVerdict verdict = judge(group, 1, seen);
 
     assertThat(verdict.without(List.of("n1")).safety()).isEqualTo(Safety.UNSAFE);

@@ -11,7 +11,7 @@ import io.vertxraft.RaftClient;
 import io.vertxraft.RaftSession;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SessionOptions;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.runtime.command.SlowGroup.Call;
 import io.vertxraft.runtime.command.SlowGroup.Kind;
@@ -386,15 +386,15 @@ class OverloadTest {
         .allMatch(Call::wasRejectedAtOnce)
         .allMatch(call -> call.outcome.cause().getMessage().contains(" overdue timers"));
     assertThat(slow.calls).filteredOn(call -> call.sentAt > 18_000).allMatch(Call::succeeded);
-    assertThat(during.get(0).getAttributes()).containsKey(Observation.STALLED);
-    assertThat(during.get(0).getAttributes().get(Observation.BACKLOG))
+    assertThat(during.get(0).getAttributes()).containsKey(OwnAttributes.STALLED);
+    assertThat(during.get(0).getAttributes().get(OwnAttributes.BACKLOG))
         .matches("1 pending write and 3,0\\d\\d overdue timers");
     assertThat(during.get(0).getAlarms())
         .filteredOn(alarm -> alarm.getCode().equals(RaftAlarm.BACKLOG))
         .singleElement()
         .matches(alarm -> alarm.getText().contains("overdue timers"));
     assertThat(slow.group.status("n1").getAlarms()).isEmpty();
-    assertThat(slow.group.status("n1").getAttributes()).doesNotContainKey(Observation.BACKLOG);
+    assertThat(slow.group.status("n1").getAttributes()).doesNotContainKey(OwnAttributes.BACKLOG);
   }
 
   @ParameterizedTest
@@ -409,7 +409,7 @@ class OverloadTest {
     assertThat(during.get(0).getAlarms())
         .extracting(RaftAlarm::getCode)
         .contains(RaftAlarm.BACKLOG);
-    assertThat(during.get(0).getAttributes()).doesNotContainKey(Observation.STALLED);
+    assertThat(during.get(0).getAttributes()).doesNotContainKey(OwnAttributes.STALLED);
     assertThat(slow.group.status("n1").getAlarms()).isEmpty();
   }
 }

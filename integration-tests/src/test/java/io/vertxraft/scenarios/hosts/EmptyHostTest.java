@@ -15,7 +15,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.impl.quorum.GroupOverview;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
@@ -100,12 +100,12 @@ class EmptyHostTest {
     hosts.host("n3").options().getGroupDefaults().setBootstrap(bootstrap);
 
     startListing(3);
-    assertThat(hosts.await(hosts.api("n3").status()).attributes().get(Observation.REFILLING))
+    assertThat(hosts.await(hosts.api("n3").status()).attributes().get(OwnAttributes.REFILLING))
         .containsPattern("add n([12])=sim:\\1 to its option members");
 
     startListing(1, 3);
     assertThat(hosts.await(hosts.api("n3").status()).attributes())
-        .doesNotContainKey(Observation.REFILLING);
+        .doesNotContainKey(OwnAttributes.REFILLING);
   }
 
   @Test

@@ -16,7 +16,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RegistryStatus.Gap;
 import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.impl.host.ShardSet;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.tools.verification.host.SimHost;
 import io.vertxraft.tools.verification.host.SimHosts;
@@ -162,7 +162,7 @@ class GapsTest {
     for (String id : List.of("n4", "n5", "n3")) {
       hosts.host(id).wipe();
       hosts.await(hosts.host(id).start());
-      for (int i = 0; status(hosts, id).attributes().containsKey(Observation.REFILLING); i++) {
+      for (int i = 0; status(hosts, id).attributes().containsKey(OwnAttributes.REFILLING); i++) {
         assertThat(i).isLessThan(600);
         hosts.run(100);
       }

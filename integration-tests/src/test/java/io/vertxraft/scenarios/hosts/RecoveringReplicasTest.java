@@ -8,7 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ class RecoveringReplicasTest {
 
   private String recoveringLater(String nodeId) {
     hosts.run(10_000);
-    return hosts.await(hosts.api(nodeId).status()).attributes().get(Observation.RECOVERING);
+    return hosts.await(hosts.api(nodeId).status()).attributes().get(OwnAttributes.RECOVERING);
   }
 
   @Test

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.testkit.impl.sim.SimDisk;
 import io.vertxraft.tools.verification.host.SimHosts;
@@ -35,7 +35,7 @@ class RefillTest {
 
   /** Returns why a host is not ready, or null. */
   private static String reason(SimHosts hosts, String nodeId) {
-    return hosts.await(hosts.api(nodeId).status()).attributes().get(Observation.REFILLING);
+    return hosts.await(hosts.api(nodeId).status()).attributes().get(OwnAttributes.REFILLING);
   }
 
   private static void awaitReady(SimHosts hosts, String nodeId) {

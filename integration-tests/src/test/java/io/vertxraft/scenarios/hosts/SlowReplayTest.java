@@ -6,9 +6,9 @@ import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.QuorumVerdict.Safety;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import java.util.Map;
@@ -68,13 +68,13 @@ class SlowReplayTest {
     assertThat(listed().detail()).isEqualTo("the replica on " + slow + " is replaying its log");
     assertThat(QuorumSummary.of(listed()).without(List.of(leader)).safety())
         .isEqualTo(Safety.UNSAFE);
-    assertThat(attributes(slow)).containsEntry(Observation.RECOVERING, "1");
+    assertThat(attributes(slow)).containsEntry(OwnAttributes.RECOVERING, "1");
 
     hosts.run(REPLAY_MS);
 
     assertThat(listed().inSync()).containsExactlyElementsOf(VOTERS);
     assertThat(listed().state()).isEqualTo(GroupState.QUIESCENT);
-    assertThat(attributes(slow)).doesNotContainKey(Observation.RECOVERING);
+    assertThat(attributes(slow)).doesNotContainKey(OwnAttributes.RECOVERING);
   }
 
   @ParameterizedTest
@@ -134,8 +134,8 @@ class SlowReplayTest {
     VOTERS.forEach(id -> hosts.host(id).kill());
     hosts.await(hosts.host("n1").start());
 
-    assertThat(attributes("n1")).containsKey(Observation.RECOVERING);
+    assertThat(attributes("n1")).containsKey(OwnAttributes.RECOVERING);
     hosts.run(2_000);
-    assertThat(attributes("n1")).doesNotContainKey(Observation.RECOVERING);
+    assertThat(attributes("n1")).doesNotContainKey(OwnAttributes.RECOVERING);
   }
 }

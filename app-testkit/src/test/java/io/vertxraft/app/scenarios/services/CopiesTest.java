@@ -29,7 +29,7 @@ import io.vertxraft.app.scenarios.services.Mail.Sent;
 import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.impl.backup.Upload;
 import io.vertxraft.impl.context.PausingClock;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.leveldb.ForcedMembers;
 import io.vertxraft.leveldb.SnapshotImport;
 import io.vertxraft.leveldb.SnapshotInspector;
@@ -220,7 +220,7 @@ class CopiesTest {
               isHosted
                   ? leader.groups().host().status().await().attributes()
                   : leader.node().status().await().getAttributes();
-          assertThat(attributes.get(Observation.NOTICE)).contains(reason, STEP);
+          assertThat(attributes.get(OwnAttributes.NOTICE)).contains(reason, STEP);
         });
     AppClient client = leader().client();
     assertThatThrownBy(() -> client.apply(new Post("b")).await())
@@ -245,7 +245,7 @@ class CopiesTest {
     Process leader = leader();
     leader.client().apply(new Draft("b", HOUR_MS)).await();
     assertThat(leader.node().status().await().getAttributes())
-        .doesNotContainKey(Observation.NOTICE);
+        .doesNotContainKey(OwnAttributes.NOTICE);
   }
 
   /** The member n3 starts when the operator's step is only in a snapshot. */

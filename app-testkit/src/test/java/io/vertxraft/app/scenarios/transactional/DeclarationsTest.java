@@ -13,7 +13,7 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.app.testkit.TestCluster;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.tools.harness.Await;
 import java.time.Duration;
 import java.util.List;
@@ -155,7 +155,7 @@ class DeclarationsTest {
   }
 
   private String notice(String id) {
-    return cluster.member(id).node().status().await().getAttributes().get(Observation.NOTICE);
+    return cluster.member(id).node().status().await().getAttributes().get(OwnAttributes.NOTICE);
   }
 
   @Test

@@ -16,7 +16,7 @@ import io.vertxraft.app.StateMap;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Payloads;
 import io.vertxraft.impl.context.PausingClock;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.tools.harness.Await;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ class HostedDeletionTest {
   }
 
   private String notice(String id) {
-    return hosts.get(id).host().status().await().attributes().get(Observation.NOTICE);
+    return hosts.get(id).host().status().await().attributes().get(OwnAttributes.NOTICE);
   }
 
   @Test

@@ -10,7 +10,7 @@ import io.vertxraft.app.scenarios.transactional.RetireTest.BothRows;
 import io.vertxraft.app.scenarios.transactional.RetireTest.Last;
 import io.vertxraft.app.scenarios.transactional.RetireTest.LastRows;
 import io.vertxraft.app.testkit.TestCluster;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.tools.harness.Await;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,7 +82,7 @@ class SkippedReleaseTest {
     assertThat(earnOn("n1", 1)).isEqualTo(11);
     assertThat(cluster.member("n3").node().status().await().getAttributes())
         .as("no advice to delete the values")
-        .doesNotContainKey(Observation.NOTICE);
+        .doesNotContainKey(OwnAttributes.NOTICE);
     deploy("n3", FIRST);
 
     deploy("n2", SECOND);

@@ -11,7 +11,7 @@ import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.OperatorCalls;
 import io.vertxraft.console.impl.actions.ReportingAction.Report;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +93,7 @@ public sealed interface MaintenanceStep {
 
     @Override
     public String attribute() {
-      return Observation.DISCARDS;
+      return OwnAttributes.DISCARDS;
     }
 
     @Override
@@ -157,7 +157,7 @@ public sealed interface MaintenanceStep {
 
     @Override
     public String attribute() {
-      return Observation.EXPIRIES;
+      return OwnAttributes.EXPIRIES;
     }
 
     @Override

@@ -18,7 +18,7 @@ import io.vertxraft.impl.host.Absence;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.NodeMoveCheck;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.ProcessReports;
@@ -248,15 +248,15 @@ public final class HostOperations {
     // A replica needs a moment to hear its leader. One that has none must not delay the host.
     boolean isEarly = parts.scheduler().nanoTime() - openedAt < parts.electionTimeoutNanos();
     count(
-        Observation.RECOVERING,
+        OwnAttributes.RECOVERING,
         each ->
             each.isRecovering() && (isEarly || each.view().replaying().contains(parts.nodeId())));
-    count(Observation.UNRECOVERED, Replica::hasFailedToRecover);
+    count(OwnAttributes.UNRECOVERED, Replica::hasFailedToRecover);
     Map<String, String> noticed =
-        Observation.with(attributes.all(), Observation.NOTICE, firstNotice());
-    noticed = Observation.with(noticed, Absence.ATTRIBUTE, parts.liveness().updateAbsences());
-    noticed = Observation.with(noticed, Observation.REFILLING, parts.unknown().obstacle());
-    return Observation.with(noticed, Observation.AWAITS_BOOTSTRAP, lifecycle.bootstrapAdvice());
+        OwnAttributes.with(attributes.all(), OwnAttributes.NOTICE, firstNotice());
+    noticed = OwnAttributes.with(noticed, Absence.ATTRIBUTE, parts.liveness().updateAbsences());
+    noticed = OwnAttributes.with(noticed, OwnAttributes.REFILLING, parts.unknown().obstacle());
+    return OwnAttributes.with(noticed, OwnAttributes.AWAITS_BOOTSTRAP, lifecycle.bootstrapAdvice());
   }
 
   /** Returns the notice of one group, or null. All of them would not fit into a status. */

@@ -7,7 +7,7 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.logging.Logs;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.context.ReplicaView;
@@ -95,7 +95,7 @@ public final class Refill {
 
   /** Publishes why the host is not ready, or null. */
   private void report(String reason) {
-    attributes.put(Observation.REFILLING, reason);
+    attributes.put(OwnAttributes.REFILLING, reason);
     // A host that is ready alone must ask again after a restart.
     boolean isPending = reason != null || (awaitsSilent && !parts.roster().exists());
     if (isPending != isPending()) {

@@ -3,9 +3,9 @@ package io.vertxraft.server.impl.http;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.quorum.MemberVerdict;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * other. Only availability depends on this.
  */
 final class StopGate {
-  /** The values of {@link Observation#STOP_INTENT}. */
+  /** The values of {@link OwnAttributes#STOP_INTENT}. */
   static final String WAITING = "waiting";
 
   static final String LEAVING = "leaving";
@@ -141,8 +141,8 @@ final class StopGate {
   }
 
   private static boolean wantsToStop(Map<String, String> attributes) {
-    return attributes.containsKey(Observation.STOP_INTENT)
-        || attributes.containsKey(Observation.STOPPING);
+    return attributes.containsKey(OwnAttributes.STOP_INTENT)
+        || attributes.containsKey(OwnAttributes.STOPPING);
   }
 
   private static Need need(QuorumSummary group, StopSurvey seen) {
@@ -157,7 +157,7 @@ final class StopGate {
         Map<String, String> attributes = seen.peers().get(member.nodeId());
         boolean isGone =
             attributes == null
-                || LEAVING.equals(attributes.get(Observation.STOP_INTENT))
+                || LEAVING.equals(attributes.get(OwnAttributes.STOP_INTENT))
                 || isPartitioned(member.nodeId(), group, seen);
         if (isGone) {
           stopped.add(member.nodeId());

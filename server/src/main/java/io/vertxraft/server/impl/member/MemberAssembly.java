@@ -21,7 +21,7 @@ import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.options.ConfiguredPath;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.server.impl.config.Exposure;
@@ -259,7 +259,7 @@ public final class MemberAssembly {
   /** Tells the other members and the health check that this member will stop. It keeps serving. */
   public Future<Void> announceStop() {
     if (announced.tryComplete()) {
-      advertise(Observation.STOPPING, "true");
+      advertise(OwnAttributes.STOPPING, "true");
     }
     return announced();
   }

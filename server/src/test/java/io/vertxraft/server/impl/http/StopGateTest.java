@@ -6,9 +6,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.VoterSets;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +72,7 @@ class StopGateTest {
             peers.put(
                 id,
                 intents.containsKey(id)
-                    ? Map.of(Observation.STOP_INTENT, intents.get(id))
+                    ? Map.of(OwnAttributes.STOP_INTENT, intents.get(id))
                     : Map.of());
           }
         });

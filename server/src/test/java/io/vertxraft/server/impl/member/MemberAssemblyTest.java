@@ -14,7 +14,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.memory.InMemoryNetwork;
 import io.vertxraft.impl.memory.InMemoryStorage;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.server.impl.config.MemberKind;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,7 +61,7 @@ class MemberAssemblyTest {
     RaftStatus status = member.node().status().await();
     assertThat(status.getState()).isEqualTo(NodeState.RUNNING);
     assertThat(status.getAttributes())
-        .containsKey(Observation.STOPPING)
+        .containsKey(OwnAttributes.STOPPING)
         .containsEntry(RaftStatus.WARNING, "Exposed.");
     assertThat(closed).isEmpty();
     member.stop().await();

@@ -15,8 +15,8 @@ import io.vertxraft.console.Sentence.Evidence;
 import io.vertxraft.console.Sentence.Severity;
 import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.impl.quorum.MemberVerdict;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ public final class Explainer {
   static Optional<String> bootstrapAdvice(ClusterView view) {
     return view.own()
         .map(MemberReport::status)
-        .map(status -> status.getAttributes().get(Observation.AWAITS_BOOTSTRAP));
+        .map(status -> status.getAttributes().get(OwnAttributes.AWAITS_BOOTSTRAP));
   }
 
   private Explanation explain() {

@@ -16,9 +16,9 @@ import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.impl.host.GapText;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict.State;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ final class ClusterBanner {
 
   /** Returns what the console's own node advises while it awaits the creation of its cluster. */
   private Optional<String> bootstrapAdvice() {
-    return Optional.ofNullable(picture.own().attributes().get(Observation.AWAITS_BOOTSTRAP));
+    return Optional.ofNullable(picture.own().attributes().get(OwnAttributes.AWAITS_BOOTSTRAP));
   }
 
   /** Returns why this node has no registry, such as an incomplete restore. */
@@ -116,7 +116,7 @@ final class ClusterBanner {
     name(
         problems,
         picture.statuses().stream()
-            .filter(status -> status.attributes().containsKey(Observation.STOPPING))
+            .filter(status -> status.attributes().containsKey(OwnAttributes.STOPPING))
             .map(HostStatus::nodeId)
             .toList(),
         " is shutting down",

@@ -3,7 +3,7 @@ package io.vertxraft.console.impl.text;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ public final class AdvertisedWarnings {
 
   /** Adds the warning and the notice among a node's attributes, if there are any. */
   public void add(String nodeId, Map<String, String> attributes) {
-    for (String name : List.of(RaftStatus.WARNING, Observation.NOTICE)) {
+    for (String name : List.of(RaftStatus.WARNING, OwnAttributes.NOTICE)) {
       String text = attributes.get(name);
       if (text != null) {
         nodeIds.computeIfAbsent(Words.plain(text), first -> new ArrayList<>()).add(nodeId);

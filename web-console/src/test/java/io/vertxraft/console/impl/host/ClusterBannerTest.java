@@ -19,7 +19,7 @@ import io.vertxraft.RegistryStatus.Kind;
 import io.vertxraft.console.ScriptedHost;
 import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.GroupOverview;
-import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +126,7 @@ class ClusterBannerTest {
   @Test
   void aClusterThatWasNeverCreatedIsWaiting() {
     down = List.of("c2");
-    attributes = Map.of(Observation.AWAITS_BOOTSTRAP, "no cluster: run `touch`");
+    attributes = Map.of(OwnAttributes.AWAITS_BOOTSTRAP, "no cluster: run `touch`");
 
     assertThat(banner("title")).isEqualTo("Waiting");
     assertThat(banner("headline")).isEqualTo("no cluster has been created; c2 is down");
