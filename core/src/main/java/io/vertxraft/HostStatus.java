@@ -2,6 +2,7 @@ package io.vertxraft;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,36 @@ public record HostStatus(
   /** Returns the number of the host's replicas in all states. */
   public int replicaCount() {
     return replicas.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /** Returns whether the host has begun to shut down. */
+  public boolean stopping() {
+    return attributes.containsKey(OwnAttributes.STOPPING);
+  }
+
+  /** Returns why this empty host waits for the creation of its cluster, or null. */
+  public String bootstrapAdvice() {
+    return attributes.get(OwnAttributes.AWAITS_BOOTSTRAP);
+  }
+
+  /** Returns why a host with a new directory is not ready yet, or null. */
+  public String refillObstacle() {
+    return attributes.get(OwnAttributes.REFILLING);
+  }
+
+  /** Returns the {@linkplain RaftStatus#getNotice() notice} of one of its groups, or null. */
+  public String notice() {
+    return attributes.get(OwnAttributes.NOTICE);
+  }
+
+  /** Returns the number of replicas that the host still recovers after its restart. */
+  public int recoveringReplicas() {
+    return Integer.parseInt(attributes.getOrDefault(OwnAttributes.RECOVERING, "0"));
+  }
+
+  /** Returns the number of replicas whose recovery has failed. */
+  public int unrecoveredReplicas() {
+    return Integer.parseInt(attributes.getOrDefault(OwnAttributes.UNRECOVERED, "0"));
   }
 
   /**

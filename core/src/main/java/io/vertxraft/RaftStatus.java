@@ -1,9 +1,11 @@
 package io.vertxraft;
 
 import io.vertx.codegen.annotations.DataObject;
+import io.vertx.codegen.annotations.GenIgnore;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.status.OwnAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -790,6 +792,80 @@ public class RaftStatus {
   /** Sets {@link #isReadOnly()}. */
   public RaftStatus setReadOnly(boolean readOnly) {
     this.readOnly = readOnly;
+    return this;
+  }
+
+  // The JSON form has the following properties among the attributes, where 0.0.10 reads them.
+
+  /** Returns whether this member has begun to shut down. */
+  @GenIgnore
+  public boolean isStopping() {
+    return attributes.containsKey(OwnAttributes.STOPPING);
+  }
+
+  /** Returns why this empty node waits for the creation of its group, or null. */
+  @GenIgnore
+  public String getBootstrapAdvice() {
+    return attributes.get(OwnAttributes.AWAITS_BOOTSTRAP);
+  }
+
+  /** Sets {@link #getBootstrapAdvice()}. */
+  @GenIgnore
+  public RaftStatus setBootstrapAdvice(String bootstrapAdvice) {
+    return setAttribute(OwnAttributes.AWAITS_BOOTSTRAP, bootstrapAdvice);
+  }
+
+  /** Returns advice that consoles show like a warning, and no health check reads; or null. */
+  @GenIgnore
+  public String getNotice() {
+    return attributes.get(OwnAttributes.NOTICE);
+  }
+
+  /** Sets {@link #getNotice()}. */
+  @GenIgnore
+  public RaftStatus setNotice(String notice) {
+    return setAttribute(OwnAttributes.NOTICE, notice);
+  }
+
+  /** Returns the work behind which writes wait on a leader with that alarm, or null. */
+  @GenIgnore
+  public String getBacklog() {
+    return attributes.get(OwnAttributes.BACKLOG);
+  }
+
+  /** Sets {@link #getBacklog()}. */
+  @GenIgnore
+  public RaftStatus setBacklog(String backlog) {
+    return setAttribute(OwnAttributes.BACKLOG, backlog);
+  }
+
+  /** Returns whether a leader with a backlog has applied no write for seconds. */
+  @GenIgnore
+  public boolean isStalled() {
+    return attributes.containsKey(OwnAttributes.STALLED);
+  }
+
+  /** Sets {@link #isStalled()}. */
+  @GenIgnore
+  public RaftStatus setStalled(boolean stalled) {
+    return setAttribute(OwnAttributes.STALLED, stalled ? "true" : null);
+  }
+
+  /** Returns the log time of a ready leader in milliseconds since the epoch; otherwise -1. */
+  @GenIgnore
+  public long getLogTimeMs() {
+    return Long.parseLong(attributes.getOrDefault(OwnAttributes.LOG_TIME_MS, "-1"));
+  }
+
+  /** Sets {@link #getLogTimeMs()}. */
+  @GenIgnore
+  public RaftStatus setLogTimeMs(long logTimeMs) {
+    return setAttribute(
+        OwnAttributes.LOG_TIME_MS, logTimeMs == -1 ? null : Long.toString(logTimeMs));
+  }
+
+  private RaftStatus setAttribute(String name, String value) {
+    attributes.compute(name, (key, previous) -> value);
     return this;
   }
 

@@ -6,7 +6,6 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.state.PresenceState;
 import io.vertxraft.impl.state.TimedState;
-import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.runtime.command.AppendPolicy;
 import io.vertxraft.runtime.command.AppliedState;
@@ -15,7 +14,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.SnapshotManifest;
 import java.lang.System.Logger;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -193,11 +191,7 @@ final class CopyHold implements AppendPolicy.Copy {
 
   /** Sets the mode in a status that has the state machine's notice, and adds the reason. */
   void describe(RaftStatus target) {
-    Map<String, String> attributes = target.getAttributes();
-    String both = notice(attributes.get(OwnAttributes.NOTICE));
-    target
-        .setReadOnly(isReadOnly())
-        .setAttributes(OwnAttributes.with(attributes, OwnAttributes.NOTICE, both));
+    target.setReadOnly(isReadOnly()).setNotice(notice(target.getNotice()));
   }
 
   /** Returns a state machine's notice, after the reason why this copy is read-only. */

@@ -401,7 +401,7 @@ final class NodeLifecycle {
   Future<Void> close() {
     if (!closing) {
       closing = true;
-      attributes.put(OwnAttributes.STOPPING, "true");
+      OwnAttributes.announceStop(attributes::put);
       leave().onComplete(done -> shutDown());
     }
     return closed.future();

@@ -147,7 +147,7 @@ public final class RaftNodes {
 
   /** Publishes that a node or host is about to stop, which fails its readiness check. */
   public static Future<Void> announceStop(BiConsumer<String, String> advertise) {
-    advertise.accept(OwnAttributes.STOPPING, "true");
+    OwnAttributes.announceStop(advertise);
     return Future.succeededFuture();
   }
 }

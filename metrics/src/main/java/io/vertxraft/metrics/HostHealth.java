@@ -9,8 +9,6 @@ import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
-import io.vertxraft.impl.status.OwnAttributes;
-import java.util.List;
 import java.util.Map;
 
 /** Judges the liveness, readiness and service of a host. */
@@ -30,8 +28,8 @@ final class HostHealth {
   static Status serves(HostStatus status) {
     boolean runs =
         status.state() == NodeState.RUNNING
-            && !status.attributes().containsKey(OwnAttributes.STOPPING)
-            && !status.attributes().containsKey(OwnAttributes.REFILLING);
+            && !status.stopping()
+            && status.refillObstacle() == null;
     return runs && served(status) > 0 ? answer(status, null, "is serving") : ready(status);
   }
 
@@ -42,11 +40,7 @@ final class HostHealth {
         - replicas.get(GroupState.FAILED)
         - replicas.get(GroupState.STOPPED)
         - replicas.get(GroupState.NO_LEADER)
-        - count(status, OwnAttributes.RECOVERING);
-  }
-
-  private static int count(HostStatus status, String attribute) {
-    return Integer.parseInt(status.attributes().getOrDefault(attribute, "0"));
+        - status.recoveringReplicas();
   }
 
   private static String ended(HostStatus status) {
@@ -58,21 +52,21 @@ final class HostHealth {
   }
 
   private static String notYet(HostStatus status) {
-    if (status.attributes().containsKey(OwnAttributes.STOPPING)) {
+    if (status.stopping()) {
       return RaftHealth.STOPPING;
     }
     if (status.state() != NodeState.RUNNING) {
       return "is starting";
     }
-    for (String lack : List.of(OwnAttributes.AWAITS_BOOTSTRAP, OwnAttributes.REFILLING)) {
-      if (status.attributes().containsKey(lack)) {
-        return "is not ready: " + status.attributes().get(lack);
-      }
+    String lack =
+        status.bootstrapAdvice() != null ? status.bootstrapAdvice() : status.refillObstacle();
+    if (lack != null) {
+      return "is not ready: " + lack;
     }
     Map<GroupState, Integer> replicas = status.replicas();
     int failed = replicas.get(GroupState.FAILED);
     int running = status.replicaCount() - failed - replicas.get(GroupState.STOPPED);
-    int recovering = count(status, OwnAttributes.RECOVERING);
+    int recovering = status.recoveringReplicas();
     if (recovering > 0) {
       return format(
           "is not ready: %d of its %d running replicas have not replayed their logs",
@@ -84,7 +78,7 @@ final class HostHealth {
           "is not ready: %d of its %d running replicas have no leader", leaderless, running);
     }
     // A failure during the recovery indicates a bad release, whose rollout must stop.
-    boolean isAtFault = count(status, OwnAttributes.UNRECOVERED) > 0 || served(status) <= 0;
+    boolean isAtFault = status.unrecoveredReplicas() > 0 || served(status) <= 0;
     // The leaderless ones count too, because they may be about to fail.
     return isAtFault && failed > 1 && 2 * (failed + leaderless) > running + failed
         ? format("is not ready: %d of its %d replicas have failed", failed, status.replicaCount())

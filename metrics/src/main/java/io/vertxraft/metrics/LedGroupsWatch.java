@@ -10,7 +10,6 @@ import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHost;
 import io.vertxraft.impl.quorum.GroupOverview;
-import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -53,7 +52,7 @@ final class LedGroupsWatch {
         .map(
             peer ->
                 peer.replicas().get(GroupState.FAILED) + peer.replicas().get(GroupState.STOPPED) > 0
-                    || peer.attributes().containsKey(OwnAttributes.STOPPING)
+                    || peer.stopping()
                     || peer.alarms().stream()
                         .anyMatch(alarm -> RaftAlarm.DISK_FULL.equals(alarm.getCode())))
         .otherwise(false);

@@ -20,7 +20,6 @@ import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.ServingLeader;
-import io.vertxraft.impl.status.OwnAttributes;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -160,7 +159,7 @@ public final class RaftHealth {
 
   /** Returns why the member is not ready, or null. */
   private static String notYet(RaftStatus status) {
-    if (status.getAttributes().containsKey(OwnAttributes.STOPPING)) {
+    if (status.isStopping()) {
       return STOPPING;
     }
     if (status.getState() == NodeState.STARTING) {
@@ -169,8 +168,8 @@ public final class RaftHealth {
     if (status.getState() == NodeState.WAITING) {
       return "is not a member of a group yet: add it with 'raftctl members add'";
     }
-    if (status.getAttributes().containsKey(OwnAttributes.AWAITS_BOOTSTRAP)) {
-      return "is not ready: " + status.getAttributes().get(OwnAttributes.AWAITS_BOOTSTRAP);
+    if (status.getBootstrapAdvice() != null) {
+      return "is not ready: " + status.getBootstrapAdvice();
     }
     if (status.getState() == NodeState.REMOVED) {
       return "was removed from the group: close it, or add it again";

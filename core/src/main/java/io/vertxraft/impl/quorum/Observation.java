@@ -3,7 +3,6 @@ package io.vertxraft.impl.quorum;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.impl.status.OwnAttributes;
 
 /**
  * The result of polling one member's status.
@@ -31,7 +30,7 @@ public record Observation(
   }
 
   boolean isStopping() {
-    return fresh && status.getAttributes().containsKey(OwnAttributes.STOPPING);
+    return fresh && status.isStopping();
   }
 
   boolean leads() {

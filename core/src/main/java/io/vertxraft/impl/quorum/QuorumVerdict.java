@@ -4,7 +4,6 @@ import io.vertxraft.FollowerStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.impl.status.OwnAttributes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -316,7 +315,7 @@ public final class QuorumVerdict {
   /** Returns whether writes can commit. */
   public Writes writes() {
     Writes writes = isOutside() ? Writes.UNKNOWN : summary.writes();
-    return writes == Writes.AVAILABLE && ofLeader(OwnAttributes.STALLED).isPresent()
+    return writes == Writes.AVAILABLE && leader().filter(RaftStatus::isStalled).isPresent()
         ? Writes.UNAVAILABLE
         : writes;
   }
@@ -324,12 +323,8 @@ public final class QuorumVerdict {
   /** Returns the work behind which writes wait although a quorum would commit them. */
   public Optional<String> backlog() {
     return summary.writes() == Writes.AVAILABLE
-        ? ofLeader(OwnAttributes.BACKLOG)
+        ? leader().map(RaftStatus::getBacklog)
         : Optional.empty();
-  }
-
-  private Optional<String> ofLeader(String attribute) {
-    return leader().map(status -> status.getAttributes().get(attribute));
   }
 
   /** Returns whether the group is in read-only mode, according to the leader or the observer. */

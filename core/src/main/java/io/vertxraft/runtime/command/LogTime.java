@@ -6,7 +6,6 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.TimedState;
-import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Wrapped;
@@ -189,9 +188,7 @@ public final class LogTime {
 
   /** Adds a leader's log time to its status, so that a console can show when timers are due. */
   public void describe(RaftStatus target) {
-    String timeMs = core.isLeader() && core.isReady() ? Long.toString(nowMs()) : null;
-    target.setAttributes(
-        OwnAttributes.with(target.getAttributes(), OwnAttributes.LOG_TIME_MS, timeMs));
+    target.setLogTimeMs(core.isLeader() && core.isReady() ? nowMs() : -1);
   }
 
   /** Returns whether this member leads, and can append entries. */

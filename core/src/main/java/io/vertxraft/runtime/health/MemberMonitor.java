@@ -16,7 +16,6 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.StrictRestart;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.state.ObservedState;
-import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
@@ -300,17 +299,10 @@ final class MemberMonitor {
     }
     boolean waits =
         awaitsBootstrap() && !hasEnded && CurrentMembers.state(options, core) == NodeState.RUNNING;
-    Map<String, String> attributes =
-        OwnAttributes.with(target.getAttributes(), OwnAttributes.NOTICE, observed.notice());
+    target.setNotice(observed.notice()).setBootstrapAdvice(waits ? bootstrap.advice() : null);
     if (waiting != null) {
-      attributes = OwnAttributes.with(attributes, OwnAttributes.BACKLOG, waiting.work());
-      attributes =
-          OwnAttributes.with(
-              attributes, OwnAttributes.STALLED, waiting.isStalled() ? "true" : null);
+      target.setBacklog(waiting.work()).setStalled(waiting.isStalled());
     }
-    target.setAttributes(
-        OwnAttributes.with(
-            attributes, OwnAttributes.AWAITS_BOOTSTRAP, waits ? bootstrap.advice() : null));
   }
 
   /** Drops all alarms, because the member has stopped. */

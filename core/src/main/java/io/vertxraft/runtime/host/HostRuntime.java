@@ -317,7 +317,7 @@ public final class HostRuntime
   private Future<Void> shutDown() {
     if (!isClosing) {
       isClosing = true;
-      advertise(OwnAttributes.STOPPING, "true");
+      OwnAttributes.announceStop(this::advertise);
       Future<Running> host = opened == null ? Future.succeededFuture() : opened.otherwiseEmpty();
       host.compose(parts -> parts == null ? Future.succeededFuture() : stop(parts))
           .transform(done -> access.close())

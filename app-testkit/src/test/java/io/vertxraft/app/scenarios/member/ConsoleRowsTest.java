@@ -467,10 +467,7 @@ class ConsoleRowsTest {
     String timer = column("value", post("read", "container", "raft.timers")).get(0);
     long scheduledMs = new JsonObject(timer).getLong("dueMs") - Duration.ofHours(1).toMillis();
 
-    Await.until(
-        () ->
-            Long.parseLong(app.node().status().await().getAttributes().get("raft.logTimeMs"))
-                > scheduledMs);
+    Await.until(() -> app.node().status().await().getLogTimeMs() > scheduledMs);
   }
 
   @Test

@@ -5,10 +5,8 @@ import io.vertx.core.Promise;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.QuorumVerdict;
-import io.vertxraft.impl.status.OwnAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -23,11 +21,6 @@ import java.util.random.RandomGenerator;
  * other. Only availability depends on this.
  */
 final class StopGate {
-  /** The values of {@link OwnAttributes#STOP_INTENT}. */
-  static final String WAITING = "waiting";
-
-  static final String LEAVING = "leaving";
-
   private static final long ROUND_MS = 1_000;
 
   /** After so many rounds without a leader, a group counts as lost instead of electing. */
@@ -44,7 +37,7 @@ final class StopGate {
   }
 
   private final Function<StopSurvey, Future<StopSurvey>> survey;
-  private final Consumer<String> advertise;
+  private final Consumer<StopIntent> advertise;
   private final LongFunction<Future<?>> delay;
   private final RandomGenerator random;
   private final List<Promise<Boolean>> waiters = new ArrayList<>();
@@ -58,12 +51,12 @@ final class StopGate {
    * Creates a gate.
    *
    * @param survey takes the previous survey or null, and completes on this context
-   * @param advertise publishes an intent, or none for null
+   * @param advertise publishes an intent
    * @param delay completes after so many milliseconds
    */
   StopGate(
       Function<StopSurvey, Future<StopSurvey>> survey,
-      Consumer<String> advertise,
+      Consumer<StopIntent> advertise,
       LongFunction<Future<?>> delay,
       RandomGenerator random) {
     this.survey = survey;
@@ -85,7 +78,7 @@ final class StopGate {
               waiters.remove(waiter);
               if (outcome.succeeded()) {
                 leavingRounds = LEAVING_ROUNDS;
-                advertise.accept(LEAVING);
+                advertise.accept(StopIntent.LEAVING);
               }
             });
     if (!isRunning) {
@@ -96,7 +89,7 @@ final class StopGate {
 
   private void round() {
     if (!waiters.isEmpty()) {
-      advertise.accept(LEAVING);
+      advertise.accept(StopIntent.LEAVING);
       survey.apply(previous).onComplete(seen -> surveyed(seen.result()));
       return;
     }
@@ -107,7 +100,7 @@ final class StopGate {
       pause();
     } else {
       isRunning = false;
-      advertise.accept(null);
+      advertise.accept(StopIntent.NONE);
     }
   }
 
@@ -124,25 +117,19 @@ final class StopGate {
     if (need == Need.NONE || leaderlessRounds > LEADERLESS_ROUNDS) {
       List.copyOf(waiters).forEach(waiter -> waiter.tryComplete(true));
     } else if (leavingRounds == 0) {
-      advertise.accept(WAITING);
+      advertise.accept(StopIntent.WAITING);
     }
     pause();
   }
 
   private static Need need(StopSurvey seen) {
-    boolean allStop =
-        !seen.peers().isEmpty() && seen.peers().values().stream().allMatch(StopGate::wantsToStop);
+    boolean allStop = !seen.peers().isEmpty() && !seen.peers().containsValue(StopIntent.NONE);
     return allStop
         ? Need.NONE
         : seen.groups().stream()
             .map(group -> need(group, seen))
             .max(Need::compareTo)
             .orElse(Need.NONE);
-  }
-
-  private static boolean wantsToStop(Map<String, String> attributes) {
-    return attributes.containsKey(OwnAttributes.STOP_INTENT)
-        || attributes.containsKey(OwnAttributes.STOPPING);
   }
 
   private static Need need(QuorumSummary group, StopSurvey seen) {
@@ -154,10 +141,10 @@ final class StopGate {
     for (MemberVerdict member : group.members()) {
       if (!member.nodeId().equals(seen.nodeId())) {
         // The leader's last contact with a node that has just stopped still looks recent.
-        Map<String, String> attributes = seen.peers().get(member.nodeId());
+        StopIntent intent = seen.peers().get(member.nodeId());
         boolean isGone =
-            attributes == null
-                || LEAVING.equals(attributes.get(OwnAttributes.STOP_INTENT))
+            intent == null
+                || intent == StopIntent.LEAVING
                 || isPartitioned(member.nodeId(), group, seen);
         if (isGone) {
           stopped.add(member.nodeId());

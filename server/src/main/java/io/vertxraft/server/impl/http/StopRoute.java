@@ -12,7 +12,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.impl.status.OwnAttributes;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +43,7 @@ final class StopRoute implements Handler<RoutingContext> {
     Function<StopSurvey, Future<StopSurvey>> survey =
         previous ->
             on(context, backend.survey(previous).timeout(SURVEY_SECONDS_MAX, TimeUnit.SECONDS));
-    Consumer<String> advertise = intent -> backend.advertise(OwnAttributes.STOP_INTENT, intent);
+    Consumer<StopIntent> advertise = intent -> intent.advertise(backend::advertise);
     this.hooks = new StopGate(survey, advertise, vertx::timer, new Random());
     this.questions = new StopGate(survey, intent -> {}, vertx::timer, new Random());
   }

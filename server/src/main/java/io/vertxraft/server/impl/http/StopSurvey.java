@@ -26,14 +26,14 @@ import java.util.concurrent.TimeUnit;
  * What a node that is about to stop knows of its groups and its peers.
  *
  * @param groups those of which it is a member
- * @param peers the attributes of each other node that has answered
+ * @param peers the intent of each other node that has answered
  * @param unreachable for each of those, the nodes that it cannot connect to
  * @param commitIndex the highest that a member of a single group has reported; 0 for a host
  */
 public record StopSurvey(
     String nodeId,
     List<QuorumSummary> groups,
-    Map<String, Map<String, String>> peers,
+    Map<String, StopIntent> peers,
     Map<String, List<String>> unreachable,
     long commitIndex) {
   private static final long TIMEOUT_MS = 1_500;
@@ -55,12 +55,14 @@ public record StopSurvey(
 
   private static StopSurvey of(List<Observation> seen, long previousCommitIndex) {
     RaftStatus own = seen.get(0).status();
-    Map<String, Map<String, String>> peers = new HashMap<>();
+    Map<String, StopIntent> peers = new HashMap<>();
     Map<String, List<String>> unreachable = new HashMap<>();
     long commitIndex = own.getCommitIndex();
     for (Observation peer : seen.subList(1, seen.size())) {
       if (peer.fresh()) {
-        peers.put(peer.nodeId(), peer.status().getAttributes());
+        peers.put(
+            peer.nodeId(),
+            StopIntent.of(peer.status().getAttributes(), peer.status().isStopping()));
         unreachable.put(
             peer.nodeId(),
             peer.status().getContacts().stream()
@@ -92,7 +94,7 @@ public record StopSurvey(
   /** Polls the other hosts, and lists the groups. */
   static Future<StopSurvey> of(RaftHost host) {
     String self = host.nodeId();
-    Map<String, Map<String, String>> peers = new ConcurrentHashMap<>();
+    Map<String, StopIntent> peers = new ConcurrentHashMap<>();
     Map<String, List<String>> unreachable = new ConcurrentHashMap<>();
     return host.status()
         .compose(
@@ -111,7 +113,9 @@ public record StopSurvey(
                                         .filter(each -> !each.up())
                                         .map(NodeInfo::nodeId)
                                         .toList());
-                                return peers.put(node.nodeId(), status.attributes());
+                                return peers.put(
+                                    node.nodeId(),
+                                    StopIntent.of(status.attributes(), status.stopping()));
                               }));
                 }
               }

@@ -259,7 +259,7 @@ public final class MemberAssembly {
   /** Tells the other members and the health check that this member will stop. It keeps serving. */
   public Future<Void> announceStop() {
     if (announced.tryComplete()) {
-      advertise(OwnAttributes.STOPPING, "true");
+      OwnAttributes.announceStop(this::advertise);
     }
     return announced();
   }

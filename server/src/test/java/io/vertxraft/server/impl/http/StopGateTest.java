@@ -8,7 +8,7 @@ import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.VoterSets;
-import io.vertxraft.impl.status.OwnAttributes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ class StopGateTest {
   private final PriorityQueue<Timer> timers =
       new PriorityQueue<>(Comparator.comparingLong(Timer::dueMs));
   private final Map<String, MemberCondition> conditions = new TreeMap<>();
-  private final Map<String, String> intents = new HashMap<>();
+  private final Map<String, StopIntent> intents = new HashMap<>();
   private final Map<String, List<String>> unreachable = new HashMap<>();
   private final Map<String, StopGate> gates = new HashMap<>();
   private final Random random = new Random(1);
@@ -45,7 +45,8 @@ class StopGateTest {
           id,
           new StopGate(
               previous -> delay(POLL_MS).map(over -> survey(id)),
-              intent -> intents.compute(id, (key, old) -> intent),
+              intent ->
+                  intents.compute(id, (key, old) -> intent == StopIntent.NONE ? null : intent),
               this::delay,
               random));
     }
@@ -65,15 +66,11 @@ class StopGateTest {
   }
 
   private StopSurvey survey(String self) {
-    Map<String, Map<String, String>> peers = new HashMap<>();
+    Map<String, StopIntent> peers = new HashMap<>();
     conditions.forEach(
         (id, condition) -> {
           if (!id.equals(self) && condition != MemberCondition.DOWN) {
-            peers.put(
-                id,
-                intents.containsKey(id)
-                    ? Map.of(OwnAttributes.STOP_INTENT, intents.get(id))
-                    : Map.of());
+            peers.put(id, intents.getOrDefault(id, StopIntent.NONE));
           }
         });
     List<MemberVerdict> members =
@@ -131,6 +128,21 @@ class StopGateTest {
     pass(2_000);
 
     assertThat(hook.future().result()).isTrue();
+  }
+
+  @Test
+  void intentsKeepTheirWireFormat() {
+    String name = "raft.stop-intent";
+    List<String> sent = new ArrayList<>();
+    for (StopIntent intent : StopIntent.values()) {
+      intent.advertise((key, value) -> sent.add(key + "=" + value));
+    }
+
+    assertThat(sent).containsExactly(name + "=null", name + "=waiting", name + "=leaving");
+    assertThat(StopIntent.of(Map.of(), false)).isEqualTo(StopIntent.NONE);
+    assertThat(StopIntent.of(Map.of(), true)).isEqualTo(StopIntent.WAITING);
+    assertThat(StopIntent.of(Map.of(name, "waiting"), false)).isEqualTo(StopIntent.WAITING);
+    assertThat(StopIntent.of(Map.of(name, "leaving"), true)).isEqualTo(StopIntent.LEAVING);
   }
 
   @Test
@@ -201,7 +213,7 @@ class StopGateTest {
     pass(1_000);
     Promise<Boolean> withdrawn = hook("n2");
     pass(1_000);
-    assertThat(intents).containsEntry("n1", StopGate.LEAVING).containsKey("n2");
+    assertThat(intents).containsEntry("n1", StopIntent.LEAVING).containsKey("n2");
 
     withdrawn.fail("closed");
     pass(2_000);

@@ -217,7 +217,7 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
   /** Returns the warnings that members advertise. */
   AdvertisedWarnings warnings() {
     AdvertisedWarnings warnings = new AdvertisedWarnings();
-    view.fresh().forEach(member -> warnings.add(member.nodeId(), member.status().getAttributes()));
+    view.fresh().forEach(member -> warnings.add(member.nodeId(), member.status()));
     return warnings;
   }
 }

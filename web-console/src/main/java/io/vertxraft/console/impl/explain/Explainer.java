@@ -16,7 +16,6 @@ import io.vertxraft.console.Sentence.Severity;
 import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict;
-import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,9 +44,7 @@ public final class Explainer {
 
   /** Returns what the console's own node advises while it awaits the creation of its group. */
   static Optional<String> bootstrapAdvice(ClusterView view) {
-    return view.own()
-        .map(MemberReport::status)
-        .map(status -> status.getAttributes().get(OwnAttributes.AWAITS_BOOTSTRAP));
+    return view.own().map(MemberReport::status).map(RaftStatus::getBootstrapAdvice);
   }
 
   private Explanation explain() {

@@ -18,7 +18,6 @@ import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict.State;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
-import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +59,7 @@ final class ClusterBanner {
 
   /** Returns what the console's own node advises while it awaits the creation of its cluster. */
   private Optional<String> bootstrapAdvice() {
-    return Optional.ofNullable(picture.own().attributes().get(OwnAttributes.AWAITS_BOOTSTRAP));
+    return Optional.ofNullable(picture.own().bootstrapAdvice());
   }
 
   /** Returns why this node has no registry, such as an incomplete restore. */
@@ -115,10 +114,7 @@ final class ClusterBanner {
         " do not answer as hosts");
     name(
         problems,
-        picture.statuses().stream()
-            .filter(status -> status.attributes().containsKey(OwnAttributes.STOPPING))
-            .map(HostStatus::nodeId)
-            .toList(),
+        picture.statuses().stream().filter(HostStatus::stopping).map(HostStatus::nodeId).toList(),
         " is shutting down",
         " are shutting down");
     if (totals.lost().count() > 0) {

@@ -9,7 +9,6 @@ import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
-import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -113,7 +112,7 @@ public final class ClusterEvents {
   private static Map<String, Fact> factsOf(HostStatus status, Set<String> before) {
     String id = status.nodeId();
     Map<String, Fact> facts = new LinkedHashMap<>();
-    if (status.attributes().containsKey(OwnAttributes.STOPPING)) {
+    if (status.stopping()) {
       facts.put(
           "stopping", new Fact(new Notice("NODE_STOPPING", id, id + " is shutting down"), null));
     }

@@ -174,7 +174,7 @@ public record HostPicture(
           OF_CLUSTER.contains(code) ? !said.add(code) : said.contains(code) && !isOfLink);
     }
     AdvertisedWarnings warnings = new AdvertisedWarnings();
-    statuses.forEach(status -> warnings.add(status.nodeId(), status.attributes()));
+    statuses.forEach(warnings::add);
     return healthJson()
         .put("warnings", warnings.toJson())
         .put("summary", figures)

@@ -2,8 +2,8 @@ package io.vertxraft.console.impl.text;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.HostStatus;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.impl.status.OwnAttributes;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,13 +14,21 @@ import java.util.Map;
 public final class AdvertisedWarnings {
   private final Map<String, List<String>> nodeIds = new LinkedHashMap<>();
 
-  /** Adds the warning and the notice among a node's attributes, if there are any. */
-  public void add(String nodeId, Map<String, String> attributes) {
-    for (String name : List.of(RaftStatus.WARNING, OwnAttributes.NOTICE)) {
-      String text = attributes.get(name);
-      if (text != null) {
-        nodeIds.computeIfAbsent(Words.plain(text), first -> new ArrayList<>()).add(nodeId);
-      }
+  /** Adds a member's warning and notice, if it has any. */
+  public void add(String nodeId, RaftStatus status) {
+    add(nodeId, status.getAttributes().get(RaftStatus.WARNING));
+    add(nodeId, status.getNotice());
+  }
+
+  /** Adds a host's warning and notice, if it has any. */
+  public void add(HostStatus status) {
+    add(status.nodeId(), status.attributes().get(RaftStatus.WARNING));
+    add(status.nodeId(), status.notice());
+  }
+
+  private void add(String nodeId, String text) {
+    if (text != null) {
+      nodeIds.computeIfAbsent(Words.plain(text), first -> new ArrayList<>()).add(nodeId);
     }
   }
 
