@@ -201,10 +201,14 @@ final class TransactionalCheck {
       }
     }
     for (StatePart part : StatePart.of(next.schema())) {
-      if (replay.evidenceOf(part) == Evidence.NEVER_SET && part.evidenceIn(rows).isSet()) {
+      if (replay.evidenceOf(part) == Evidence.NEVER_SET && evidenceOf(part, rows).isSet()) {
         part.paths().stream().filter(before::containsKey).forEach(this::checkRemoval);
       }
     }
+  }
+
+  private static Evidence evidenceOf(StatePart part, ManagedState<?> rows) {
+    return part.evidenceIn(rows.schema(), container -> rows.table(container).rows());
   }
 
   private void checkTimers(ModelStateMachine<?> loaded) {
@@ -245,7 +249,7 @@ final class TransactionalCheck {
       List<String> added = part.paths().stream().filter(this::isAdded).toList();
       if (!added.isEmpty()
           && !part.isContainer()
-          && part.evidenceIn(rows) == Evidence.NO_RECORD
+          && evidenceOf(part, rows) == Evidence.NO_RECORD
           && !part.acceptsEmptyRecord()) {
         upgrade.put(
             "constructor of " + STATE + added.get(0),

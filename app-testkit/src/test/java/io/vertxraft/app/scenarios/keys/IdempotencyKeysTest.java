@@ -15,6 +15,7 @@ import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.impl.rows.StateRecord;
 import io.vertxraft.app.scenarios.keys.Till.Add;
 import io.vertxraft.app.scenarios.keys.Till.Balance;
 import io.vertxraft.app.testkit.AppSimulation;
@@ -252,7 +253,8 @@ class IdempotencyKeysTest {
   void anOperatorCanListAndFindKeys() {
     add("a", 1);
     add("b", 1);
-    RowBrowser rows = new RowBrowser(Model.of(Till.MODEL).schema().rowsOf(till.state()), List.of());
+    RowBrowser rows =
+        new RowBrowser(StateRecord.rowsOf(Model.of(Till.MODEL).schema(), till.state()), List.of());
 
     assertThat(rows.page(RowIndex.KEY_EXPIRIES, RowFilter.of(new JsonObject())).encode())
         .contains("000000090000000a", "000000090000000b");

@@ -12,6 +12,7 @@ import io.vertxraft.app.impl.browse.RowCorrection;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.rows.StateRecord;
 import io.vertxraft.app.testkit.TestModel;
 import java.time.Duration;
 import java.util.List;
@@ -178,7 +179,7 @@ class DiscardTest {
 
     last.write(
         s -> {
-          ManagedState<?> rows = schema.rowsOf(s);
+          ManagedState<?> rows = StateRecord.rowsOf(schema, s);
           rows.deleteDiscarded(schema.digestOfDiscards(), 1);
           new RowCorrection(rows).apply("orders", "1", RowCorrection.digest(missed), corrected);
         });

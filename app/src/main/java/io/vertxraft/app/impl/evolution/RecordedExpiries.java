@@ -62,6 +62,11 @@ public final class RecordedExpiries {
     return unconfirmed;
   }
 
+  /** Returns a text that is equal for releases whose maps expire by the same deadlines. */
+  public static String digestOf(Schema<?> schema) {
+    return Schema.digestOf(recording(schema.expiries()));
+  }
+
   /** Returns the declarations that record expiries. */
   public static SortedMap<String, String> recording(List<Placed> expiries) {
     SortedMap<String, String> declarations = new TreeMap<>();

@@ -2,7 +2,7 @@ package io.vertxraft.app.impl.evolution;
 
 import io.vertxraft.app.impl.evolution.StateProbe.Access;
 import io.vertxraft.app.impl.evolution.StateProbe.Change;
-import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.rows.Schema;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.Json;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -107,13 +108,13 @@ public abstract sealed class StatePart permits ContainerPart, ComponentPart {
             .map(change -> evidenceIn(change.container(), change.row())));
   }
 
-  /** Examines this part in the rows of a state. */
-  public Evidence evidenceIn(ManagedState<?> state) {
+  /** Examines this part in the rows of a state, given those of each container by its name. */
+  public Evidence evidenceIn(Schema<?> schema, Function<String, RowTree<byte[]>> rowsOf) {
     return strongest(
-        state.schema().containers().stream()
+        schema.containers().stream()
             .flatMap(
                 container ->
-                    state.table(container.name()).rows().stream()
+                    rowsOf.apply(container.name()).stream()
                         .map(row -> evidenceIn(container, Json.of(row.getValue())))));
   }
 

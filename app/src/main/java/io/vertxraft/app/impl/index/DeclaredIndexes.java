@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JavaType;
 import io.vertxraft.app.Expires;
 import io.vertxraft.app.Index;
 import io.vertxraft.app.StateIndex;
-import io.vertxraft.app.impl.rows.Rows;
-import io.vertxraft.app.impl.rows.Table;
 import io.vertxraft.app.impl.types.Components;
 import io.vertxraft.app.impl.types.Container;
 import java.util.ArrayList;
@@ -15,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** The components of a state that are indexes. Immutable and thread-safe. */
 public final class DeclaredIndexes {
@@ -118,15 +115,13 @@ public final class DeclaredIndexes {
     return new IllegalArgumentException(format("the index %s %s", name, problem));
   }
 
-  public Table emptyTable(Container container) {
-    return Table.EMPTY.indexedLike(
-        TableIndexes.empty(byMap.getOrDefault(container.name(), List.of())));
+  /** Returns the indexes of a container that has no rows. */
+  public TableIndexes emptyOf(Container container) {
+    return TableIndexes.empty(byMap.getOrDefault(container.name(), List.of()));
   }
 
-  /** Returns the view of an index, given the rows of each map. */
-  public StateIndex<Object, Object> view(String name, Function<String, Rows> rowsOf) {
-    Placed index = byName.get(name);
-    return new ManagedIndex<>(
-        rowsOf.apply(index.definition().map()), index.definition(), index.position());
+  /** Returns the index that a component of the state declares. */
+  public Placed named(String component) {
+    return byName.get(component);
   }
 }

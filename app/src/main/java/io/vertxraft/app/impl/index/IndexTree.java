@@ -3,7 +3,6 @@ package io.vertxraft.app.impl.index;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.rows.RowTree;
-import io.vertxraft.app.impl.rows.Table;
 import io.vertxraft.impl.rows.InvalidData;
 import java.util.Arrays;
 import java.util.List;
@@ -24,7 +23,7 @@ public record IndexTree(
 
   /** Builds an index from its entries, which it sorts. */
   static IndexTree of(IndexDefinition definition, List<Map.Entry<byte[], Integer>> entries) {
-    entries.sort(Map.Entry.comparingByKey(Table.ORDER));
+    entries.sort(Map.Entry.comparingByKey(RowTree.ORDER));
     long bytes = 0;
     int duplicates = 0;
     byte[] previous = {};

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The rows of a container in the order of an index, between two encoded entries. */
-final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<K, V> {
+public final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<K, V> {
   private final IndexDefinition definition;
 
   /** The position among the indexes of the container. */
@@ -25,7 +25,7 @@ final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<
   /** The term that all entries of this range have, or null. */
   private final byte[] term;
 
-  ManagedIndex(Rows rows, IndexDefinition definition, int position) {
+  public ManagedIndex(Rows rows, IndexDefinition definition, int position) {
     super(rows, Bounds.ALL);
     this.definition = definition;
     this.position = position;

@@ -1,7 +1,7 @@
 package io.vertxraft.app.impl.index;
 
 import io.vertxraft.app.impl.index.IndexValues.Value;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -138,7 +138,7 @@ final class RowTerms {
 
     @Override
     public int compareTo(Element other) {
-      return Table.ORDER.compare(bytes(), other.bytes());
+      return RowTree.ORDER.compare(bytes(), other.bytes());
     }
 
     @Override

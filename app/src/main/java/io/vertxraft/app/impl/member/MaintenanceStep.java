@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.evolution.RecordedExpiries;
 import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.OperatorCalls;
@@ -162,7 +163,7 @@ public sealed interface MaintenanceStep {
 
     @Override
     public String digest() {
-      return model.schema().digestOfExpiries();
+      return RecordedExpiries.digestOf(model.schema());
     }
 
     @Override

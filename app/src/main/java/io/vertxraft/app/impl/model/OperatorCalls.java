@@ -10,8 +10,10 @@ import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.app.impl.browse.RowCorrection;
 import io.vertxraft.app.impl.browse.TaskBrowser;
+import io.vertxraft.app.impl.evolution.RecordedExpiries;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.rows.StateRecord;
 import io.vertxraft.app.impl.service.Expiry;
 import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
@@ -75,7 +77,7 @@ public final class OperatorCalls {
 
     /** Returns the request for the expiries of a model. */
     public static ConfirmExpiry of(Model<?> model) {
-      return new ConfirmExpiry(JsonObject.of("digest", model.schema().digestOfExpiries()));
+      return new ConfirmExpiry(JsonObject.of("digest", RecordedExpiries.digestOf(model.schema())));
     }
   }
 
@@ -238,7 +240,8 @@ public final class OperatorCalls {
         Encoding.of(replies),
         (state, call, context) -> {
           try {
-            return handler.handle(model.schema().rowsOf(state), type.cast(call), context);
+            return handler.handle(
+                StateRecord.rowsOf(model.schema(), state), type.cast(call), context);
           } catch (IllegalArgumentException invalid) {
             // A refusal raises no alarm, and is not logged.
             throw new CommandRefusedException(INVALID, invalid.getMessage());

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.evolution.DiscardedValues;
+import io.vertxraft.app.impl.evolution.RecordedExpiries;
 import io.vertxraft.app.impl.evolution.RowMerge;
 import io.vertxraft.app.impl.evolution.StateProbe;
 import io.vertxraft.app.impl.evolution.StoredTypes;
@@ -96,7 +97,7 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Creates an empty state. */
   public ManagedState(Schema<S> schema) {
-    this(schema, schema.emptyTables(), ReadBudget.UNLIMITED);
+    this(schema, emptyTables(schema), ReadBudget.UNLIMITED);
     this.types = schema.isEvolving() ? new StoredTypes(schema, Map.of()) : null;
   }
 
@@ -105,7 +106,13 @@ public final class ManagedState<S> implements RowChanges {
     this.tables = tables;
     this.budget = budget;
     this.uses = new Use[tables.length];
-    this.state = schema.create(position -> new Rows(this, position));
+    this.state = StateRecord.create(this);
+  }
+
+  private static Table[] emptyTables(Schema<?> schema) {
+    return schema.containers().stream()
+        .map(container -> Table.EMPTY.indexedLike(schema.indexes().emptyOf(container)))
+        .toArray(Table[]::new);
   }
 
   /** Returns a copy in constant time, which may be handed to another thread. */
@@ -133,7 +140,7 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Frees the rows of a fork, which another thread may still be reading. */
   void dropRows() {
-    tables = schema.emptyTables();
+    tables = emptyTables(schema);
     unknown = TreePMap.empty();
   }
 
@@ -179,7 +186,7 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Returns the rows with newly built indexes; on any thread, while the rows do not change. */
   public Version indexed() {
-    Table[] built = schema.emptyTables();
+    Table[] built = emptyTables(schema);
     Arrays.setAll(built, i -> tables[i].indexedLike(built[i].indexes()));
     return new Version(built, unknown);
   }
@@ -235,7 +242,7 @@ public final class ManagedState<S> implements RowChanges {
    * @return whether they are recorded already
    */
   public boolean confirmExpiry(String digest) {
-    if (!schema.digestOfExpiries().equals(digest)) {
+    if (!RecordedExpiries.digestOf(schema).equals(digest)) {
       throw new IllegalArgumentException("its release has other expiries");
     }
     isExpiryConfirmed = true;

@@ -113,7 +113,7 @@ public final class RowReaders {
       Table current = before.table(container);
       long entries = current.indexHeapBytes() / current.rows().size();
       long bytes =
-          entries + key.length + row.length + ArraySpace.padding(row) + Table.OVERHEAD_BYTES;
+          entries + key.length + row.length + ArraySpace.padding(row) + RowTree.OVERHEAD_BYTES;
       charges.execute(
           () -> retained.replaced(bytes, held -> held.table(container).rows().get(key) == row));
     }

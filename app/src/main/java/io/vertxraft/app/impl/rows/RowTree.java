@@ -1,6 +1,8 @@
 package io.vertxraft.app.impl.rows;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,11 @@ import java.util.stream.StreamSupport;
  * @param <V> the type of the values, which are never null
  */
 public final class RowTree<V> implements Iterable<Map.Entry<byte[], V>> {
+  public static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
+
+  /** The approximate memory of an entry beyond its bytes. */
+  public static final int OVERHEAD_BYTES = 65;
+
   private final Page root;
 
   private RowTree(Page root) {

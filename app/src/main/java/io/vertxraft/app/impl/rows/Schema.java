@@ -12,7 +12,6 @@ import io.vertxraft.Codec;
 import io.vertxraft.app.Expires;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
-import io.vertxraft.app.impl.evolution.RecordedExpiries;
 import io.vertxraft.app.impl.evolution.Removal;
 import io.vertxraft.app.impl.evolution.Removal.Step;
 import io.vertxraft.app.impl.index.DeclaredIndexes;
@@ -35,7 +34,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -287,7 +285,7 @@ public final class Schema<S> {
     return positions.getOrDefault(name, -1);
   }
 
-  boolean isEvolving() {
+  public boolean isEvolving() {
     return isEvolving;
   }
 
@@ -330,17 +328,13 @@ public final class Schema<S> {
     return digestOf(discards);
   }
 
-  /** Returns a text that is equal for releases whose maps expire by the same deadlines. */
-  public String digestOfExpiries() {
-    return digestOf(RecordedExpiries.recording(expiries()));
-  }
-
   /** Returns a text that is equal for releases with the same components and containers. */
   public String digestOfPaths() {
     return digestOf(paths);
   }
 
-  private static String digestOf(Map<?, ?> sorted) {
+  /** Returns a short text that is equal for maps with the same text. */
+  public static String digestOf(Map<?, ?> sorted) {
     return Digests.sha256Hex(sorted.toString().getBytes(UTF_8)).substring(0, 16);
   }
 
@@ -400,35 +394,12 @@ public final class Schema<S> {
     return indexes.expiries();
   }
 
-  Table[] emptyTables() {
-    return containers.stream().map(indexes::emptyTable).toArray(Table[]::new);
+  public DeclaredIndexes indexes() {
+    return indexes;
   }
 
-  /** Returns the rows of a record that {@link #create} has returned. */
-  public ManagedState<?> rowsOf(S state) {
-    for (int i = 0; i < components.size(); i++) {
-      Object view = components.get(state, i);
-      if ((view instanceof ManagedValue<?> value ? value.map : view)
-          instanceof ManagedRange<?, ?> range) {
-        return range.rows.state();
-      }
-    }
-    return new ManagedState<>(this);
-  }
-
-  /** Creates the application's record from the rows at each position. */
-  S create(IntFunction<Rows> rowsAt) {
-    Object[] views = new Object[components.size()];
-    for (int i = 0; i < views.length; i++) {
-      String name = components.name(i);
-      int position = positionOf(name);
-      if (position < 0) {
-        views[i] = indexes.view(name, map -> rowsAt.apply(positionOf(map)));
-      } else {
-        ManagedMap<Object, Object> map = new ManagedMap<>(rowsAt.apply(position));
-        views[i] = containers.get(position).keyType() == null ? new ManagedValue<>(map) : map;
-      }
-    }
-    return type.cast(components.create(views));
+  /** Returns the components of the state's record: the containers and the indexes. */
+  public Components components() {
+    return components;
   }
 }

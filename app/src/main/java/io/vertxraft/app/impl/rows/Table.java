@@ -3,8 +3,6 @@ package io.vertxraft.app.impl.rows;
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.TableIndexes;
 import io.vertxraft.impl.bytes.Digests;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -19,13 +17,8 @@ import java.util.zip.CRC32C;
  */
 public record Table(
     RowTree<byte[]> rows, long bytes, long padding, long checksum, TableIndexes indexes) {
-  public static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
-
   public static final Table EMPTY =
       new Table(RowTree.ofSorted(List.of()), 0, 0, 0, TableIndexes.NONE);
-
-  /** The approximate memory of a row or an index entry beyond its bytes. */
-  static final int OVERHEAD_BYTES = 65;
 
   /** Builds a table without indexes in linear time from rows that are in order. */
   static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
@@ -84,13 +77,13 @@ public record Table(
 
   /** Returns the approximate memory of the rows and their indexes. */
   public long heapBytes() {
-    return bytes + padding + (long) rows.size() * OVERHEAD_BYTES + indexHeapBytes();
+    return bytes + padding + (long) rows.size() * RowTree.OVERHEAD_BYTES + indexHeapBytes();
   }
 
   long indexHeapBytes() {
     long sum = 0;
     for (IndexTree index : indexes.trees()) {
-      sum += index.bytes() + (long) index.entries().size() * OVERHEAD_BYTES;
+      sum += index.bytes() + (long) index.entries().size() * RowTree.OVERHEAD_BYTES;
     }
     return sum;
   }

@@ -29,7 +29,7 @@ class ArraySpaceTest {
     Table table = Table.EMPTY.with(key, null, large);
 
     assertThat(table.heapBytes())
-        .isEqualTo(1L + large.length + ArraySpace.padding(large) + Table.OVERHEAD_BYTES);
+        .isEqualTo(1L + large.length + ArraySpace.padding(large) + RowTree.OVERHEAD_BYTES);
     assertThat(table.with(key, large, null).heapBytes()).isZero();
   }
 }
