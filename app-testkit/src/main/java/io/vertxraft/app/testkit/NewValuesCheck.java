@@ -4,7 +4,7 @@ import static io.vertxraft.app.testkit.ModelRelease.STATE;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.evolution.UnreadableValues;
-import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.schema.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;

@@ -15,7 +15,7 @@ import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Worker;
-import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
 import io.vertxraft.app.testkit.impl.Outcomes;
 import io.vertxraft.app.testkit.impl.RecordedCall;

@@ -4,7 +4,7 @@ import io.vertxraft.app.impl.index.IndexColumn;
 import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.IndexValues;
-import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.types.Scalar;
 import io.vertxraft.app.impl.types.TypePath;
 import io.vertxraft.app.impl.types.ValueType;

@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.index.IndexTree;
-import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.state.ManagedState;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;

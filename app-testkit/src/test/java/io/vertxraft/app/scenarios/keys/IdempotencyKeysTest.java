@@ -15,7 +15,7 @@ import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
-import io.vertxraft.app.impl.rows.StateRecord;
+import io.vertxraft.app.impl.state.StateRecord;
 import io.vertxraft.app.scenarios.keys.Till.Add;
 import io.vertxraft.app.scenarios.keys.Till.Balance;
 import io.vertxraft.app.testkit.AppSimulation;

@@ -2,7 +2,7 @@ package io.vertxraft.app.impl.evolution;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.TypePath;
 import java.util.Map;
 import java.util.SortedMap;

@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.evolution;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
-import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.TypePath;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.evolution;
 import io.vertxraft.app.impl.evolution.StateProbe.Access;
 import io.vertxraft.app.impl.evolution.StateProbe.Change;
 import io.vertxraft.app.impl.rows.RowTree;
-import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.Json;
 import io.vertxraft.app.impl.types.RecordType;

@@ -2,8 +2,8 @@ package io.vertxraft.app.impl.evolution;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.app.impl.evolution.Removal.Step;
-import io.vertxraft.app.impl.rows.Schema;
+import io.vertxraft.app.impl.schema.Removal.Step;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.KeyType;
 import io.vertxraft.app.impl.types.TypePath;
 import java.util.Collections;
@@ -152,7 +152,7 @@ public final class StoredTypes {
   }
 
   /** Returns the paths that the classes discard, and at which rows may still have values. */
-  List<TypePath> undeleted() {
+  public List<TypePath> undeleted() {
     return schema.discards().isEmpty()
         ? List.of()
         : stored.keySet().stream()
@@ -161,7 +161,7 @@ public final class StoredTypes {
   }
 
   /** Returns what a deletion declares at its end, in that order. */
-  Map<String, String> afterDeletion() {
+  public Map<String, String> afterDeletion() {
     Map<String, String> kinds = new LinkedHashMap<>();
     undeleted().forEach(path -> kinds.put(path.text(), StoredKind.DISCARDED.text()));
     kinds.putAll(uses.afterDeletion(schema, stored));

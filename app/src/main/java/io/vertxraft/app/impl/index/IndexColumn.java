@@ -168,7 +168,7 @@ public final class IndexColumn {
   }
 
   /** Returns a row's values: none for null, and several only if {@link #isMultiValued}. */
-  List<IndexValues.Value> valuesOf(byte[] key, Object json) {
+  public List<IndexValues.Value> valuesOf(byte[] key, Object json) {
     List<IndexValues.Value> values = new ArrayList<>(1);
     reader.read(isOfKey ? key : json, values);
     return values;

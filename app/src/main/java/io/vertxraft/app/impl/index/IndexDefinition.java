@@ -126,14 +126,14 @@ public record IndexDefinition(
   }
 
   /** Returns the bytes that stand for a value in a term. */
-  byte[] encode(Value value) {
+  public byte[] encode(Value value) {
     KeyBytes out = KeyBytes.unlimited();
     value.parts().forEach(part -> add(part, out));
     return out.toArray();
   }
 
   /** Returns the bytes with which all entries begin that have a prefix; see {@code StateIndex}. */
-  byte[] prefix(Object[] leading) {
+  public byte[] prefix(Object[] leading) {
     KeyBytes out = KeyBytes.unlimited();
     try {
       for (int i = 0; i < Math.min(leading.length, columns.size()); i++) {
@@ -156,7 +156,7 @@ public record IndexDefinition(
   }
 
   /** Like {@link #prefix}, but the last value is the start of a text. */
-  byte[] textPrefix(Object[] leading) {
+  public byte[] textPrefix(Object[] leading) {
     int last = leading.length - 1;
     if (last < 0
         || last >= columns.size()
@@ -180,7 +180,7 @@ public record IndexDefinition(
    * Returns whether a term lacks what is needed to create its value: the end of a long text, or the
    * case of an enum constant or of a text that a record's constructor may check.
    */
-  boolean needsRow(Value value, Class<?> type) {
+  public boolean needsRow(Value value, Class<?> type) {
     boolean lacksCase = ignoresCase && type != String.class;
     return value.parts().stream()
         .anyMatch(
@@ -217,7 +217,7 @@ public record IndexDefinition(
     return text.substring(0, textCharsMax) + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
   }
 
-  static byte[] join(byte[] first, byte[] second) {
+  public static byte[] join(byte[] first, byte[] second) {
     byte[] both = Arrays.copyOf(first, first.length + second.length);
     System.arraycopy(second, 0, both, first.length, second.length);
     return both;

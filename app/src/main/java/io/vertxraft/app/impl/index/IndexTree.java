@@ -91,7 +91,7 @@ public record IndexTree(
   }
 
   /** Returns the key of the only row with a term, or null if there is none. */
-  byte[] find(byte[] term) {
+  public byte[] find(byte[] term) {
     int rank = entries.rank(term);
     byte[] first = entries.keyAt(rank);
     if (!startsWith(first, term)) {

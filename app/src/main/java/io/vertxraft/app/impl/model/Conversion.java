@@ -3,10 +3,10 @@ package io.vertxraft.app.impl.model;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.VertxException;
-import io.vertxraft.app.impl.evolution.UntouchedRows;
 import io.vertxraft.app.impl.format.ModelCapability;
-import io.vertxraft.app.impl.rows.ManagedState;
-import io.vertxraft.app.impl.rows.ReadBudget;
+import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.ReadBudget;
+import io.vertxraft.app.impl.state.UntouchedRows;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.Thrown;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.evolution.DiscardedValues;
 import io.vertxraft.app.impl.evolution.RecordedExpiries;
 import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
-import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.service.Expiry;
+import io.vertxraft.app.impl.state.DiscardedValues;
+import io.vertxraft.app.impl.state.ManagedState;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

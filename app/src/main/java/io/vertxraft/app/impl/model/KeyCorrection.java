@@ -2,10 +2,10 @@ package io.vertxraft.app.impl.model;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.format.ModelCapability;
-import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.service.IdempotencyKeys;
 import io.vertxraft.app.impl.service.IdempotencyKeys.Use;
 import io.vertxraft.app.impl.service.KeyScopes;
+import io.vertxraft.app.impl.state.ManagedState;
 import java.util.Iterator;
 
 /** One batch of an operator's removal of idempotency keys, or erasure of their replies. */

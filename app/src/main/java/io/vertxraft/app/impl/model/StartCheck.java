@@ -1,6 +1,6 @@
 package io.vertxraft.app.impl.model;
 
-import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 
 /**

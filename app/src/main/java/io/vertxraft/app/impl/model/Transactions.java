@@ -4,10 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
-import io.vertxraft.app.impl.evolution.DiscardedValues;
 import io.vertxraft.app.impl.format.JsonState;
 import io.vertxraft.app.impl.model.Timers.Timer;
-import io.vertxraft.app.impl.rows.ManagedState;
+import io.vertxraft.app.impl.state.DiscardedValues;
+import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import io.vertxraft.impl.state.StateAccount;
 import java.util.ArrayList;

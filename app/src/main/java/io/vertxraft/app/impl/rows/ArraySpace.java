@@ -6,7 +6,7 @@ import io.vertxraft.impl.process.HeapRegions;
  * The heap that a large row takes beyond its bytes. G1 gives whole regions to an array that exceeds
  * half a region, so a row of 520 KiB takes 1 MiB of a heap of up to 2 GiB.
  */
-final class ArraySpace {
+public final class ArraySpace {
   private static final int HEADER_BYTES = 16;
   private static final int REGION_BYTES_MIN = 1 << 20;
 
@@ -16,7 +16,7 @@ final class ArraySpace {
   private ArraySpace() {}
 
   /** Returns the bytes to count in addition to the length of an array, which may be null. */
-  static long padding(byte[] array) {
+  public static long padding(byte[] array) {
     return array == null || array.length + HEADER_BYTES <= REGION_BYTES_MIN / 2
         ? 0
         : padding(array.length, HeapRegions.BYTES);

@@ -9,8 +9,8 @@ public final class Bounds {
   /** No part of a key begins with this byte, and no character does. */
   private static final byte ABOVE_ALL = (byte) 0xff;
 
-  final byte[] low;
-  final byte[] high;
+  public final byte[] low;
+  public final byte[] high;
   private final boolean isReversed;
 
   private Bounds(byte[] low, byte[] high, boolean isReversed) {

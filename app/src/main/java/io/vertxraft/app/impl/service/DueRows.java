@@ -1,7 +1,7 @@
 package io.vertxraft.app.impl.service;
 
 import io.vertxraft.app.impl.rows.RowChanges;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 
 /** Rows that the leader removes without a call, in the order of their deadlines. */

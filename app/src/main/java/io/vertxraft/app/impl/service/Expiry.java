@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 
 import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
 import io.vertxraft.app.impl.index.IndexTree;
-import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowChanges;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.rows.KeyBytes;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package io.vertxraft.app.impl.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.rows.RowTree;
+import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.util.Arrays;

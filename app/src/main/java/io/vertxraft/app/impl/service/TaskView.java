@@ -2,9 +2,9 @@ package io.vertxraft.app.impl.service;
 
 import static io.vertxraft.app.impl.service.Tasks.SEPARATOR;
 
-import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowTree;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.vertxraft.app.impl.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowChanges;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.rows.KeyBytes;
 
 /**

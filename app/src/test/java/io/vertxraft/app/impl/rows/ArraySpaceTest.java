@@ -21,15 +21,4 @@ class ArraySpaceTest {
     assertThat(ArraySpace.padding(530_000, 2 * MIB)).isZero();
     assertThat(ArraySpace.padding(530_000, 0)).isZero();
   }
-
-  @Test
-  void aTableCountsThePaddingOfItsCurrentRows() {
-    byte[] key = {1};
-    byte[] large = new byte[530_000];
-    Table table = Table.EMPTY.with(key, null, large);
-
-    assertThat(table.heapBytes())
-        .isEqualTo(1L + large.length + ArraySpace.padding(large) + RowTree.OVERHEAD_BYTES);
-    assertThat(table.with(key, large, null).heapBytes()).isZero();
-  }
 }

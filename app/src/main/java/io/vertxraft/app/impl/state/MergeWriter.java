@@ -1,7 +1,7 @@
-package io.vertxraft.app.impl.evolution;
+package io.vertxraft.app.impl.state;
 
-import io.vertxraft.app.impl.evolution.RowMerge.Component;
-import io.vertxraft.app.impl.evolution.RowMerge.Entry;
+import io.vertxraft.app.impl.state.RowMerge.Component;
+import io.vertxraft.app.impl.state.RowMerge.Entry;
 import io.vertxraft.app.impl.types.CollectionTypes;
 import io.vertxraft.app.impl.types.CollectionTypes.ListType;
 import io.vertxraft.app.impl.types.CollectionTypes.MapType;

@@ -1,6 +1,7 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.impl.rows.Bounds;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 

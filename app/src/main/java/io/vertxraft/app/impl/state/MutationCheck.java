@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import io.vertxraft.impl.rows.RowIndex;
 import java.util.ArrayDeque;

@@ -1,15 +1,13 @@
-package io.vertxraft.app.impl.index;
+package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateRange;
 import io.vertxraft.app.ValueCount;
+import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.rows.Bounds;
-import io.vertxraft.app.impl.rows.ManagedRange;
 import io.vertxraft.app.impl.rows.RowTree;
-import io.vertxraft.app.impl.rows.Rows;
-import io.vertxraft.app.impl.rows.Table;
 import java.util.AbstractMap;
 import java.util.Arrays;
 import java.util.Map;

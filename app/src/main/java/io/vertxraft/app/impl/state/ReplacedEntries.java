@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.evolution;
+package io.vertxraft.app.impl.state;
 
 import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.CollectionTypes.ListType;

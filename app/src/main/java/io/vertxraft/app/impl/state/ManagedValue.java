@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import io.vertxraft.app.StateValue;
 import java.util.function.BinaryOperator;

@@ -1,7 +1,8 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.impl.rows.KeyBytes;
 import io.vertxraft.impl.rows.RowFiles;

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

@@ -1,10 +1,8 @@
-package io.vertxraft.app.impl.evolution;
+package io.vertxraft.app.impl.state;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.impl.rows.ManagedState;
 import io.vertxraft.app.impl.rows.RowChanges;
-import io.vertxraft.app.impl.rows.Schema;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.ComponentFilter;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.Json;

@@ -1,7 +1,7 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import io.vertxraft.app.impl.index.DeclaredIndexes.Placed;
-import io.vertxraft.app.impl.index.ManagedIndex;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.Components;
 
 /** The application's record, whose components are views of a {@link ManagedState}. */

@@ -1,7 +1,9 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.TableIndexes;
+import io.vertxraft.app.impl.rows.ArraySpace;
+import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.impl.bytes.Digests;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.evolution;
+package io.vertxraft.app.impl.schema;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.Objects.requireNonNull;

@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 /**
  * Limits how much a query may read on an event loop. It counts work instead of time, so that a

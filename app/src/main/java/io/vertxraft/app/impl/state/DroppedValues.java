@@ -1,6 +1,5 @@
-package io.vertxraft.app.impl.evolution;
+package io.vertxraft.app.impl.state;
 
-import io.vertxraft.app.impl.rows.Rows;
 import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.ComponentFilter;
 import io.vertxraft.app.impl.types.Json;

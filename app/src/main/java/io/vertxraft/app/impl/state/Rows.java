@@ -1,6 +1,6 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
-import io.vertxraft.app.impl.evolution.DiscardedValues;
+import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.impl.process.OutOfMemory;
 import java.util.Arrays;

@@ -1,6 +1,8 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import io.vertxraft.app.StateRange;
+import io.vertxraft.app.impl.rows.Bounds;
+import io.vertxraft.app.impl.rows.RowTree;
 import java.util.AbstractMap;
 import java.util.Iterator;
 import java.util.Map;

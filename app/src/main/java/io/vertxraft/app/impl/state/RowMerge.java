@@ -1,9 +1,8 @@
-package io.vertxraft.app.impl.evolution;
+package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.app.impl.evolution.DroppedValues.Row;
-import io.vertxraft.app.impl.rows.Rows;
+import io.vertxraft.app.impl.state.DroppedValues.Row;
 import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.CollectionTypes.ListType;
 import io.vertxraft.app.impl.types.CollectionTypes.MapType;

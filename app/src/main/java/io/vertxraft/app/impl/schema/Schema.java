@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.schema;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,10 +12,9 @@ import io.vertxraft.Codec;
 import io.vertxraft.app.Expires;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
-import io.vertxraft.app.impl.evolution.Removal;
-import io.vertxraft.app.impl.evolution.Removal.Step;
 import io.vertxraft.app.impl.index.DeclaredIndexes;
 import io.vertxraft.app.impl.index.IndexDefinition;
+import io.vertxraft.app.impl.schema.Removal.Step;
 import io.vertxraft.app.impl.types.Components;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.app.impl.types.KeyType;

@@ -1,10 +1,8 @@
-package io.vertxraft.app.impl.evolution;
+package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.app.impl.rows.ManagedState;
-import io.vertxraft.app.impl.rows.Schema;
-import io.vertxraft.app.impl.rows.Table;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.Container;
 import java.util.ArrayList;
 import java.util.List;

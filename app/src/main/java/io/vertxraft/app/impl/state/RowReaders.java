@@ -1,7 +1,10 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import io.vertx.core.Future;
 import io.vertxraft.SnapshotWriter;
+import io.vertxraft.app.impl.rows.ArraySpace;
+import io.vertxraft.app.impl.rows.RowChanges;
+import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.impl.rows.RetainedRows;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,15 @@
-package io.vertxraft.app.impl.index;
+package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.vertxraft.app.ValueCount;
+import io.vertxraft.app.impl.index.IndexColumn;
+import io.vertxraft.app.impl.index.IndexDefinition;
+import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.IndexValues.Value;
 import io.vertxraft.app.impl.rows.Bounds;
 import io.vertxraft.app.impl.rows.RowTree;
-import io.vertxraft.app.impl.rows.Rows;
-import io.vertxraft.app.impl.rows.Table;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.util.Arrays;
 import java.util.List;

@@ -1,17 +1,17 @@
-package io.vertxraft.app.impl.rows;
+package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.impl.evolution.DiscardedValues;
 import io.vertxraft.app.impl.evolution.RecordedExpiries;
-import io.vertxraft.app.impl.evolution.RowMerge;
 import io.vertxraft.app.impl.evolution.StateProbe;
 import io.vertxraft.app.impl.evolution.StoredTypes;
 import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.TableIndexes;
+import io.vertxraft.app.impl.rows.RowChanges;
+import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.impl.rows.RetainedRows;
