@@ -3,7 +3,6 @@ package io.vertxraft.checks;
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
@@ -92,6 +91,7 @@ class ModuleArchitectureTest {
 
   @ParameterizedTest
   @CsvSource({
+    "app, io.vertxraft.app.impl.(*)",
     "cli, io.vertxraft.(**)",
     "cluster-manager, io.vertxraft.(**)",
     "coordination, io.vertxraft.coordination.impl.(*)",
@@ -123,15 +123,21 @@ class ModuleArchitectureTest {
         .check(ProductClasses.of("transport"));
   }
 
-  /** A row state updates its indexes and merges its rows within each write. */
-  @Test
-  void the_packages_of_the_application_api_form_no_cycle_except_through_the_row_state() {
-    slices()
-        .matching("io.vertxraft.app.impl.(*)")
+  @ParameterizedTest
+  @CsvSource({
+    "rows, rows",
+    "index, index|rows|types",
+    "schema, schema|index|types",
+    "evolution, evolution|schema|index|rows|types",
+    "state, state|evolution|schema|index|rows|types"
+  })
+  void each_layer_of_the_row_state_calls_only_those_below_it(String layer, String allowed) {
+    noClasses()
+        .that()
+        .resideInAPackage("io.vertxraft.app.impl." + layer + "..")
         .should()
-        .beFreeOfCycles()
-        .ignoreDependency(
-            resideInAPackage("..impl.rows"), resideInAnyPackage("..impl.index", "..impl.evolution"))
+        .dependOnClassesThat()
+        .haveNameMatching("io\\.vertxraft\\.app\\.impl\\.(?!(" + allowed + ")\\.).*")
         .check(ProductClasses.of("app"));
   }
 

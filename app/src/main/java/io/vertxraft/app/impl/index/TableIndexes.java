@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The indexes of one {@link Table}, which parse each row once for all. Immutable.
+ * The indexes of one container, which parse each row once for all. Immutable.
  *
  * <p>Invariant: they equal their definitions applied to the table's rows. Only a check that a
  * handler asks for can fail, so no row that another release has stored stops a member.
@@ -58,7 +58,7 @@ public record TableIndexes(List<IndexTree> trees, Set<String> properties) {
     return new TableIndexes(built, properties);
   }
 
-  /** Returns the indexes after a change of one row; see {@link Table#with}. */
+  /** Returns the indexes after a change of one row; see {@link IndexTree#with}. */
   public TableIndexes with(byte[] key, byte[] current, byte[] next, boolean isChecked) {
     if (trees.isEmpty()) {
       return this;

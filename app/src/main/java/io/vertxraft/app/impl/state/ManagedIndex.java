@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The rows of a container in the order of an index, between two encoded entries. */
-public final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<K, V> {
+final class ManagedIndex<K, V> extends ManagedRange<K, V> implements StateIndex<K, V> {
   private final IndexDefinition definition;
 
   /** The position among the indexes of the container. */
@@ -23,7 +23,7 @@ public final class ManagedIndex<K, V> extends ManagedRange<K, V> implements Stat
   /** The term that all entries of this range have, or null. */
   private final byte[] term;
 
-  public ManagedIndex(Rows rows, IndexDefinition definition, int position) {
+  ManagedIndex(Rows rows, IndexDefinition definition, int position) {
     super(rows, Bounds.ALL);
     this.definition = definition;
     this.position = position;

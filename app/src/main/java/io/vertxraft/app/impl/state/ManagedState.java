@@ -33,7 +33,7 @@ import org.pcollections.TreePMap;
  */
 public final class ManagedState<S> implements RowChanges {
   /** What a conversion does with a container. */
-  public enum Use {
+  enum Use {
     READ,
     /** A row is stored, or all rows are cleared. */
     REPLACE
@@ -486,13 +486,13 @@ public final class ManagedState<S> implements RowChanges {
     return tables[position];
   }
 
-  public void replace(int position, Table table) {
+  void replace(int position, Table table) {
     Table[] next = tables.clone();
     next[position] = table;
     tables = next;
   }
 
-  public void requireWritable(int position) {
+  void requireWritable(int position) {
     if (beforeWrite == null) {
       throw new IllegalStateException(
           format("%s can be changed only by the handler of a write", container(position).name()));
@@ -505,7 +505,7 @@ public final class ManagedState<S> implements RowChanges {
   }
 
   /** Returns the strongest use of a container, or null. */
-  public Use use(int position) {
+  Use use(int position) {
     return uses[position];
   }
 

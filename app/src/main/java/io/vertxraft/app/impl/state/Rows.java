@@ -24,9 +24,8 @@ public record Rows(ManagedState<?> state, int position) {
     return table().rows();
   }
 
-  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-  public // by the container's type
-  <K> K decodeKey(byte[] key) {
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // by the container's type
+  public <K> K decodeKey(byte[] key) {
     state.budget().decode(key);
     try {
       return (K) container().keyType().decode(key);
@@ -37,9 +36,8 @@ public record Rows(ManagedState<?> state, int position) {
   }
 
   /** Returns null for no bytes. */
-  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-  public // by the container's type
-  <V> V decodeValue(byte[] key, byte[] bytes) {
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // by the container's type
+  public <V> V decodeValue(byte[] key, byte[] bytes) {
     if (bytes == null) {
       return null;
     }
