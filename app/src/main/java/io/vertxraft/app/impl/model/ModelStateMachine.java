@@ -17,25 +17,20 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.service.Expiry;
 import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.state.ManagedState;
-import io.vertxraft.app.impl.state.StateLoad;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.CountedState;
-import io.vertxraft.impl.state.EvaluatingState;
-import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.impl.state.StateAccount;
-import io.vertxraft.impl.state.TimedState;
-import io.vertxraft.impl.state.WorkerRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
- * Runs a model as a state machine.
+ * Runs a model as a state machine: applies the log, answers queries, and saves, loads and converts
+ * the state. {@link ModelEvaluation} has the work of a leader, and {@link ModelReports} the alarms.
  *
  * <p>Unless the state has rows, snapshots, checksums and large replies read much of it, so they run
  * on the worker. The next batch waits for them, which keeps the state consistent without a copy.
@@ -48,20 +43,11 @@ import java.util.concurrent.Callable;
  *
  * @param <S> the type of the state
  */
-public final class ModelStateMachine<S>
-    implements StateMachine,
-        ObservedState,
-        CountedState,
-        ConvertingState,
-        EvaluatingState,
-        TimedState,
-        PublishedState {
+public final class ModelStateMachine<S> extends ModelReports<S>
+    implements StateMachine, CountedState, ConvertingState, PublishedState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
-  private final Model<S> model;
   private final Worker worker;
-  private final StartCheck startCheck = new StartCheck();
-  private final TaskFeed tasks = new TaskFeed(this::evaluateRecord);
   private volatile Replica<?> replica;
 
   /**
@@ -72,20 +58,11 @@ public final class ModelStateMachine<S>
 
   private long loads;
 
-  /** Null unless the running model is transactional. */
-  private volatile Transactions transactions;
-
-  /** Names the fields that the calls of the running model omit, or is null. */
-  private volatile String lossOfModel;
-
   /** The log index of the last command or snapshot. */
   private volatile long lastIndex;
 
   /** The log time of the last command; a snapshot has none. */
   private long lastTimeMs;
-
-  /** The earliest deadline of a row. */
-  private volatile long nextDeadlineMs = Long.MAX_VALUE;
 
   /** The last task that reads the state on the worker. */
   private Future<?> reading = Future.succeededFuture();
@@ -103,13 +80,18 @@ public final class ModelStateMachine<S>
   }
 
   private ModelStateMachine(Model<S> model, Replica<?> replica, Worker worker) {
-    this.model = model;
+    super(model);
     this.worker = worker;
     if (replica.managed() != null) {
       replica.managed().dropIndexes();
     }
     use(replica);
     publish();
+  }
+
+  @Override
+  Replica<?> replica() {
+    return replica;
   }
 
   private void publish() {
@@ -153,27 +135,6 @@ public final class ModelStateMachine<S>
       account.loaded(heapBytes());
       publish();
     }
-  }
-
-  /** Returns the committed tasks; may be called on any thread. */
-  public TaskFeed tasks() {
-    return tasks;
-  }
-
-  @Override
-  public boolean usesTimeOfDay() {
-    return true;
-  }
-
-  @Override
-  public void servesAsLeader(boolean serves) {
-    tasks.leads(serves);
-  }
-
-  /** A release that does not fit the state must not delete from it. */
-  @Override
-  public long nextDeadlineMs() {
-    return startCheck.isDone() ? nextDeadlineMs : Long.MAX_VALUE;
   }
 
   @Override
@@ -252,65 +213,6 @@ public final class ModelStateMachine<S>
     }
     requireIndexes();
     return (S) replica.state();
-  }
-
-  @Override
-  public Failure handlerFailure() {
-    return replica.failures().latest();
-  }
-
-  /** Returns the latest exception of a query's handler, or null. */
-  public Failure queryFailure() {
-    return replica.failures().latestOfQuery();
-  }
-
-  /** Only a model's own format, and the classes that decode a row, run an application's code. */
-  @Override
-  public boolean explains(Throwable failure) {
-    boolean isOfRow =
-        failure.getCause() instanceof StateLoad.Misfit misfit && misfit.getCause() != null;
-    return running().hasRows() && !isOfRow;
-  }
-
-  @Override
-  public String droppedComponents() {
-    return replica.dropped().text();
-  }
-
-  @Override
-  public String notice() {
-    Transactions current = transactions;
-    List<String> notices = new ArrayList<>(tasks.notices());
-    if (current != null) {
-      notices.addAll(current.notices());
-    }
-    return notices.isEmpty() ? null : String.join("; ", notices);
-  }
-
-  @Override
-  public String duplicates() {
-    ManagedState<?> rows = replica.managed();
-    return rows == null ? null : rows.duplicates();
-  }
-
-  /** The replay passes the records of earlier releases. */
-  @Override
-  public String unconfirmedExpiry() {
-    ManagedState<?> rows = replica.managed();
-    return rows != null && rows.types() != null && startCheck.isReplayed()
-        ? new Expiry(rows).alarm()
-        : null;
-  }
-
-  @Override
-  public List<Container> containers() {
-    ManagedState<?> rows = replica.managed();
-    return rows == null ? List.of() : tasks.view().countedIn(rows, model.taskTags());
-  }
-
-  @Override
-  public String loss() {
-    return lossOfModel;
   }
 
   @Override
@@ -430,52 +332,9 @@ public final class ModelStateMachine<S>
   }
 
   @Override
-  public boolean evaluatesAt(int applicationVersion) {
-    return model.at(applicationVersion).isTransactional();
-  }
-
-  @Override
   public void restart() {
     requireIndexes();
     transactions.restart(account, tasks);
-  }
-
-  /** A declaration before the check would hide a rename from it. */
-  @Override
-  public boolean hasBackgroundWork() {
-    Transactions current = transactions;
-    return current != null && startCheck.isDone() && current.hasDeclarations();
-  }
-
-  @Override
-  public Buffer evaluateBackground(Moment at) {
-    return transactions.evaluator().evaluateBackground(at);
-  }
-
-  @Override
-  public Optional<WorkerRecords> workerRecords() {
-    return model.taskTags().isEmpty() ? Optional.empty() : Optional.of(tasks);
-  }
-
-  private Buffer evaluateRecord(Moment at) {
-    return transactions.evaluator().evaluateRecord(at);
-  }
-
-  @Override
-  public Buffer evaluateDue(Moment at) {
-    return transactions.evaluator().evaluateDue(at);
-  }
-
-  @Override
-  public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
-    return transactions.evaluator().evaluate(at, sessionId, command, bytesMax);
-  }
-
-  @Override
-  public String evaluating() {
-    Transactions current = transactions;
-    Evaluator<?> evaluator = current == null ? null : current.evaluator();
-    return evaluator == null ? "a handler" : "the handler of " + evaluator.subject();
   }
 
   @Override
@@ -495,18 +354,6 @@ public final class ModelStateMachine<S>
   @Override
   public Changes changes(Buffer query, long fromIndex, int bytesMax) {
     return replica.events().changes(EventQuery.parse(Frame.parse(query)), fromIndex, bytesMax);
-  }
-
-  @Override
-  public TimedState.Timers timers() {
-    Transactions current = transactions;
-    Evaluator<?> evaluator = current == null ? null : current.evaluator();
-    return evaluator == null ? replica.timers() : evaluator.timers();
-  }
-
-  @Override
-  public boolean actsByItself() {
-    return model.actsByItself();
   }
 
   @Override
