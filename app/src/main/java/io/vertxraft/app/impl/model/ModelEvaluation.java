@@ -1,30 +1,38 @@
 package io.vertxraft.app.impl.model;
 
-
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.app.impl.format.JsonState;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.app.impl.service.Expiry;
+import io.vertxraft.app.impl.service.TaskView;
+import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.impl.state.WorkerRecords;
 import java.util.Optional;
 
 /**
- * The part of a {@link ModelStateMachine} that evaluates transactions on a leader's fork. It is a
- * superclass, because core looks for its interfaces on the state machine itself.
- *
- * @param <S> the type of the state
+ * The part of a {@link ModelStateMachine} that evaluates transactions on a leader's fork, and
+ * applies their effects on every member. It is a superclass, because core looks for its interfaces
+ * on the state machine itself.
  */
-abstract class ModelEvaluation<S> implements EvaluatingState, TimedState {
-  final Model<S> model;
+abstract class ModelEvaluation implements EvaluatingState, TimedState {
+  private static final Buffer NO_REPLY = Buffer.buffer(0);
+
+  final Model<?> model;
   final StartCheck startCheck = new StartCheck();
   final TaskFeed tasks = new TaskFeed(this::evaluateRecord);
 
-  /** Null unless the running model is transactional. */
-  volatile Transactions transactions;
+  /** Null unless this member has evaluated the latest entries. */
+  private volatile Evaluator<?> evaluator;
 
   /** The earliest deadline of a row. */
-  volatile long nextDeadlineMs = Long.MAX_VALUE;
+  private volatile long nextDeadlineMs = Long.MAX_VALUE;
 
-  ModelEvaluation(Model<S> model) {
+  ModelEvaluation(Model<?> model) {
     this.model = model;
   }
 
@@ -64,8 +72,14 @@ abstract class ModelEvaluation<S> implements EvaluatingState, TimedState {
   /** A declaration before the check would hide a rename from it. */
   @Override
   public boolean hasBackgroundWork() {
-    Transactions current = transactions;
-    return current != null && startCheck.isDone() && current.hasDeclarations();
+    Replica<?> replica = replica();
+    if (!replica.model().isTransactional() || !startCheck.isDone()) {
+      return false;
+    }
+    Evaluator<?> current = evaluator;
+    ManagedState<?> rows = replica.managed();
+    return (current != null && current.deletion() != null)
+        || (rows != null && !Declarations.due(rows).isEmpty());
   }
 
   /** A release that does not fit the state must not delete from it. */
@@ -76,34 +90,95 @@ abstract class ModelEvaluation<S> implements EvaluatingState, TimedState {
 
   @Override
   public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
-    return transactions.evaluator().evaluate(at, sessionId, command, bytesMax);
+    return evaluator.evaluate(at, sessionId, command, bytesMax);
   }
 
   @Override
   public Buffer evaluateDue(Moment at) {
-    return transactions.evaluator().evaluateDue(at);
+    return evaluator.evaluateDue(at);
   }
 
   @Override
   public Buffer evaluateBackground(Moment at) {
-    return transactions.evaluator().evaluateBackground(at);
+    return evaluator.evaluateBackground(at);
   }
 
   private Buffer evaluateRecord(Moment at) {
-    return transactions.evaluator().evaluateRecord(at);
+    return evaluator.evaluateRecord(at);
   }
 
   @Override
   public String evaluating() {
-    Transactions current = transactions;
-    Evaluator<?> evaluator = current == null ? null : current.evaluator();
-    return evaluator == null ? "a handler" : "the handler of " + evaluator.subject();
+    Evaluator<?> current = evaluator;
+    return current == null ? "a handler" : "the handler of " + current.subject();
   }
 
   @Override
   public TimedState.Timers timers() {
-    Transactions current = transactions;
-    Evaluator<?> evaluator = current == null ? null : current.evaluator();
-    return evaluator == null ? replica().timers() : evaluator.timers();
+    Evaluator<?> current = evaluator;
+    return current == null ? replica().timers() : current.timers();
+  }
+
+  // --- the fork and the applied state -----------------------------------------------------------
+
+  /** Returns the evaluator of this member's fork, or null if it has none; any thread may ask. */
+  final Evaluator<?> evaluator() {
+    return evaluator;
+  }
+
+  /** Replaces the fork with one of the applied state. */
+  final void fork(StateAccount account) {
+    evaluator = new Evaluator<>(replica(), account, tasks);
+  }
+
+  final void discardFork() {
+    evaluator = null;
+  }
+
+  /**
+   * Applies a command to a transactional replica, and returns its reply.
+   *
+   * @throws ConversionFailure if this release cannot run the group
+   */
+  final Buffer applyEffects(Command command) {
+    Replica<?> replica = replica();
+    replica.revisions().formatVersion(command.formatVersion());
+    if (command.isSessionEnd()) {
+      Timer end = Timer.ofSessionEnd(command.sessionId(), command.timeMs(), command.index());
+      replica.timers().add(end);
+      if (evaluator != null) {
+        evaluator.add(end);
+      }
+    }
+    if (command.isNotification()) {
+      return NO_REPLY;
+    } else if (!Effects.isIn(command.payloadView())) {
+      throw new ConversionFailure(
+          "the log has the writes of a model that runs on every member, but this one is"
+              + " transactional: give it a higher version, and pass the managed model to after; the"
+              + " data is unchanged. If that model was created by RaftModel.json: "
+              + JsonState.STEPS,
+          null);
+    }
+    ManagedState.Version rows = evaluator == null ? null : evaluator.take(command);
+    if (rows == null) {
+      // Another member leads, and the fork would keep old rows on the heap.
+      evaluator = null;
+    }
+    return EffectsApplication.apply(replica, command, rows, startCheck);
+  }
+
+  /** Shows the deadlines and tasks of a transactional replica to other threads. */
+  final void publishWork(long timeMs) {
+    ManagedState<?> rows = replica().managed();
+    nextDeadlineMs = rows.lacksIndexes() ? Long.MAX_VALUE : new Expiry(rows).nextDeadlineMs();
+    tasks.publish(TaskView.of(rows, timeMs));
+  }
+
+  /** Discards the fork, the deadlines and the tasks, before a load. */
+  final void discardWork() {
+    discardFork();
+    nextDeadlineMs = Long.MAX_VALUE;
+    tasks.publish(TaskView.EMPTY);
   }
 }

@@ -1,7 +1,9 @@
 package io.vertxraft.app.impl.model;
 
+import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.service.Expiry;
+import io.vertxraft.app.impl.state.DiscardedValues;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.StateLoad;
 import io.vertxraft.impl.state.ObservedState;
@@ -11,14 +13,12 @@ import java.util.List;
 /**
  * The part of a {@link ModelStateMachine} that reports to the status and the alarms. It only reads
  * the state, and is polled from other threads.
- *
- * @param <S> the type of the state
  */
-abstract class ModelReports<S> extends ModelEvaluation<S> implements ObservedState {
+abstract class ModelReports extends ModelEvaluation implements ObservedState {
   /** Names the fields that the calls of the running model omit, or is null. */
   volatile String lossOfModel;
 
-  ModelReports(Model<S> model) {
+  ModelReports(Model<?> model) {
     super(model);
   }
 
@@ -73,11 +73,41 @@ abstract class ModelReports<S> extends ModelEvaluation<S> implements ObservedSta
 
   @Override
   public String notice() {
-    Transactions current = transactions;
+    Replica<?> replica = replica();
     List<String> notices = new ArrayList<>(tasks.notices());
-    if (current != null) {
-      notices.addAll(current.notices());
+    if (replica.model().isTransactional()) {
+      notices.addAll(noticesOfTransactions(replica));
     }
     return notices.isEmpty() ? null : String.join("; ", notices);
+  }
+
+  private List<String> noticesOfTransactions(Replica<?> replica) {
+    Evaluator<?> current = evaluator();
+    DiscardedValues deletion = current == null ? null : current.deletion();
+    ManagedState<?> rows = replica.managed();
+    List<String> remaining = rows == null ? List.of() : rows.types().remaining();
+    if (deletion != null) {
+      return List.of(
+          format(
+              "discarded values are being deleted: %d %% of the rows are done",
+              deletion.percentDone()));
+    }
+    List<String> notices = new ArrayList<>();
+    // Only the leader learns that the write has succeeded since.
+    String endedChain = current == null ? null : replica.endedChains().text();
+    if (endedChain != null) {
+      notices.add(endedChain);
+    }
+    String deferral = current == null ? null : current.deferral();
+    if (deferral != null) {
+      notices.add(deferral);
+    }
+    if (!remaining.isEmpty()) {
+      notices.add(
+          format(
+              "the rows keep the discarded values of %.500s: run raftctl delete-discarded once you want no rollback",
+              String.join(", ", remaining)));
+    }
+    return notices;
   }
 }

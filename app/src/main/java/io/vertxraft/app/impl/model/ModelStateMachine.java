@@ -14,8 +14,6 @@ import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
-import io.vertxraft.app.impl.service.Expiry;
-import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ConvertingState;
@@ -30,7 +28,7 @@ import java.util.concurrent.Callable;
 
 /**
  * Runs a model as a state machine: applies the log, answers queries, and saves, loads and converts
- * the state. {@link ModelEvaluation} has the work of a leader, and {@link ModelReports} the alarms.
+ * the state. {@code ModelEvaluation} has the work of a leader, and {@code ModelReports} the alarms.
  *
  * <p>Unless the state has rows, snapshots, checksums and large replies read much of it, so they run
  * on the worker. The next batch waits for them, which keeps the state consistent without a copy.
@@ -43,7 +41,7 @@ import java.util.concurrent.Callable;
  *
  * @param <S> the type of the state
  */
-public final class ModelStateMachine<S> extends ModelReports<S>
+public final class ModelStateMachine<S> extends ModelReports
     implements StateMachine, CountedState, ConvertingState, PublishedState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
@@ -76,16 +74,13 @@ public final class ModelStateMachine<S> extends ModelReports<S>
 
   /** Creates a state machine in the model's initial state. */
   public ModelStateMachine(Model<S> model, Worker worker) {
-    this(model, Replica.initial(model.at(0)), worker);
-  }
-
-  private ModelStateMachine(Model<S> model, Replica<?> replica, Worker worker) {
     super(model);
     this.worker = worker;
-    if (replica.managed() != null) {
-      replica.managed().dropIndexes();
+    Replica<?> initial = Replica.initial(model.at(0));
+    if (initial.managed() != null) {
+      initial.managed().dropIndexes();
     }
-    use(replica);
+    use(initial);
     publish();
   }
 
@@ -98,10 +93,8 @@ public final class ModelStateMachine<S> extends ModelReports<S>
     if (publishes() && running() == model && !lacksIndexes()) {
       published = PublishedRows.of(replica, loads);
     }
-    if (transactions != null) {
-      nextDeadlineMs =
-          lacksIndexes() ? Long.MAX_VALUE : new Expiry(replica.managed()).nextDeadlineMs();
-      tasks.publish(TaskView.of(replica.managed(), lastTimeMs));
+    if (running().isTransactional()) {
+      publishWork(lastTimeMs);
     }
   }
 
@@ -155,7 +148,7 @@ public final class ModelStateMachine<S> extends ModelReports<S>
       next.managed().limitReaders(retainedBytesMax);
     }
     lossOfModel = next.model().loss();
-    transactions = next.model().isTransactional() ? new Transactions(next) : null;
+    discardFork();
     replica = next;
   }
 
@@ -256,7 +249,7 @@ public final class ModelStateMachine<S> extends ModelReports<S>
     }
     publish();
     // A leader counts its fork, which is ahead.
-    if (transactions == null || transactions.evaluator() == null) {
+    if (evaluator() == null) {
       account.changed(heapBytes());
     }
     return Future.succeededFuture(replies);
@@ -308,8 +301,8 @@ public final class ModelStateMachine<S> extends ModelReports<S>
     lastIndex = command.index();
     lastTimeMs = command.timeMs();
     replica.enter(command.term());
-    if (transactions != null) {
-      return Reply.encoded(transactions.apply(command, startCheck));
+    if (running().isTransactional()) {
+      return Reply.encoded(applyEffects(command));
     } else if (Effects.isIn(command.payloadView())) {
       throw new ConversionFailure(
           "the group runs a transactional model, but this member does not: start it with the"
@@ -334,7 +327,7 @@ public final class ModelStateMachine<S> extends ModelReports<S>
   @Override
   public void restart() {
     requireIndexes();
-    transactions.restart(account, tasks);
+    fork(account);
   }
 
   @Override
@@ -358,7 +351,7 @@ public final class ModelStateMachine<S> extends ModelReports<S>
 
   @Override
   public long wakeAtMs() {
-    Evaluator<?> evaluator = transactions == null ? null : transactions.evaluator();
+    Evaluator<?> evaluator = evaluator();
     long timerMs = evaluator == null ? replica.timers().nextDueMs() : evaluator.wakeAtMs();
     return Math.min(timerMs, Math.min(replica.nextKeyDueMs(), tasks.view().nextDueMs()));
   }
@@ -486,9 +479,7 @@ public final class ModelStateMachine<S> extends ModelReports<S>
     published = null;
     loads++;
     replica.dropState();
-    transactions = null;
-    nextDeadlineMs = Long.MAX_VALUE;
-    tasks.publish(TaskView.EMPTY);
+    discardWork();
 
     return new ModelSnapshots(worker)
         .load(model, reader)
