@@ -22,6 +22,7 @@ public final class Recording {
   private final Timeline timeline = new Timeline(TIMELINE_EVENTS);
   private final SpecReplay replay;
   private Consumer<TraceEvent> sink = timeline;
+  private Consumer<SimCluster> observer = cluster -> {};
   private ProtocolTrace trace;
   private SimCluster cluster;
 
@@ -53,9 +54,16 @@ public final class Recording {
     return this;
   }
 
+  /** Also passes each cluster of the run to {@code newObserver}, before its nodes boot. */
+  public Recording observe(Consumer<SimCluster> newObserver) {
+    observer = newObserver;
+    return this;
+  }
+
   /** Listens to a cluster whose nodes have not been booted yet. */
   void attach(SimCluster newCluster) {
     cluster = newCluster;
+    observer.accept(cluster);
     if (replay != null) {
       sink = sink.andThen(TraceJson.maps(event -> check(new JsonObject(event))));
     }

@@ -83,6 +83,10 @@ public final class SimulatorMain {
   }
 
   private int run() throws IOException, InterruptedException {
+    if (options.hashes()) {
+      new HashCommands(options, out).print(this::planOf);
+      return ExitCode.OK;
+    }
     if (options.hosts()
         || (options.plan() != null
             && PlanFiles.read(options.plan(), json -> json.containsKey("hostPlan")))) {

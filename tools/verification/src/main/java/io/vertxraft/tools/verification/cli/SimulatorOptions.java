@@ -168,6 +168,13 @@ final class SimulatorOptions {
           "measure the idle traffic and the failover time of a cluster of hosts, such as 100x10000")
   private String sizing;
 
+  @Option(
+      names = "--hashes",
+      description =
+          "print the hashes of each seed's trace and of its members' statuses and events, to compare"
+              + " two builds; with --seed, also print those statuses and events")
+  private boolean hashes;
+
   @Option(names = "--marks", description = "print how often each coverage mark was reached")
   private boolean marks;
 
@@ -246,6 +253,10 @@ final class SimulatorOptions {
           "--bug and --hunt derive all settings from the seed: remove --profile,"
               + " --members and --load");
     }
+    if (hashes && (plan != null || bug != null || hunt || trace != null || shrink)) {
+      throw new ParameterException(
+          command.commandLine(), "--hashes runs seeds unchanged; remove the other mode option");
+    }
     if (seedsMin != null && !requireMarks) {
       throw new ParameterException(
           command.commandLine(), "--seeds-min needs --require-marks: add it");
@@ -278,6 +289,7 @@ final class SimulatorOptions {
             ? List.of(
                 "--hosts",
                 "--groups",
+                "--hashes",
                 "--plan",
                 "--save-plan",
                 "--shrink",
@@ -432,6 +444,10 @@ final class SimulatorOptions {
   }
 
   /** Returns whether a batch fails that misses a mark. */
+  boolean hashes() {
+    return hashes;
+  }
+
   boolean requireMarks() {
     return requireMarks;
   }

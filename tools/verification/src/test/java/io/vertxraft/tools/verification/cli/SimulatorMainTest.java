@@ -49,6 +49,18 @@ class SimulatorMainTest {
   }
 
   @Test
+  void aSeedHasTheSameHashesAloneAndInABatch() throws InterruptedException {
+    assertThat(run("--hashes", "--seeds", "1..2", "--time", "2s")).isZero();
+    List<String> batch = output().lines().toList();
+    printed.reset();
+    assertThat(run("--hashes", "--seed", "2", "--time", "2s")).isZero();
+
+    assertThat(batch).hasSize(2).allMatch(line -> line.matches("seed .*, reports [0-9a-f]{8}"));
+    assertThat(batch).noneMatch(line -> line.endsWith("00000000"));
+    assertThat(output().strip()).contains("\"alarms\"", "\"type\"").endsWith(batch.get(1));
+  }
+
+  @Test
   void aSeedOfHostsPrintsItsOperationsAndItsVerdict() throws InterruptedException {
     assertThat(run("--hosts", "--groups", "3", "--seed", "1", "--time", "1s")).isZero();
 
