@@ -16,7 +16,6 @@ import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.runtime.command.ForwardReplies;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
@@ -86,14 +85,13 @@ final class AdminRequests implements MemberAdmin, SettingsCheck {
   }
 
   /** Asks the leader to finalize the upgrade. Call it on the node's context. */
-  static Future<Integer> finalizeUpgrade(MemberContext parts, PeerCalls calls, String leader) {
-    return send(parts, calls, leader, JsonObject.of(CALL, FINALIZE))
+  static Future<Integer> finalizeUpgrade(MemberContext parts, String leader) {
+    return send(parts, leader, JsonObject.of(CALL, FINALIZE))
         .map(result -> result.getInteger(FORMAT_VERSION));
   }
 
   /** Sends a request to a peer. Call it on the node's context. */
-  static Future<JsonObject> send(
-      MemberContext parts, PeerCalls calls, String peer, JsonObject request) {
+  static Future<JsonObject> send(MemberContext parts, String peer, JsonObject request) {
     // A read is answered at once, so an unreachable member is reported early.
     String call = request.getString(CALL);
     long timeoutMs =
@@ -101,7 +99,8 @@ final class AdminRequests implements MemberAdmin, SettingsCheck {
             ? parts.options().getElectionTimeoutMs()
             : parts.options().getApplyTimeoutMs();
     byte[] payload = Buffer.buffer().appendByte(TAG).appendBuffer(request.toBuffer()).getBytes();
-    return calls
+    return parts
+        .peers()
         .administer(peer, parts.core().term(), payload, timeoutMs)
         .compose(reply -> result(peer, reply));
   }

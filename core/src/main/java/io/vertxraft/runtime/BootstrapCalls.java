@@ -14,7 +14,6 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.options.OptionText;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,6 @@ final class BootstrapCalls {
 
   private final MemberContext parts;
   private final RaftCore core;
-  private final PeerCalls peerCalls;
 
   /** The call in progress, which concurrent callers share; or null. */
   private Promise<Boolean> call;
@@ -70,10 +68,9 @@ final class BootstrapCalls {
   /** The newest permit of the call in progress, or null. */
   private Permit permit;
 
-  BootstrapCalls(MemberContext parts, PeerCalls peerCalls) {
+  BootstrapCalls(MemberContext parts) {
     this.parts = parts;
     this.core = parts.core();
-    this.peerCalls = peerCalls;
   }
 
   /** Serves the request of the bootstrap file or option, if there is one now or later. */
@@ -192,7 +189,7 @@ final class BootstrapCalls {
           id,
           id.equals(core.nodeId())
               ? answer(parts, request)
-              : AdminRequests.send(parts, peerCalls, id, request));
+              : AdminRequests.send(parts, id, request));
     }
     Promise<Boolean> polling = call;
     Future.join(List.copyOf(answers.values()))

@@ -8,9 +8,9 @@ import io.vertxraft.runtime.apply.ChangeFeeds;
 import io.vertxraft.runtime.apply.EntrySkips;
 import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.RaftScheduler;
-import io.vertxraft.spi.Transport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
@@ -30,12 +30,12 @@ final class EffectExecutor {
   private final ChangeFeeds feeds;
   private final BooleanSupplier serves;
   private final LongConsumer discovered;
-  private Transport.Endpoint endpoint;
-  private ReadRouter readRouter;
+  private final PeerCalls peers;
+  private final ReadRouter readRouter;
   private volatile LeaseState lease;
 
   /**
-   * Creates an executor, which must be {@linkplain #start started} before use.
+   * Creates the executor of one member.
    *
    * @param serves whether the state machine is operational
    * @param discovered records {@link Effects#discoveredGroup()}
@@ -46,6 +46,7 @@ final class EffectExecutor {
       LogReader logReader,
       EntrySkips skips,
       Applier applier,
+      ReadRouter readRouter,
       SnapshotExecutor snapshots,
       MemberNotices notices,
       ChangeFeeds feeds,
@@ -57,20 +58,14 @@ final class EffectExecutor {
     this.logReader = logReader;
     this.skips = skips;
     this.applier = applier;
+    this.readRouter = readRouter;
+    this.peers = parts.peers();
     this.snapshots = snapshots;
     this.notices = notices;
     this.feeds = feeds;
     this.serves = serves;
     this.discovered = discovered;
     this.lease = core.leadership().lease(scheduler.nanoTime());
-  }
-
-  /**
-   * Sets the transport endpoint and the receiver of ReadIndex results; call before the first turn.
-   */
-  void start(Transport.Endpoint newEndpoint, ReadRouter newReadRouter) {
-    endpoint = newEndpoint;
-    readRouter = newReadRouter;
   }
 
   /** Returns the lease state at the end of the last turn; may be called on any thread. */
@@ -84,7 +79,7 @@ final class EffectExecutor {
   }
 
   void send(Effects.Outbound outbound) {
-    endpoint.send(outbound.to(), outbound.message());
+    peers.send(outbound.to(), outbound.message());
   }
 
   void execute(Effects effects) {

@@ -7,7 +7,6 @@ import io.vertx.core.Promise;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
 import java.util.concurrent.TimeUnit;
 
 /** Starts an election on request, and reports its outcome. Confined to the node's context. */
@@ -17,10 +16,8 @@ final class ElectionCalls {
   private final MemberContext parts;
   private final RaftCore core;
   private final TransferCalls transfers;
-  private final PeerCalls peerCalls;
 
-  ElectionCalls(MemberContext parts, TransferCalls transfers, PeerCalls peerCalls) {
-    this.peerCalls = peerCalls;
+  ElectionCalls(MemberContext parts, TransferCalls transfers) {
     this.parts = parts;
     this.core = parts.core();
     this.transfers = transfers;
@@ -33,8 +30,7 @@ final class ElectionCalls {
     }
     if (core.leaderId() != null) {
       // Voters ignore a candidate while they hear a leader, so that leader has to yield.
-      return AdminRequests.send(
-              parts, peerCalls, core.leaderId(), AdminRequests.transfer(core.nodeId()))
+      return AdminRequests.send(parts, core.leaderId(), AdminRequests.transfer(core.nodeId()))
           .mapEmpty();
     }
     long now = parts.scheduler().nanoTime();

@@ -38,12 +38,11 @@ final class EntrySkipCalls {
    *
    * @param stuck supplies the member's stuck state, or null while the state machine works
    */
-  EntrySkipCalls(
-      MemberContext parts, PeerCalls peerCalls, EntrySkips skips, Supplier<StuckMember> stuck) {
+  EntrySkipCalls(MemberContext parts, EntrySkips skips, Supplier<StuckMember> stuck) {
     this.options = parts.options();
     this.scheduler = parts.scheduler();
     this.core = parts.core();
-    this.peerCalls = peerCalls;
+    this.peerCalls = parts.peers();
     this.skips = skips;
     this.stuck = stuck;
   }

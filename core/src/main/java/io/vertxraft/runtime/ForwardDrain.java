@@ -36,9 +36,9 @@ final class ForwardDrain {
    *
    * @param isResponsive whether a peer can be expected to answer; the others are not waited for
    */
-  ForwardDrain(MemberContext parts, PeerCalls calls, Predicate<String> isResponsive) {
+  ForwardDrain(MemberContext parts, Predicate<String> isResponsive) {
     this.parts = parts;
-    this.calls = calls;
+    this.calls = parts.peers();
     this.isResponsive = isResponsive;
   }
 
@@ -62,7 +62,7 @@ final class ForwardDrain {
 
   private void ask(String peer) {
     if (asked.add(peer)) {
-      AdminRequests.send(parts, calls, peer, JsonObject.of(AdminRequests.CALL, CALL))
+      AdminRequests.send(parts, peer, JsonObject.of(AdminRequests.CALL, CALL))
           .map(result -> result.getBoolean(DRAINED))
           // A peer that cannot answer is not waited for.
           .otherwise(true)

@@ -126,10 +126,11 @@ final class GroupMember {
   /** Null unless queries may run on their callers' threads. */
   private final MemberGate gate;
 
-  /** Null until the member starts. */
-  private PeerServices peers;
-
-  private BootstrapCalls bootstrap;
+  private final ReadRouter reads;
+  private final EntrySkipCalls skips;
+  private final MembershipRequests membership;
+  private final RemovalWatch removal;
+  private final BootstrapCalls bootstrap;
   private RaftScheduler.Timer promiseTimer;
 
   /** Whether the application has requested the lease since the core's timer last fired. */
@@ -191,6 +192,8 @@ final class GroupMember {
             parts, applier, snapshots, proposals, this::diverged, this::storageFailed);
     this.router = newRouter(evaluating);
     this.notices = newNotices();
+    this.gate = newGate(stateMachine);
+    this.reads = new ReadRouter(parts, calls.reads(), applier, gate);
     this.effects = newEffects();
     this.identity = new MemberIdentity(parts);
     this.foreignGroups = new ForeignGroups(parts, identity);
@@ -198,14 +201,37 @@ final class GroupMember {
     this.handshake =
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
     this.views = newViews();
-    this.hosted = new HostedMember(parts, health, replicas, views);
+    this.skips = new EntrySkipCalls(parts, opened.state().skips(), () -> stuck);
+    this.membership = new MembershipRequests(parts, health::candidates, identity::reachesOthers);
+    this.removal = new RemovalWatch(parts, calls::exclude);
+    this.bootstrap = new BootstrapCalls(parts);
+    this.hosted = new HostedMember(parts, health, replicas, views, removal);
     this.turns =
         new TurnSequence(
-            identity, effects, handshake, router, finalizer, calls.memberPolls(), hosted);
+            identity,
+            effects,
+            handshake,
+            router,
+            finalizer,
+            calls.memberPolls(),
+            hosted,
+            membership,
+            removal,
+            room);
     WritePath path = new WritePath(proposals, applier, snapshots);
     this.receiver =
-        new MessageReceiver(parts, path, handshake, identity, health, status, failureSink);
-    this.gate = newGate(stateMachine);
+        new MessageReceiver(
+            parts,
+            path,
+            handshake,
+            identity,
+            health,
+            hosted,
+            reads,
+            skips,
+            membership,
+            status,
+            failureSink);
     connectStages(path);
   }
 
@@ -253,6 +279,11 @@ final class GroupMember {
   }
 
   private MemberContext newContext(Probe probe) {
+    PeerCalls peers =
+        new PeerCalls(
+            scheduler,
+            TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs()),
+            TimeUnit.MILLISECONDS.toNanos(2 * options.getHeartbeatIntervalMs()));
     return new MemberContext(
         options,
         scheduler,
@@ -261,7 +292,8 @@ final class GroupMember {
         new CallContext(opened.context(), VertxScheduler.vitalsOf(scheduler)),
         core,
         host,
-        new MemberAddresses(options, scheduler, core),
+        peers,
+        new MemberAddresses(options, scheduler, core, peers),
         new BootstrapRequest(
             options.getNodeId(), "group", opened.storage().bootstrapFile(), scheduler),
         events,
@@ -276,6 +308,7 @@ final class GroupMember {
         logReader,
         opened.state().skips(),
         applier,
+        reads,
         snapshots,
         notices,
         calls.feeds(),
@@ -332,7 +365,7 @@ final class GroupMember {
           new QuorumClock(
               scheduler,
               core,
-              peer -> PeerClocks.ask(peers.calls(), peer, options.getElectionTimeoutMs()));
+              peer -> PeerClocks.ask(parts.peers(), peer, options.getElectionTimeoutMs()));
       health.watchClock(clock::alarm);
       evaluating
           .workerRecords()
@@ -369,31 +402,25 @@ final class GroupMember {
 
   void start(Transport.Endpoint endpoint) {
     health.watchPeers(endpoint, handshake, parts);
-    foreignGroups.start(endpoint);
     core.troubles(
         health.troubles(this::obstacleToJoining, new PeerFailures(this::askStatus)::take));
-    peers = newPeerServices(endpoint);
-    bootstrap = new BootstrapCalls(parts, peers.calls());
-    router.start(endpoint, peers.calls());
-    notices.start(peers.calls());
-    turns.start(peers, room);
-    receiver.start(peers, calls.admin(), hosted);
-    replicas.start(peers.calls());
-    parts
-        .addresses()
-        .start(endpoint, peers.calls(), Relocation.listed(parts, opened, this::storageFailed));
+    parts.peers().bind(endpoint);
+    router.start();
+    receiver.start(calls.admin());
+    replicas.start();
+    parts.addresses().start(Relocation.listed(parts, opened, this::storageFailed));
     // A host decides for its replicas, and a transport without connections dials nothing.
     boolean dials = !parts.shared().isHosted() && endpoint.redialNanos() > 0;
     copy.start(dials && Relocation.check(parts, opened, this::storageFailed));
-    identity.start(endpoint);
+    identity.start();
     calls.memberPolls().attach(parts, hosted::located);
-    hosted.start(peers, this::mayQuiesce);
+    hosted.start(this::mayQuiesce);
     host.start();
-    handshake.start(endpoint, peers.calls());
-    peers.removal().start();
+    handshake.start();
+    removal.start();
     room.start();
     opened.storage().failureHandler(this::storageFailed);
-    stateLimit.start(peers.calls());
+    stateLimit.start();
     health.watchWrites(logWriter::writeNanos);
     health.watchSpace(room::diskAlarm, stateLimit::alarm);
     events.publish(
@@ -406,7 +433,7 @@ final class GroupMember {
     fencing.start();
     shortenRecordedPromise();
     health.watchProcess(List.of(proposals::look, logWriter::look, applier::look));
-    snapshots.start(endpoint);
+    snapshots.start();
     if (opened.toLoad() != null) {
       applier.restore(opened.toLoad().manifest().lastIndex());
     } else {
@@ -414,22 +441,6 @@ final class GroupMember {
       applier.commit(opened.commitIndex());
     }
     bootstrap.start();
-  }
-
-  private PeerServices newPeerServices(Transport.Endpoint endpoint) {
-    PeerCalls peerCalls =
-        new PeerCalls(
-            scheduler,
-            endpoint,
-            TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs()),
-            TimeUnit.MILLISECONDS.toNanos(2 * options.getHeartbeatIntervalMs()));
-    return new PeerServices(
-        endpoint,
-        peerCalls,
-        new ReadRouter(parts, calls.reads(), applier, peerCalls, gate),
-        new EntrySkipCalls(parts, peerCalls, opened.state().skips(), () -> stuck),
-        new MembershipRequests(parts, peerCalls, health::candidates, identity::reachesOthers),
-        new RemovalWatch(parts, peerCalls, calls::exclude));
   }
 
   private String obstacleToJoining(String nodeId) {
@@ -500,10 +511,10 @@ final class GroupMember {
     effects.stop();
     handshake.stop();
     parts.addresses().stop();
-    if (peers != null) {
-      bootstrap.stop(answer);
-      peers.stop();
-    }
+    bootstrap.stop(answer);
+    membership.stop();
+    removal.stop();
+    parts.peers().close();
     views.end(why == RaftEventType.FAULT, cause);
     events.publish(why, null, cause);
     history.stop();
@@ -578,7 +589,7 @@ final class GroupMember {
 
   void read(List<Read> batch) {
     hosted.called();
-    peers.reads().route(batch);
+    reads.route(batch);
   }
 
   MessageReceiver receiver() {
@@ -629,16 +640,16 @@ final class GroupMember {
   }
 
   Future<Void> triggerElection() {
-    return new ElectionCalls(parts, transfers, peers.calls()).trigger();
+    return new ElectionCalls(parts, transfers).trigger();
   }
 
   Future<JsonObject> administer(String peer, JsonObject request) {
-    return AdminRequests.send(parts, peers.calls(), peer, request);
+    return AdminRequests.send(parts, peer, request);
   }
 
   Future<Integer> finalizeUpgrade() {
     if (!core.isLeader() && core.leaderId() != null) {
-      return AdminRequests.finalizeUpgrade(parts, peers.calls(), core.leaderId());
+      return AdminRequests.finalizeUpgrade(parts, core.leaderId());
     }
     Future<Integer> finalized = finalizer.run();
     if (!finalized.isComplete()) {
@@ -655,7 +666,7 @@ final class GroupMember {
   }
 
   Future<Void> skipEntry(long index, long term) {
-    return peers.skips().ask(index, term);
+    return skips.ask(index, term);
   }
 
   ReplicaChecks replicas() {
@@ -664,17 +675,17 @@ final class GroupMember {
 
   MembershipRequests membership() {
     core.quiescence().refreshContacts(scheduler.nanoTime());
-    return peers.membership();
+    return membership;
   }
 
   /** Returns whether the member is running, is waiting to be added, or has been removed. */
   NodeState state() {
-    return peers == null ? NodeState.RUNNING : peers.removal().state();
+    return removal.state();
   }
 
   Future<RaftStatus> askStatus(String peer) {
-    return peers
-        .calls()
+    return parts
+        .peers()
         .status(peer, options.getElectionTimeoutMs())
         .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))))
         .onSuccess(told -> history.heard(told.getRecentEvents()));
@@ -733,9 +744,7 @@ final class GroupMember {
     byte[] farewell = last.toBuffer().getBytes();
     for (Member other : CurrentMembers.of(options, core)) {
       if (!other.getNodeId().equals(options.getNodeId())) {
-        peers
-            .endpoint()
-            .send(other.getNodeId(), new StatusReply(MessageReceiver.FAREWELL, farewell));
+        parts.peers().send(other.getNodeId(), new StatusReply(MessageReceiver.FAREWELL, farewell));
       }
     }
   }
@@ -748,7 +757,7 @@ final class GroupMember {
   }
 
   ForwardDrain newForwardDrain() {
-    return new ForwardDrain(parts, peers.calls(), health::isResponsive);
+    return new ForwardDrain(parts, health::isResponsive);
   }
 
   private boolean mayQuiesce() {
@@ -773,7 +782,9 @@ final class GroupMember {
     return members.size() > 1
         && members.stream()
             .map(Member::getNodeId)
-            .allMatch(id -> id.equals(options.getNodeId()) || peers.endpoint().trouble(id) != null);
+            .allMatch(
+                id ->
+                    id.equals(options.getNodeId()) || parts.peers().endpoint().trouble(id) != null);
   }
 
   // --- wiring -----------------------------------------------------------------------------------
@@ -794,13 +805,7 @@ final class GroupMember {
   private void stateMachineFailed(StuckEntry where, Throwable cause) {
     stuck =
         new StuckMember(
-            parts,
-            peers.calls(),
-            transfers,
-            opened.state().skips(),
-            where,
-            logTime::nowMs,
-            failureSink::news);
+            parts, transfers, opened.state().skips(), where, logTime::nowMs, failureSink::news);
     router.stop();
     finalizer.stop();
     RaftException failure = failureSink.stuck(where, cause);

@@ -30,13 +30,20 @@ final class HostedMember implements Supervision.Supervised {
   private final ViewPublisher views;
   private final CampaignGate gate;
 
-  /** Null until the member starts, and without a host. */
-  private RemovalWatch removal;
+  private final RemovalWatch removal;
+
+  /** False until the member starts, and without a host. */
+  private boolean isAttached;
 
   private boolean isQuiescent;
 
   HostedMember(
-      MemberContext parts, MemberHealth health, ReplicaChecks checks, ViewPublisher views) {
+      MemberContext parts,
+      MemberHealth health,
+      ReplicaChecks checks,
+      ViewPublisher views,
+      RemovalWatch removal) {
+    this.removal = removal;
     this.checks = checks;
     this.parts = parts;
     this.core = parts.core();
@@ -51,27 +58,27 @@ final class HostedMember implements Supervision.Supervised {
    *
    * @param isIdle whether nothing in the runtime needs the timers
    */
-  void start(PeerServices peers, BooleanSupplier isIdle) {
+  void start(BooleanSupplier isIdle) {
     if (parts.shared().isHosted()) {
-      removal = peers.removal();
+      isAttached = true;
       core.quiescence().enable(supervision.liveness(), supervision.quiesceAfterNanos(), isIdle);
       core.eligibility().reserve(supervision.reserve());
       parts.host().gate(gate);
-      peers.calls().onRequest(this::exchanged);
+      parts.peers().onRequest(this::exchanged);
       supervision.attach(this);
       views.refresh();
     }
   }
 
   void stop() {
-    if (removal != null) {
+    if (isAttached) {
       gate.release();
       supervision.attach(null);
     }
   }
 
   void turnEnded() {
-    if (removal == null) {
+    if (!isAttached) {
       return;
     }
     gate.turnEnded(parts.scheduler().nanoTime());
@@ -96,7 +103,7 @@ final class HostedMember implements Supervision.Supervised {
 
   /** Reports a batch of commands or reads. */
   void called() {
-    if (removal != null) {
+    if (isAttached) {
       gate.called();
     }
   }

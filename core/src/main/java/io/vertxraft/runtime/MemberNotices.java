@@ -47,7 +47,7 @@ final class MemberNotices {
   private final GroupStorage storage;
   private final Consumer<Throwable> storageFailed;
   private final MemberHealth health;
-  private PeerCalls peerCalls;
+  private final PeerCalls peerCalls;
   private long votedTerm;
   private String votedFor;
   private long roleSince;
@@ -71,6 +71,7 @@ final class MemberNotices {
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.events = parts.events();
+    this.peerCalls = parts.peers();
     this.applier = applier;
     this.logTime = logTime;
     this.copy = copy;
@@ -84,11 +85,6 @@ final class MemberNotices {
     this.storage = parts.storage();
     this.storageFailed = storageFailed;
     this.roleSince = scheduler.nanoTime();
-  }
-
-  /** Sets the peer RPC client; call before the first notice. */
-  void start(PeerCalls newPeerCalls) {
-    peerCalls = newPeerCalls;
   }
 
   /** Returns the leader's id, or null if it is unknown; may be called on any thread. */

@@ -35,11 +35,13 @@ import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.apply.Applier;
+import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.command.CommandEncoder;
 import io.vertxraft.runtime.command.ForwardReplies;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.divergence.ChecksumReport;
@@ -47,6 +49,7 @@ import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.ChangeOutcomes;
+import io.vertxraft.runtime.membership.MembershipRequests;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.StorageException;
 import java.util.function.Consumer;
@@ -74,11 +77,13 @@ final class MessageReceiver {
   private final Supplier<RaftStatus> status;
   private final Consumer<Throwable> failureSink;
   private final CommandEncoder encoder;
+  private final HostedMember hosted;
+  private final ReadRouter reads;
+  private final EntrySkipCalls skips;
+  private final MembershipRequests membership;
+  private final PeerCalls peers;
 
   /** Null until the member starts. */
-  private PeerServices peers;
-
-  private HostedMember hosted;
   private Function<JsonObject, Future<JsonObject>> admin;
 
   /**
@@ -92,6 +97,10 @@ final class MessageReceiver {
       StartupHandshake handshake,
       MemberIdentity identity,
       MemberHealth health,
+      HostedMember hosted,
+      ReadRouter reads,
+      EntrySkipCalls skips,
+      MembershipRequests membership,
       Supplier<RaftStatus> status,
       Consumer<Throwable> failureSink) {
     this.parts = parts;
@@ -101,24 +110,28 @@ final class MessageReceiver {
     this.handshake = handshake;
     this.identity = identity;
     this.health = health;
+    this.hosted = hosted;
+    this.reads = reads;
+    this.skips = skips;
+    this.membership = membership;
+    this.peers = parts.peers();
     this.status = status;
     this.failureSink = failureSink;
     this.encoder = new CommandEncoder(parts.options());
   }
 
   /** Starts dispatching; {@code newAdmin} executes the calls of {@link AdminRequests}. */
-  void start(
-      PeerServices newPeers,
-      Function<JsonObject, Future<JsonObject>> newAdmin,
-      HostedMember newHosted) {
-    hosted = newHosted;
+  void start(Function<JsonObject, Future<JsonObject>> newAdmin) {
     admin = newAdmin;
-    peers = newPeers;
+  }
+
+  private boolean isStarted() {
+    return admin != null;
   }
 
   /** Handles a message from a peer. Messages that arrive before the start are dropped. */
   void receive(String from, Origin origin, Message message) {
-    if (peers != null
+    if (isStarted()
         && handshake.admits(from, origin, message)
         && parts.addresses().admits(from, message)) {
       health.heard(from, origin);
@@ -133,7 +146,7 @@ final class MessageReceiver {
   /** Handles the transport's report that a peer's process appears to have exited. */
   void gone(String peer) {
     // The host paces this report for its quiescent replicas.
-    if (peers != null && !hosted.isQuiescent()) {
+    if (isStarted() && !hosted.isQuiescent()) {
       parts.host().step(raft -> raft.gone(peer, parts.scheduler().nanoTime()));
     }
   }
@@ -168,30 +181,26 @@ final class MessageReceiver {
   private void dispatchRpc(String from, Origin origin, PeerRpc message) {
     if (message instanceof IntroductionRequest request) {
       health.peerStopped(from, false);
-      peers.calls().peerCloses(from, 0);
+      peers.peerCloses(from, 0);
       handshake.answer(from, origin, request);
     } else if (message instanceof ForwardRequest request) {
       forwarded(from, origin, request);
     } else if (message instanceof ReadIndexRequest request) {
-      peers
-          .reads()
-          .ask(
-              request.lease(),
-              index ->
-                  peers
-                      .endpoint()
-                      .send(
-                          from,
-                          new ReadIndexReply(
-                              request.requestId(),
-                              index >= 0,
-                              Math.max(0, index),
-                              parts.core().leaderId())));
+      reads.ask(
+          request.lease(),
+          index ->
+              peers.send(
+                  from,
+                  new ReadIndexReply(
+                      request.requestId(),
+                      index >= 0,
+                      Math.max(0, index),
+                      parts.core().leaderId())));
     } else if (message instanceof StatusRequest request) {
-      peers.endpoint().send(from, new StatusReply(request.requestId(), status(request)));
+      peers.send(from, new StatusReply(request.requestId(), status(request)));
     } else if (message instanceof StatusReply reply && reply.requestId() == FAREWELL) {
       health.peerStopped(from, true);
-      peers.calls().peerCloses(from, MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs()));
+      peers.peerCloses(from, MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs()));
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.leadership().leaves(from, now));
     } else if (message instanceof SnapshotRequest request) {
@@ -199,7 +208,7 @@ final class MessageReceiver {
     } else if (message instanceof SnapshotReply reply) {
       snapshots.answered(from, reply);
     } else {
-      peers.calls().answered(from, message);
+      peers.answered(from, message);
     }
   }
 
@@ -229,7 +238,7 @@ final class MessageReceiver {
    * the sender reports an unknown outcome.
    */
   private void forwarded(String from, Origin origin, ForwardRequest request) {
-    if (!peers.calls().isNew(from, request)) {
+    if (!peers.isNew(from, request)) {
       parts.probe().reached(Mark.FORWARD_REPEATED);
       return;
     }
@@ -243,13 +252,11 @@ final class MessageReceiver {
       passOn(from, request, stages)
           .onComplete(
               done ->
-                  peers
-                      .endpoint()
-                      .send(
-                          from,
-                          done.succeeded()
-                              ? ForwardReplies.applied(request.requestId(), done.result(), stages)
-                              : ForwardReplies.failed(request.requestId(), done.cause(), stages)));
+                  peers.send(
+                      from,
+                      done.succeeded()
+                          ? ForwardReplies.applied(request.requestId(), done.result(), stages)
+                          : ForwardReplies.failed(request.requestId(), done.cause(), stages)));
     }
   }
 
@@ -263,20 +270,18 @@ final class MessageReceiver {
           format(
               "%s is not a member of the group, so %s refuses its commands: add it, or send them to a member",
               from, parts.core().nodeId());
-      peers
-          .endpoint()
-          .send(
-              from,
-              ForwardReplies.failed(
-                  request.requestId(),
-                  new Rejected(Rejected.Reason.NOT_LEADER, why, parts.core().leaderId())));
+      peers.send(
+          from,
+          ForwardReplies.failed(
+              request.requestId(),
+              new Rejected(Rejected.Reason.NOT_LEADER, why, parts.core().leaderId())));
     }
   }
 
   private Future<Buffer> passOn(String from, ForwardRequest request, CallStages stages) {
     try {
       if (request.type() == EntryType.CONFIGURATION) {
-        return peers.membership().passedOn(request.command());
+        return membership.passedOn(request.command());
       }
       if (AdminRequests.isAdmin(request)) {
         return AdminRequests.answer(
@@ -284,8 +289,7 @@ final class MessageReceiver {
       }
       if (isSkip(request)) {
         Envelope decision = Envelope.ofPayload(request.command());
-        return peers
-            .skips()
+        return skips
             .decide(decision.sequence(), decision.acknowledged())
             .map(skipped -> Buffer.buffer());
       }
@@ -311,7 +315,7 @@ final class MessageReceiver {
       return BootstrapCalls.answer(parts, call);
     }
     return ForwardDrain.isPoll(call)
-        ? ForwardDrain.answer(parts.core(), peers.calls(), from, term)
+        ? ForwardDrain.answer(parts.core(), peers, from, term)
         : admin.apply(call);
   }
 

@@ -11,7 +11,6 @@ import io.vertxraft.impl.state.StateBudget;
 import io.vertxraft.impl.state.StateBudget.Limit;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +46,7 @@ final class StateLimit {
   /** When the poll of each peer began that is in flight or has succeeded. */
   private final Map<String, Long> polledAt = new HashMap<>();
 
-  /** Null unless the member runs. */
-  private PeerCalls calls;
-
+  private boolean isCounting;
   private long lookedAt;
 
   StateLimit(
@@ -76,22 +73,22 @@ final class StateLimit {
     this.account = new StateAccount(budget);
   }
 
-  void start(PeerCalls peerCalls) {
+  void start() {
     if (state != null) {
-      calls = peerCalls;
+      isCounting = true;
       state.countIn(account);
       update();
     }
   }
 
   void stop() {
-    calls = null;
+    isCounting = false;
     account.close();
   }
 
   /** Follows the members and their limits; call with the member's other periodic checks. */
   void look() {
-    if (calls != null && parts.scheduler().nanoTime() - lookedAt >= LOOK_NANOS) {
+    if (isCounting && parts.scheduler().nanoTime() - lookedAt >= LOOK_NANOS) {
       update();
     }
   }
@@ -124,7 +121,8 @@ final class StateLimit {
 
   private void poll(String peer) {
     polledAt.put(peer, lookedAt);
-    calls
+    parts
+        .peers()
         .status(peer, parts.options().getElectionTimeoutMs())
         .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))))
         .onSuccess(status -> record(peer, status))
@@ -134,7 +132,7 @@ final class StateLimit {
   /** A witness holds no state. A member that is starting states no limit, so its last one stays. */
   private void record(String peer, RaftStatus status) {
     long bytesMax = status.getWitness() == null ? status.getProcess().getStateBytesMax() : 0;
-    if (calls != null && bytesMax >= 0) {
+    if (isCounting && bytesMax >= 0) {
       metadata.stateBytesMax(peer, bytesMax).onFailure(storageFailed::accept);
       update();
     }

@@ -56,7 +56,6 @@ final class StuckMember {
    */
   StuckMember(
       MemberContext parts,
-      PeerCalls peerCalls,
       TransferCalls transfers,
       EntrySkips skips,
       StuckEntry entry,
@@ -66,7 +65,7 @@ final class StuckMember {
     this.options = parts.options();
     this.scheduler = parts.scheduler();
     this.core = parts.core();
-    this.peerCalls = peerCalls;
+    this.peerCalls = parts.peers();
     this.transfers = transfers;
     this.skips = skips;
     this.entry = entry;

@@ -6,6 +6,8 @@ import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.MemberPolls;
+import io.vertxraft.runtime.membership.MembershipRequests;
+import io.vertxraft.runtime.membership.RemovalWatch;
 
 /**
  * Ends a turn of the consensus core: executes its effects, and then notifies the components that
@@ -19,11 +21,9 @@ final class TurnSequence {
   private final UpgradeFinalizer finalizer;
   private final MemberPolls memberPolls;
   private final HostedMember hosted;
-
-  /** Null until the member starts, like the next field. */
-  private PeerServices peers;
-
-  private LogRoom room;
+  private final MembershipRequests membership;
+  private final RemovalWatch removal;
+  private final LogRoom room;
 
   TurnSequence(
       MemberIdentity identity,
@@ -32,7 +32,13 @@ final class TurnSequence {
       ProposalRouter router,
       UpgradeFinalizer finalizer,
       MemberPolls memberPolls,
-      HostedMember hosted) {
+      HostedMember hosted,
+      MembershipRequests membership,
+      RemovalWatch removal,
+      LogRoom room) {
+    this.membership = membership;
+    this.removal = removal;
+    this.room = room;
     this.hosted = hosted;
     this.identity = identity;
     this.effects = effects;
@@ -40,12 +46,6 @@ final class TurnSequence {
     this.router = router;
     this.finalizer = finalizer;
     this.memberPolls = memberPolls;
-  }
-
-  void start(PeerServices newPeers, LogRoom newRoom) {
-    room = newRoom;
-    peers = newPeers;
-    effects.start(newPeers.endpoint(), newPeers.reads());
   }
 
   void endTurn(Effects decided) {
@@ -56,12 +56,10 @@ final class TurnSequence {
     handshake.turnEnded();
     router.turnEnded();
     finalizer.turnEnded();
-    if (peers != null) {
-      peers.membership().turnEnded();
-      peers.removal().turnEnded();
-      memberPolls.turnEnded();
-      hosted.turnEnded();
-      room.turnEnded();
-    }
+    membership.turnEnded();
+    removal.turnEnded();
+    memberPolls.turnEnded();
+    hosted.turnEnded();
+    room.turnEnded();
   }
 }

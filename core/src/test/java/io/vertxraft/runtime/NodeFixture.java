@@ -65,6 +65,9 @@ public final class NodeFixture {
   public String droppedComponents;
   public Transport.Receiver receiver;
 
+  /** The transport is joined once this has completed. */
+  public Future<Void> joined = Future.succeededFuture();
+
   /** Wraps the state machine of the next start in one that evaluates, unless it is null. */
   public UnaryOperator<StateMachine> evaluating;
 
@@ -465,7 +468,7 @@ public final class NodeFixture {
         created.core().bootstrap().allow(Map.of(created.nodeId(), 0L));
       }
       receiver = inbound;
-      return Future.succeededFuture(this);
+      return joined.map(this);
     }
 
     @Override

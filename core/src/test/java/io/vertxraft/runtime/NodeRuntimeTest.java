@@ -49,6 +49,23 @@ class NodeRuntimeTest {
   }
 
   @Test
+  void askingForTheLeaseWhileTheTransportBindsNeitherFailsNorStartsTheMember() {
+    Promise<Void> joined = Promise.promise();
+    fixture.joined = joined.future();
+    NodeRuntime node = fixture.start(NodeFixture.options(1));
+
+    node.leaderLease();
+    fixture.scheduler.advance(10 * SECOND);
+    assertThat(node.hasFailed()).isFalse();
+    assertThat(node.core().term()).isZero();
+
+    joined.complete();
+    fixture.scheduler.run();
+    fixture.scheduler.advance(10 * SECOND);
+    assertThat(node.core().isLeader()).isTrue();
+  }
+
+  @Test
   void aDecoderTurnsTheReplyIntoAResult() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     Future<Integer> length = node.apply(Buffer.buffer("four"), Buffer::length);
@@ -291,7 +308,7 @@ class NodeRuntimeTest {
 
   @Test
   void aLateForwardOfAnEarlierProcessDoesNotSilenceThePresentOne() {
-    PeerCalls calls = new PeerCalls(fixture.scheduler, null, SECOND, 0);
+    PeerCalls calls = new PeerCalls(fixture.scheduler, SECOND, 0);
     long oldLife = 7L << 40;
     long newLife = 9L << 40;
     assertThat(calls.isNew("n2", new ForwardRequest(newLife + 1, 1, new byte[0]))).isTrue();

@@ -59,12 +59,7 @@ public final class ReadRouter implements PendingReads.Sink {
   private long freshEpoch;
 
   /** Creates a router; the gate is null unless the state machine publishes its state. */
-  public ReadRouter(
-      MemberContext parts,
-      PendingReads reads,
-      Applier applier,
-      PeerCalls peerCalls,
-      MemberGate gate) {
+  public ReadRouter(MemberContext parts, PendingReads reads, Applier applier, MemberGate gate) {
     this.scheduler = parts.scheduler();
     this.parts = parts;
     this.options = parts.options();
@@ -73,7 +68,7 @@ public final class ReadRouter implements PendingReads.Sink {
     this.gate = gate;
     this.reads = reads;
     this.applier = applier;
-    this.peerCalls = peerCalls;
+    this.peerCalls = parts.peers();
     this.probe = parts.probe();
     applier.queries().answers(this::answered, reads::flush);
   }

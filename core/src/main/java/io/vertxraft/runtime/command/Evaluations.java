@@ -17,7 +17,6 @@ import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StateMachineCalls;
-import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,7 +99,6 @@ public final class Evaluations {
   private final Set<CommandId> ids = new HashSet<>();
 
   private AppendWindow window;
-  private Transport.Endpoint endpoint;
   private Runnable onProgress;
   private BooleanSupplier allowsBackground = () -> false;
 
@@ -158,14 +156,9 @@ public final class Evaluations {
    * @param progress is called when {@link #advance} has work to do
    * @param background whether this member may append entries that no caller has asked for
    */
-  void start(
-      AppendWindow newWindow,
-      Transport.Endpoint newEndpoint,
-      Runnable progress,
-      BooleanSupplier background) {
+  void start(AppendWindow newWindow, Runnable progress, BooleanSupplier background) {
     allowsBackground = background;
     window = newWindow;
-    endpoint = newEndpoint;
     onProgress = progress;
     time.onWakeUp(this::wakeUp);
     links.clock().onChange(this::clockChanged);
@@ -271,7 +264,7 @@ public final class Evaluations {
             CommandBodies.bytesOf(Envelope.ofUnsealed(entry))
                 + Envelope.BODY_AT
                 + Envelope.BASE_BYTES,
-            endpoint)
+            parts.peers().endpoint())
         : null;
   }
 
@@ -374,7 +367,8 @@ public final class Evaluations {
   }
 
   private Moment momentAt(QuorumClock.Time now) {
-    int carried = endpoint.entryLimit().bytesMax() - Envelope.BODY_AT - Envelope.BASE_BYTES;
+    int carried =
+        parts.peers().endpoint().entryLimit().bytesMax() - Envelope.BODY_AT - Envelope.BASE_BYTES;
     return new Moment(
         term,
         time.nowMs(),

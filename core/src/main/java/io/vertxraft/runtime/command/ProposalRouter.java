@@ -19,12 +19,10 @@ import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
-import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -67,8 +65,6 @@ public final class ProposalRouter {
   /** Null unless the state machine evaluates commands before the log. */
   private Evaluations evaluations;
 
-  private Transport.Endpoint endpoint;
-  private PeerCalls peerCalls;
   private boolean stopped;
 
   /**
@@ -107,13 +103,11 @@ public final class ProposalRouter {
     evaluations = queue;
   }
 
-  /** Sets the transport endpoint; call before the first command. */
-  public void start(Transport.Endpoint newEndpoint, PeerCalls newPeerCalls) {
-    endpoint = newEndpoint;
-    peerCalls = newPeerCalls;
-    EntrySizeCheck.compare(options, endpoint);
+  /** Call before the first command. */
+  public void start() {
+    EntrySizeCheck.compare(options, parts.peers().endpoint());
     if (evaluations != null) {
-      evaluations.start(window, endpoint, this::release, this::allowsBackgroundWork);
+      evaluations.start(window, this::release, this::allowsBackgroundWork);
     }
   }
 
@@ -260,7 +254,8 @@ public final class ProposalRouter {
 
   private void takeOrReject(Proposal proposal, List<Proposal> own) {
     int flagsBytes = isValidated(proposal) ? EntryCodec.FLAGS_BYTES : 0;
-    Rejected tooLarge = EntrySizeCheck.refusal(proposal.bytes + flagsBytes, endpoint);
+    Rejected tooLarge =
+        EntrySizeCheck.refusal(proposal.bytes + flagsBytes, parts.peers().endpoint());
     if (tooLarge != null) {
       proposals.fail(proposal, tooLarge);
     } else if (core.eligibility().isDiskLow()) {
@@ -378,7 +373,7 @@ public final class ProposalRouter {
 
   private boolean fitsEnvelope(byte[] plain) {
     int entryBytes = plain.length + Envelope.HEADER_BYTES + EntryCodec.FLAGS_BYTES;
-    return EntrySizeCheck.refusal(entryBytes, endpoint) == null;
+    return EntrySizeCheck.refusal(entryBytes, parts.peers().endpoint()) == null;
   }
 
   /** See {@link ForwardRequest#callTimeoutMs}. */
@@ -398,23 +393,25 @@ public final class ProposalRouter {
     long callMs = callTimeoutMs(proposal);
     boolean overflows = proposal.conditions.call().overflows();
     byte[] command = proposal.takeCommand();
-    peerCalls.forward(
-        leader,
-        id -> new ForwardRequest(id, term, type, command, callMs, overflows),
-        (reply, lost) -> {
-          if (lost != null) {
-            proposals.fail(proposal, lost);
-          } else if (reply.outcome() == ForwardReply.Outcome.APPLIED) {
-            proposal.stages.takeFrom(reply.message());
-            proposals.succeed(proposal, Buffer.buffer(reply.reply()));
-          } else {
-            RaftException failure =
-                versions.explained(
-                    ForwardReplies.failureOf(leader, reply), proposal.requiredVersion, leader);
-            proposals.fail(
-                proposal, Rejections.inTerm(proposal.conditions.requiredTerm(), failure));
-          }
-          proposals.flush();
-        });
+    parts
+        .peers()
+        .forward(
+            leader,
+            id -> new ForwardRequest(id, term, type, command, callMs, overflows),
+            (reply, lost) -> {
+              if (lost != null) {
+                proposals.fail(proposal, lost);
+              } else if (reply.outcome() == ForwardReply.Outcome.APPLIED) {
+                proposal.stages.takeFrom(reply.message());
+                proposals.succeed(proposal, Buffer.buffer(reply.reply()));
+              } else {
+                RaftException failure =
+                    versions.explained(
+                        ForwardReplies.failureOf(leader, reply), proposal.requiredVersion, leader);
+                proposals.fail(
+                    proposal, Rejections.inTerm(proposal.conditions.requiredTerm(), failure));
+              }
+              proposals.flush();
+            });
   }
 }

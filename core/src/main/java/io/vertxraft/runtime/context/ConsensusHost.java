@@ -36,6 +36,7 @@ public final class ConsensusHost {
   private List<Runnable> watches = List.of();
   private Gate gate = now -> 0;
   private boolean turnOpen;
+  private boolean started;
   private boolean stopped;
   private RaftScheduler.Timer timer;
   private long timerDeadline;
@@ -92,8 +93,9 @@ public final class ConsensusHost {
     return sleep.isSteady(scheduler.clockEpoch());
   }
 
-  /** Arms the first election timer. */
+  /** Arms the first election timer. The effects of earlier steps wait for the first turn. */
   public void start() {
+    started = true;
     armTimer();
   }
 
@@ -130,7 +132,7 @@ public final class ConsensusHost {
 
   private void endTurn() {
     turnOpen = false;
-    if (stopped) {
+    if (stopped || !started) {
       return;
     }
     try {

@@ -35,13 +35,12 @@ public final class MemberAddresses {
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final RaftCore core;
+  private final PeerCalls peers;
   private final ConfirmedAddresses confirmed = new ConfirmedAddresses();
   private final ReportedMembers reported = new ReportedMembers();
   private final UnknownNodes unknown;
 
   private ListedAddresses listed;
-  private Transport.Endpoint endpoint;
-  private PeerCalls peerCalls;
 
   /** Null unless the member polls, which a replica of a host does not. */
   private RaftScheduler.Timer timer;
@@ -63,18 +62,17 @@ public final class MemberAddresses {
   /** The addresses that the transport has. */
   private List<PeerAddress> given = List.of();
 
-  public MemberAddresses(RaftOptions options, RaftScheduler scheduler, RaftCore core) {
+  public MemberAddresses(
+      RaftOptions options, RaftScheduler scheduler, RaftCore core, PeerCalls peers) {
+    this.peers = peers;
     this.options = options;
     this.scheduler = scheduler;
     this.core = core;
     this.unknown = new UnknownNodes(core.nodeId());
   }
 
-  /** Sets the transport and the addresses in the options; call before {@link #follow}. */
-  public void start(
-      Transport.Endpoint newEndpoint, PeerCalls newPeerCalls, ListedAddresses newListed) {
-    endpoint = newEndpoint;
-    peerCalls = newPeerCalls;
+  /** Sets the addresses in the options; call before {@link #follow}. */
+  public void start(ListedAddresses newListed) {
     listed = newListed;
   }
 
@@ -113,7 +111,7 @@ public final class MemberAddresses {
     isCompared = false;
     confirmed.restrict(isSuspect);
     given = usable();
-    boolean isSupported = endpoint.members(given);
+    boolean isSupported = peers.endpoint().members(given);
     if (isSuspect) {
       askPeers();
     }
@@ -123,7 +121,7 @@ public final class MemberAddresses {
   private void refresh() {
     if (!usable().equals(given)) {
       given = usable();
-      endpoint.members(given);
+      peers.endpoint().members(given);
     }
   }
 
@@ -172,7 +170,7 @@ public final class MemberAddresses {
 
   /** Returns a member at the address at which it is connected, if the transport knows that. */
   public Member found(Member recorded) {
-    PeerAddress found = timer == null ? null : endpoint.foundAt(recorded.getNodeId());
+    PeerAddress found = timer == null ? null : peers.endpoint().foundAt(recorded.getNodeId());
     return found == null ? recorded : ConfirmedAddresses.at(recorded, found);
   }
 
@@ -223,7 +221,7 @@ public final class MemberAddresses {
         && confirmed.isRestricted()) {
       given = usable();
       // Even an unchanged list may now have an address that the transport may dial.
-      endpoint.members(given);
+      peers.endpoint().members(given);
     }
   }
 
@@ -260,11 +258,11 @@ public final class MemberAddresses {
   private void askPeers() {
     for (String peer : given.stream().map(PeerAddress::nodeId).distinct().toList()) {
       if (!peer.equals(core.nodeId())) {
-        PeerAddress found = endpoint.foundAt(peer);
+        PeerAddress found = peers.endpoint().foundAt(peer);
         if (found != null) {
           confirm(found);
         }
-        peerCalls
+        peers
             .members(peer, options.getElectionTimeoutMs())
             .onSuccess(reply -> answered(peer, reply.json()));
       }
@@ -292,8 +290,8 @@ public final class MemberAddresses {
     reported.clear();
     for (MembershipEntry.Member member : core.log().memberships().inForce().members()) {
       PeerAddress recorded = ConfirmedAddresses.of(member);
-      PeerAddress found = endpoint.foundAt(member.id());
-      listed.observe(member.id(), endpoint::advertisedAt);
+      PeerAddress found = peers.endpoint().foundAt(member.id());
+      listed.observe(member.id(), peers.endpoint()::advertisedAt);
       // No request moves a leader, so one that is found elsewhere has yet to record that.
       boolean isOutdated =
           member.id().equals(core.leaderId()) && found != null && !found.equals(recorded);

@@ -17,6 +17,7 @@ import io.vertxraft.spi.RaftScheduler;
  * @param stateMachineContext the context on which the state machine runs
  * @param core the consensus core
  * @param host runs the core in turns
+ * @param peers sends messages and requests to the peers, once the member has started
  * @param addresses gives the transport the addresses of the peers
  * @param bootstrap the request to create the group
  * @param events publishes events
@@ -31,6 +32,7 @@ public record MemberContext(
     CallContext stateMachineContext,
     RaftCore core,
     ConsensusHost host,
+    PeerCalls peers,
     MemberAddresses addresses,
     BootstrapRequest bootstrap,
     MemberEvents events,

@@ -9,6 +9,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.PeerRpc;
 import io.vertxraft.protocol.ReadIndexReply;
 import io.vertxraft.protocol.ReadIndexRequest;
@@ -31,8 +32,8 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * Sends RPC requests to peers and matches their replies. Confined to the node's context, on which
- * the replies also arrive.
+ * A member's connection to its peers: sends messages and RPC requests, and matches the replies.
+ * Confined to the node's context, on which the replies also arrive.
  *
  * <p>A request id consists of 23 bits chosen at random for each run of the member and a 40-bit
  * counter. A member accepts one sender's forwarded commands only in increasing id order, so that a
@@ -50,7 +51,6 @@ public final class PeerCalls {
       String peer, Class<? extends PeerRpc> answer, long deadline, Promise<PeerRpc> promise) {}
 
   private final RaftScheduler scheduler;
-  private final Transport.Endpoint endpoint;
   private final long timeoutNanos;
   private final long graceNanos;
   private String leader;
@@ -63,6 +63,9 @@ public final class PeerCalls {
   /** How much longer than the grace period each closing peer may take to answer. */
   private final Map<String, Long> closingNanos = new TreeMap<>();
 
+  /** Null until {@link #bind}. */
+  private Transport.Endpoint endpoint;
+
   private long nextId;
   private Consumer<PeerRpc> requested = request -> {};
 
@@ -72,13 +75,26 @@ public final class PeerCalls {
    * @param timeoutNanos the age after which an unanswered call is discarded
    * @param graceNanos how long a former leader may take to answer the commands forwarded to it
    */
-  public PeerCalls(
-      RaftScheduler scheduler, Transport.Endpoint endpoint, long timeoutNanos, long graceNanos) {
+  public PeerCalls(RaftScheduler scheduler, long timeoutNanos, long graceNanos) {
     this.scheduler = scheduler;
-    this.endpoint = endpoint;
     this.timeoutNanos = timeoutNanos;
     this.graceNanos = graceNanos;
-    this.nextId = scheduler.random(1L << 23) << SEQUENCE_BITS;
+  }
+
+  /** Sets the endpoint, which exists only after the member has joined the transport. */
+  public void bind(Transport.Endpoint joined) {
+    endpoint = joined;
+    nextId = scheduler.random(1L << 23) << SEQUENCE_BITS;
+  }
+
+  /** Returns the endpoint; call only after {@link #bind}. */
+  public Transport.Endpoint endpoint() {
+    return endpoint;
+  }
+
+  /** Sends a message that expects no reply. */
+  public void send(String to, Message message) {
+    endpoint.send(to, message);
   }
 
   /** Sets a listener for the requests that are sent. */

@@ -38,9 +38,9 @@ final class MemberReports {
    *
    * @param own describes this member's checksums
    */
-  MemberReports(MemberContext parts, PeerCalls peerCalls, Supplier<RaftStatus> own) {
+  MemberReports(MemberContext parts, Supplier<RaftStatus> own) {
     this.parts = parts;
-    this.peerCalls = peerCalls;
+    this.peerCalls = parts.peers();
     this.own = own;
   }
 

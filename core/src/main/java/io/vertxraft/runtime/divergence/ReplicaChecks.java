@@ -17,7 +17,6 @@ import io.vertxraft.runtime.apply.ReplyChecksum;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.RaftScheduler;
@@ -53,8 +52,8 @@ public final class ReplicaChecks {
 
   private final long replayedTerm;
 
-  private MemberReports reports;
-  private ReplicaRepair repair;
+  private final MemberReports reports;
+  private final ReplicaRepair repair;
   private RaftScheduler.Timer timer;
 
   /** Whether the state was rebuilt or loaded, and no check has followed. */
@@ -86,15 +85,15 @@ public final class ReplicaChecks {
     this.proposals = proposals;
     this.own = new OwnChecksums(parts, this::taken);
     this.divergence = new Divergence(parts, alarm, storageFailed);
+    this.reports = new MemberReports(parts, this::ownStatus);
+    this.repair = new ReplicaRepair(parts, applier, snapshots, reports, divergence, this::append);
     this.replayedIndex = core.log().lastIndex();
     this.replayedTerm = core.log().termAt(replayedIndex);
     this.unchecked = replayedIndex > 0;
   }
 
   /** Starts the periodic checks; before the member serves anything. */
-  public void start(PeerCalls peerCalls) {
-    reports = new MemberReports(parts, peerCalls, this::ownStatus);
-    repair = new ReplicaRepair(parts, applier, snapshots, reports, divergence, this::append);
+  public void start() {
     divergence.start();
     scheduleNext();
   }
@@ -105,10 +104,8 @@ public final class ReplicaChecks {
     if (timer != null) {
       timer.cancel();
     }
-    if (reports != null) {
-      reports.stop();
-      repair.stop(cause);
-    }
+    reports.stop();
+    repair.stop(cause);
   }
 
   /** Adds the checksums and the verdict to a status. */

@@ -9,7 +9,6 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.spi.Transport;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -58,16 +57,11 @@ public final class ForeignGroups {
   private final RaftCore core;
   private final MemberIdentity identity;
   private final Map<String, Foreigner> foreigners = new TreeMap<>();
-  private Transport.Endpoint endpoint;
 
   public ForeignGroups(MemberContext parts, MemberIdentity identity) {
     this.parts = parts;
     this.core = parts.core();
     this.identity = identity;
-  }
-
-  public void start(Transport.Endpoint newEndpoint) {
-    endpoint = newEndpoint;
   }
 
   /** Records a message from this node's own group. */
@@ -111,12 +105,15 @@ public final class ForeignGroups {
         && identity.origin().groupId() != 0) {
       foreigner.toldAt = now;
       MembershipEntry claim = core.log().memberships().at(core.commitIndex());
-      endpoint.send(
-          from, new IntroductionRequest(UNASKED, true, 0, false, claim, strays(sender.groupId())));
+      parts
+          .peers()
+          .send(
+              from,
+              new IntroductionRequest(UNASKED, true, 0, false, claim, strays(sender.groupId())));
     } else if (MemberIdentity.isOfLeader(message)) {
       // The origin of any reply shows that leader that this node is not its member.
       foreigner.toldAt = now;
-      endpoint.send(from, core.introduce(UNASKED, from, 0));
+      parts.peers().send(from, core.introduce(UNASKED, from, 0));
     }
   }
 

@@ -18,7 +18,6 @@ import io.vertxraft.runtime.format.EarlierMembers;
 import io.vertxraft.runtime.membership.AddressWatch;
 import io.vertxraft.runtime.membership.MembershipEvents;
 import io.vertxraft.spi.GroupStorage;
-import io.vertxraft.spi.Transport;
 import java.util.List;
 
 /**
@@ -29,7 +28,6 @@ public final class MemberIdentity {
   private final MemberContext parts;
   private final RaftCore core;
   private final GroupStorage storage;
-  private Transport.Endpoint endpoint;
   private volatile Origin origin;
   private MembershipEntry told;
 
@@ -55,12 +53,11 @@ public final class MemberIdentity {
     return core.log().memberships().at(core.commitIndex());
   }
 
-  /** Sets the transport endpoint and announces this member's origin; call before the first turn. */
-  public void start(Transport.Endpoint newEndpoint) {
-    endpoint = newEndpoint;
+  /** Announces this member's origin; call before the first turn. */
+  public void start() {
     // A transport that verifies its callers must already know where the peers are.
     followMembers();
-    if (!endpoint.announce(origin)) {
+    if (!parts.peers().endpoint().announce(origin)) {
       core.handshake().doWithoutIncarnations();
     }
     if (origin.groupId() != 0 && origin.groupId() != storage.groupIdentity()) {
@@ -78,7 +75,7 @@ public final class MemberIdentity {
     if (isOfLeader(message)) {
       groupOfLeader = sender.groupId();
     } else if (sender.groupId() == 0 && message instanceof HeartbeatReply) {
-      addresses.answered(endpoint, from, sender.incarnation());
+      addresses.answered(from, sender.incarnation());
     }
   }
 
@@ -114,7 +111,7 @@ public final class MemberIdentity {
   /** Updates the transport's peers when the membership in the log changes. */
   public void followMembers() {
     MembershipEntry inForce = core.log().memberships().inForce();
-    if (inForce != followed && endpoint != null) {
+    if (inForce != followed) {
       followed = inForce;
       reachesOthers = parts.addresses().follow(List.of());
     }
@@ -127,10 +124,7 @@ public final class MemberIdentity {
 
   /** Publishes committed membership changes, and stores the group identity once it is committed. */
   public void turnEnded() {
-    if (endpoint == null) {
-      return;
-    }
-    addresses.turnEnded(endpoint);
+    addresses.turnEnded();
     parts.addresses().turnEnded();
     MembershipLog log = core.log().memberships();
     if (log.inForce() == told) {
@@ -147,7 +141,7 @@ public final class MemberIdentity {
       // prefer the leader's identity.
       long groupId = groupOfLeader == 0 ? now.groupId() : groupOfLeader;
       origin = new Origin(groupId, origin.incarnation());
-      endpoint.announce(origin);
+      parts.peers().endpoint().announce(origin);
       remember(groupId);
     }
     MembershipEvents.describe(

@@ -20,11 +20,9 @@ import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.RaftMessage;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.StorageException;
-import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
 import java.util.HashMap;
 import java.util.List;
@@ -84,8 +82,6 @@ public final class StartupHandshake {
   /** Whether the member started with log entries to compare. */
   private boolean compares;
 
-  private Transport.Endpoint endpoint;
-  private PeerCalls peerCalls;
   private RaftScheduler.Timer timer;
   private boolean stopped;
 
@@ -122,10 +118,8 @@ public final class StartupHandshake {
     this.failureSink = failureSink;
   }
 
-  /** Sets the transport endpoint and starts the handshake. */
-  public void start(Transport.Endpoint newEndpoint, PeerCalls newPeerCalls) {
-    endpoint = newEndpoint;
-    peerCalls = newPeerCalls;
+  /** Starts the handshake. */
+  public void start() {
     compares = core.handshake().incarnation() != 0 && core.log().lastIndex() > 0;
     compares &= !core.handshake().isSkipped();
     if (parts.options().getRestartCheck() == RestartCheck.STRICT) {
@@ -234,7 +228,8 @@ public final class StartupHandshake {
   private void ask(String member, long now) {
     askedAt.put(member, now);
     int round = core.handshake().strict().round();
-    peerCalls
+    parts
+        .peers()
         .introduce(member, id -> core.handshake().request(id, member, core.isFounded()))
         .onSuccess(answer -> answered(member, round, answer));
   }
@@ -326,7 +321,7 @@ public final class StartupHandshake {
       ask(from, now);
     }
     if (core.handshake().mayAnswer(request)) {
-      endpoint.send(from, core.introduce(request.requestId(), from, sender.incarnation()));
+      parts.peers().send(from, core.introduce(request.requestId(), from, sender.incarnation()));
     }
   }
 
@@ -393,7 +388,7 @@ public final class StartupHandshake {
     foreignGroups.heardForeign(from, sender, message);
     splitBrain.heard(from, sender, message);
     if (message instanceof IntroductionRequest request) {
-      endpoint.send(from, core.introduce(request.requestId(), from, 0));
+      parts.peers().send(from, core.introduce(request.requestId(), from, 0));
       if (request.claim().isKnown()) {
         considerClaim(sender.groupId(), request);
       }

@@ -7,7 +7,6 @@ import io.vertxraft.runtime.context.ConfirmedAddresses;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.PeerAddress;
-import io.vertxraft.spi.Transport;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,7 +27,7 @@ public final class AddressWatch {
   }
 
   /** Checks the addresses at most once a second; called at the end of each turn. */
-  public void turnEnded(Transport.Endpoint endpoint) {
+  public void turnEnded() {
     if (!core.isLeader()) {
       return;
     }
@@ -39,7 +38,9 @@ public final class AddressWatch {
     lookedAt = now;
     for (MembershipEntry.Member member : core.log().memberships().inForce().members()) {
       PeerAddress found =
-          member.id().equals(core.nodeId()) ? self() : endpoint.foundAt(member.id());
+          member.id().equals(core.nodeId())
+              ? self()
+              : parts.peers().endpoint().foundAt(member.id());
       boolean isNews =
           found != null && !(found.host().equals(member.host()) && found.port() == member.port());
       if (isNews && mayReplace(found, member)) {
@@ -52,12 +53,12 @@ public final class AddressWatch {
    * Reports the address of a node without a group identity that has answered a heartbeat. Call it
    * before the core gets the reply, which may make it accept the node's directory.
    */
-  public void answered(Transport.Endpoint endpoint, String id, long incarnation) {
+  public void answered(String id, long incarnation) {
     MembershipEntry.Member member = core.log().memberships().inForce().member(id);
     if (member == null || member.incarnation() == incarnation) {
       return;
     }
-    PeerAddress found = endpoint.candidateAt(id);
+    PeerAddress found = parts.peers().endpoint().candidateAt(id);
     if (found != null && mayReplace(found, member)) {
       parts
           .host()

@@ -100,14 +100,11 @@ public final class MembershipRequests {
    * @param reachesOthers whether the transport can reach members that are added later
    */
   public MembershipRequests(
-      MemberContext parts,
-      PeerCalls peerCalls,
-      Supplier<List<String>> candidates,
-      BooleanSupplier reachesOthers) {
+      MemberContext parts, Supplier<List<String>> candidates, BooleanSupplier reachesOthers) {
     this.parts = parts;
     this.scheduler = parts.scheduler();
     this.core = parts.core();
-    this.peerCalls = peerCalls;
+    this.peerCalls = parts.peers();
     this.answers = new MembershipAnswers(parts, candidates, reachesOthers);
     this.outcomes = new ChangeOutcomes(parts.options(), core, peerCalls);
   }

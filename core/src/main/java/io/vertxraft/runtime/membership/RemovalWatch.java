@@ -45,11 +45,11 @@ public final class RemovalWatch {
    * @param excluded receives the reason when the member has been removed and no leader replicates
    *     to it any more, and null when that ends
    */
-  public RemovalWatch(MemberContext parts, PeerCalls peerCalls, Consumer<Rejected> excluded) {
+  public RemovalWatch(MemberContext parts, Consumer<Rejected> excluded) {
     this.excluded = excluded;
     this.parts = parts;
     this.core = parts.core();
-    this.peerCalls = peerCalls;
+    this.peerCalls = parts.peers();
     this.pauseNanos =
         TimeUnit.MILLISECONDS.toNanos(PAUSE_TIMEOUTS * parts.options().getElectionTimeoutMs());
   }

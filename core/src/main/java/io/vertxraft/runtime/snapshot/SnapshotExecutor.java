@@ -29,7 +29,6 @@ import io.vertxraft.spi.Room;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;
-import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -123,20 +122,16 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
   }
 
-  /**
-   * Starts serving and taking snapshots.
-   *
-   * @param endpoint the transport to the other members
-   */
-  public void start(Transport.Endpoint endpoint) {
+  /** Starts serving and taking snapshots. */
+  public void start() {
     started = true;
-    installer.start(endpoint);
+    installer.start();
     server =
         new SnapshotServer(
             parts.scheduler(),
             parts.storage().snapshots(),
             catalog,
-            endpoint::send,
+            parts.peers()::send,
             this::foundUnreadable);
     reclaimer =
         new SpaceReclaimer(

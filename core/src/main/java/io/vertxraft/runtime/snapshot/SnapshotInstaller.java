@@ -14,7 +14,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Slots;
 import io.vertxraft.spi.SnapshotManifest;
-import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,7 +65,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
   private Slots.Ticket slot;
 
   /** Separate from the member's other RPCs, because these need a longer timeout. */
-  private PeerCalls peerCalls;
+  private final PeerCalls peerCalls;
 
   private SnapshotDownload download;
 
@@ -89,21 +88,19 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
     this.parts = parts;
     this.catalog = catalog;
     this.listener = listener;
+    long timeoutMs = SnapshotDownload.silenceMaxMs(parts.options().getSnapshots());
+    this.peerCalls = new PeerCalls(parts.scheduler(), TimeUnit.MILLISECONDS.toNanos(timeoutMs), 0);
   }
 
-  void start(Transport.Endpoint endpoint) {
-    long timeoutMs = SnapshotDownload.silenceMaxMs(parts.options().getSnapshots());
-    peerCalls =
-        new PeerCalls(parts.scheduler(), endpoint, TimeUnit.MILLISECONDS.toNanos(timeoutMs), 0);
+  void start() {
+    peerCalls.bind(parts.peers().endpoint());
   }
 
   void stop() {
     end();
     releaseSlot();
     failRepair(new VertxException("the member has stopped", true));
-    if (peerCalls != null) {
-      peerCalls.close();
-    }
+    peerCalls.close();
   }
 
   void answered(String from, SnapshotReply reply) {

@@ -12,6 +12,7 @@ import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PeerCallsTest {
@@ -31,7 +32,12 @@ class PeerCallsTest {
           return Future.succeededFuture();
         }
       };
-  private final PeerCalls calls = new PeerCalls(scheduler, endpoint, Long.MAX_VALUE / 2, 0);
+  private final PeerCalls calls = new PeerCalls(scheduler, Long.MAX_VALUE / 2, 0);
+
+  @BeforeEach
+  void bind() {
+    calls.bind(endpoint);
+  }
 
   private void pass(long ms) {
     scheduler.advance(TimeUnit.MILLISECONDS.toNanos(ms));
