@@ -11,9 +11,9 @@ import io.vertxraft.runtime.command.AppendPolicy;
 import io.vertxraft.runtime.command.AppliedState;
 import io.vertxraft.runtime.command.CopyRecord;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.SnapshotManifest;
 import java.lang.System.Logger;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -38,9 +38,7 @@ final class CopyHold implements AppendPolicy.Copy {
   private final AppliedState applied;
   private final Consumer<Throwable> storageFailed;
 
-  /** Null unless the state machine has timers. */
-  private final TimedState timed;
-
+  private final Optional<TimedState> timed;
   private final boolean hasPresence;
 
   private CopyRecord mark = CopyRecord.NONE;
@@ -61,8 +59,8 @@ final class CopyHold implements AppendPolicy.Copy {
     this.opened = opened;
     this.applied = applied;
     this.storageFailed = storageFailed;
-    this.timed = Wrapped.find(parts.stateMachine(), TimedState.class);
-    this.hasPresence = Wrapped.find(parts.stateMachine(), PresenceState.class) != null;
+    this.timed = parts.features().timed();
+    this.hasPresence = parts.features().presence().isPresent();
   }
 
   /**
@@ -71,7 +69,7 @@ final class CopyHold implements AppendPolicy.Copy {
    * @param isRelocated the result of {@link Relocation#check}; false on a host
    */
   void start(boolean isRelocated) {
-    if (timed == null && !hasPresence) {
+    if (timed.isEmpty() && !hasPresence) {
       return;
     }
     MemberMetadata metadata = opened.metadata();
@@ -80,7 +78,7 @@ final class CopyHold implements AppendPolicy.Copy {
         place != 0 && place != metadata.place() && Relocation.isElsewhere(parts, opened);
     mark = metadata.copyMark();
     CopyCause cause = causeAtStart(hasMoved);
-    if (cause != null && (hasPresence || timed.actsByItself())) {
+    if (cause != null && (hasPresence || timed.orElseThrow().actsByItself())) {
       store(new CopyRecord(cause, core.log().lastIndex(), core.log().lastTerm()));
     }
     metadata.place(place).onFailure(storageFailed::accept);
@@ -130,7 +128,7 @@ final class CopyHold implements AppendPolicy.Copy {
 
   @Override
   public boolean startsReadOnly() {
-    return timed != null;
+    return timed.isPresent();
   }
 
   /**

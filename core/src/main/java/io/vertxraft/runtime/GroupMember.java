@@ -2,7 +2,6 @@ package io.vertxraft.runtime;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.ThreadingModel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Backup;
@@ -21,11 +20,8 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.impl.reads.ReadGate;
-import io.vertxraft.impl.state.ConvertingState;
-import io.vertxraft.impl.state.CountedState;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.ObservedState;
-import io.vertxraft.impl.state.PublishedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.runtime.apply.AppliedView;
@@ -55,9 +51,9 @@ import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.context.StateFeatures;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.VertxScheduler;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.format.UnvalidatedCommands;
 import io.vertxraft.runtime.health.MemberHealth;
@@ -73,7 +69,6 @@ import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -143,6 +138,7 @@ final class GroupMember {
       RaftOptions options,
       RaftScheduler scheduler,
       StateMachine stateMachine,
+      StateFeatures features,
       MemberRecovery.Opened opened,
       NodeCalls calls,
       Supplier<RaftStatus> status,
@@ -167,24 +163,22 @@ final class GroupMember {
             opened.storage(),
             scheduler,
             this::storageFailed);
-    ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);
-    this.health = newHealth(Objects.requireNonNullElse(observed, ObservedState.NONE));
-    this.parts = newContext(probe);
+    this.health = newHealth(features.observed());
+    this.parts = newContext(features, probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
     SnapshotLoader loader = new SnapshotLoader(parts, opened.toLoad());
-    this.applier =
-        new Applier(
-            parts, opened.state(), loader, Wrapped.find(stateMachine, ConvertingState.class));
+    this.applier = new Applier(parts, opened.state(), loader);
     calls.feeds().attach(parts, applier, this::storageFailed);
     this.snapshots =
         new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);
     this.room = new LogRoom(parts, applier, snapshots, health::witnessLog);
-    this.stateLimit = newStateLimit(Wrapped.find(stateMachine, CountedState.class));
+    this.stateLimit =
+        new StateLimit(parts, opened.metadata(), snapshots::newestBytes, this::storageFailed);
     this.transfers = new TransferCalls(parts);
     this.logTime = new LogTime(parts, new AppliedView(applier));
     this.copy = new CopyHold(parts, opened, new AppliedView(applier), this::storageFailed);
-    EvaluatingState evaluating = Wrapped.find(stateMachine, EvaluatingState.class);
+    EvaluatingState evaluating = features.evaluating();
     this.versions = newVersionGate(evaluating);
     this.finalizer = new UpgradeFinalizer(parts, versions, new AppliedView(applier));
     this.replicas =
@@ -192,7 +186,7 @@ final class GroupMember {
             parts, applier, snapshots, proposals, this::diverged, this::storageFailed);
     this.router = newRouter(evaluating);
     this.notices = newNotices();
-    this.gate = newGate(stateMachine);
+    this.gate = MemberGate.of(parts, calls.reads(), applier);
     this.reads = new ReadRouter(parts, calls.reads(), applier, gate);
     this.effects = newEffects();
     this.identity = new MemberIdentity(parts);
@@ -235,22 +229,6 @@ final class GroupMember {
     connectStages(path);
   }
 
-  private StateLimit newStateLimit(CountedState state) {
-    return new StateLimit(
-        parts, state, opened.metadata(), snapshots::newestBytes, this::storageFailed);
-  }
-
-  /** Another threading model suggests handlers that block. */
-  private MemberGate newGate(StateMachine stateMachine) {
-    PublishedState state = Wrapped.find(stateMachine, PublishedState.class);
-    boolean isWrapped = Wrapped.behindLibrary(stateMachine) != state;
-    return state != null
-            && state.publishes()
-            && options.getStateMachineThreading() == ThreadingModel.EVENT_LOOP
-        ? new MemberGate(parts, state, isWrapped, health.stateMachine(), calls.reads(), applier)
-        : null;
-  }
-
   /** Adds the links that lead back to earlier stages, which no constructor can be given. */
   private void connectStages(WritePath path) {
     host.connect(turns::endTurn);
@@ -278,7 +256,7 @@ final class GroupMember {
         calls.shared().supervision());
   }
 
-  private MemberContext newContext(Probe probe) {
+  private MemberContext newContext(StateFeatures features, Probe probe) {
     PeerCalls peers =
         new PeerCalls(
             scheduler,
@@ -289,6 +267,7 @@ final class GroupMember {
         scheduler,
         opened.storage(),
         health.stateMachine(),
+        features,
         new CallContext(opened.context(), VertxScheduler.vitalsOf(scheduler)),
         core,
         host,
@@ -342,10 +321,7 @@ final class GroupMember {
 
   private VersionGate newVersionGate(EvaluatingState evaluating) {
     return new VersionGate(
-        parts,
-        new AppliedView(applier),
-        logTime::nowMs,
-        version -> evaluating != null && evaluating.evaluatesAt(version));
+        parts, new AppliedView(applier), logTime::nowMs, evaluating::evaluatesAt);
   }
 
   private ProposalRouter newRouter(EvaluatingState evaluating) {
@@ -360,7 +336,7 @@ final class GroupMember {
             new AppendPolicy(parts, applied, logTime, copy),
             logTime,
             logWriter::writesInFlight);
-    if (evaluating != null && evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {
+    if (evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {
       QuorumClock clock =
           new QuorumClock(
               scheduler,
@@ -370,9 +346,8 @@ final class GroupMember {
       evaluating
           .workerRecords()
           .ifPresent(workers -> health.watchTasks(() -> workers.lateness(logTime.nowMs())));
-      Evaluations.Links links =
-          new Evaluations.Links(health.stateMachine(), clock, order::clear, failureSink);
-      created.evaluateWith(new Evaluations(parts, evaluating, applied, proposals, logTime, links));
+      Evaluations.Links links = new Evaluations.Links(clock, order::clear, failureSink);
+      created.evaluateWith(new Evaluations(parts, applied, proposals, logTime, links));
     }
     return created;
   }

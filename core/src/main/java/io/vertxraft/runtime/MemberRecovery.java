@@ -18,6 +18,7 @@ import io.vertxraft.runtime.apply.EntrySkips;
 import io.vertxraft.runtime.apply.SessionTable;
 import io.vertxraft.runtime.apply.StateAtStart;
 import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.context.StateFeatures;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.runtime.identity.SecondGroup;
@@ -94,6 +95,7 @@ final class MemberRecovery {
   private final RaftScheduler scheduler;
   private final RaftStorage raftStorage;
   private final StateMachine stateMachine;
+  private final StateFeatures features;
   private final StateMachineContext stateMachineContext;
   private final Promise<Long> appliedIndex = Promise.promise();
   private final Map<Long, String> unreadable = new TreeMap<>();
@@ -117,11 +119,13 @@ final class MemberRecovery {
       RaftScheduler scheduler,
       RaftStorage raftStorage,
       StateMachine stateMachine,
+      StateFeatures features,
       StateMachineContext stateMachineContext) {
     this.options = options;
     this.scheduler = scheduler;
     this.raftStorage = raftStorage;
     this.stateMachine = stateMachine;
+    this.features = features;
     this.stateMachineContext = stateMachineContext;
   }
 
@@ -160,7 +164,7 @@ final class MemberRecovery {
                 return leaveSecondGroup().compose(left -> openStorage(identity));
               }
               requireHelpAgainstDamage();
-              return MemberRole.settle(options, stateMachine, storage, metadata)
+              return MemberRole.settle(options, features.isWitness(), storage, metadata)
                   .compose(ignored -> requireVoters())
                   .compose(ignored -> recordPromise());
             });
@@ -352,7 +356,7 @@ final class MemberRecovery {
                               } else {
                                 appliedIndex.tryFail(
                                     StateMachineFailures.redact(
-                                        stateMachine,
+                                        features.observed(),
                                         "durableAppliedIndex",
                                         log.lastIndex(),
                                         done.cause()));

@@ -4,13 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.state.WitnessState;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RecoveredLog;
 import io.vertxraft.spi.SnapshotManifest;
@@ -27,11 +24,7 @@ final class MemberRole {
 
   /** Checks the options and the directory before the start, and records a new witness. */
   static Future<Void> settle(
-      RaftOptions options,
-      StateMachine stateMachine,
-      GroupStorage storage,
-      MemberMetadata metadata) {
-    boolean isWitness = Wrapped.find(stateMachine, WitnessState.class) != null;
+      RaftOptions options, boolean isWitness, GroupStorage storage, MemberMetadata metadata) {
     String id = options.getNodeId();
     RecoveredLog log = storage.recovered();
     List<SnapshotManifest> snapshots = storage.snapshots().list();

@@ -25,6 +25,7 @@ import io.vertxraft.runtime.context.ConfirmedAddresses;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.context.StateFeatures;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.VertxScheduler;
@@ -66,6 +67,7 @@ final class NodeLifecycle {
 
   private final RaftOptions options;
   private final StateMachine stateMachine;
+  private final StateFeatures features;
   private final StateMachineContext stateMachineContext;
   private final RaftStorage storage;
   private final Transport transport;
@@ -119,6 +121,7 @@ final class NodeLifecycle {
       Function<ClientRequest, Future<ClientReply>> clients) {
     this.options = options;
     this.stateMachine = stateMachine;
+    this.features = StateFeatures.of(stateMachine);
     this.stateMachineContext = stateMachineContext;
     this.storage = storage;
     this.transport = transport;
@@ -127,6 +130,10 @@ final class NodeLifecycle {
     this.probe = probe;
     this.calls = calls;
     this.clients = clients;
+  }
+
+  StateFeatures features() {
+    return features;
   }
 
   /** Returns the advertised attributes; may be called on any thread. */
@@ -187,7 +194,9 @@ final class NodeLifecycle {
   private void open() {
     vitals.watch(onLostTask);
     stateMachineContext.whenLeaving(() -> scheduler.execute(this::close));
-    recovery = new MemberRecovery(options, scheduler, storage, stateMachine, stateMachineContext);
+    recovery =
+        new MemberRecovery(
+            options, scheduler, storage, stateMachine, features, stateMachineContext);
     run(
         PortGuard.check(transport, CurrentMembers.self(options).getHost())
             .compose(allowed -> recovery.open(identity())));
@@ -211,7 +220,15 @@ final class NodeLifecycle {
   private Future<Void> createMember(MemberRecovery.Opened opened) {
     member =
         new GroupMember(
-            options, scheduler, stateMachine, opened, calls, this::status, probe, new Failures());
+            options,
+            scheduler,
+            stateMachine,
+            features,
+            opened,
+            calls,
+            this::status,
+            probe,
+            new Failures());
     return transport
         .join(
             identity(),

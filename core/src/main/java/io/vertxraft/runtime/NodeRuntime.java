@@ -53,7 +53,6 @@ import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.impl.state.ObservedState;
-import io.vertxraft.impl.state.WitnessState;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.apply.ChangeFeed;
@@ -64,10 +63,10 @@ import io.vertxraft.runtime.command.BacklogReport;
 import io.vertxraft.runtime.command.CommandStreamImpl;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.HostServices;
+import io.vertxraft.runtime.context.StateFeatures;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.VertxScheduler;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
@@ -158,7 +157,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
             this::serve);
     calls.admin(request -> AdminRequests.execute(this, request));
     requireValidVersion(stateMachine);
-    if (shared.isHosted() && Wrapped.find(stateMachine, WitnessState.class) != null) {
+    if (shared.isHosted() && features().isWitness()) {
       throw new IllegalArgumentException(
           format(
               "the state machine of group '%s' is StateMachine.witness(), but hosts support no witnesses: return one with a state",
@@ -190,10 +189,14 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
     return stateMachine;
   }
 
+  /** Returns what the state machine offers beyond its public interface. */
+  public StateFeatures features() {
+    return life.features();
+  }
+
   /** Returns the {@linkplain ObservedState#notice notice} of the member's status, or null. */
   public String notice() {
-    ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);
-    String ofState = observed == null ? null : observed.notice();
+    String ofState = features().observed().notice();
     GroupMember running = member();
     return running == null ? ofState : running.notice(ofState);
   }

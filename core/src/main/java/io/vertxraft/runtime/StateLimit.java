@@ -51,12 +51,11 @@ final class StateLimit {
 
   StateLimit(
       MemberContext parts,
-      CountedState state,
       MemberMetadata metadata,
       LongSupplier snapshotBytes,
       Consumer<Throwable> storageFailed) {
     this.parts = parts;
-    this.state = state;
+    this.state = parts.features().counted().orElse(null);
     this.metadata = metadata;
     this.snapshotBytes = snapshotBytes;
     this.storageFailed = storageFailed;

@@ -5,12 +5,12 @@ import io.vertx.core.Promise;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.state.EvaluatingState;
+import io.vertxraft.impl.state.WorkerRecords;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -35,16 +35,15 @@ final class TransferCalls {
 
   /** Like {@link #begin}, but first lets the running attempts finish, which would be repeated. */
   Future<Void> request(String target) {
-    EvaluatingState state = Wrapped.find(parts.stateMachine(), EvaluatingState.class);
+    Optional<WorkerRecords> workers = parts.features().evaluating().workerRecords();
     boolean hasSuccessor =
         core.configuration().voters().stream()
             .anyMatch(id -> !id.equals(core.nodeId()) && (target == null || target.equals(id)));
-    if (state == null || state.workerRecords().isEmpty() || !core.isLeader() || !hasSuccessor) {
+    if (workers.isEmpty() || !core.isLeader() || !hasSuccessor) {
       return begin(target);
     }
     Promise<Void> transfer = Promise.promise();
-    state
-        .workerRecords()
+    workers
         .get()
         .pause(transfer.future(), Long.MAX_VALUE)
         .onComplete(finished -> scheduler.execute(() -> begin(target).onComplete(transfer)));

@@ -163,9 +163,8 @@ public final class Applier {
   /** The conversions to rehearse after the replay; null if there are none, and afterwards. */
   private ConvertingState unrehearsed;
 
-  /** Creates the applier of one member; {@code conversions} may be null. */
-  public Applier(
-      MemberContext parts, StateAtStart start, Loader loader, ConvertingState conversions) {
+  /** Creates the applier of one member. */
+  public Applier(MemberContext parts, StateAtStart start, Loader loader) {
     this.scheduler = parts.scheduler();
     this.stateMachineContext = parts.stateMachineContext();
     this.stateMachine = parts.stateMachine();
@@ -173,7 +172,7 @@ public final class Applier {
     this.core = parts.core();
     this.requestTurn = () -> parts.host().step(unchanged -> {});
     this.log = core.log();
-    unrehearsed(conversions);
+    unrehearsed(parts.features().converting().orElse(null));
     this.options = parts.options();
     this.probe = parts.probe();
     this.loader = loader;

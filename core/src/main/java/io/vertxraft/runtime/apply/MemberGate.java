@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.apply;
 
 import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.consensus.LeaseState;
@@ -51,26 +52,31 @@ public final class MemberGate implements ReadGate {
   private boolean isClosed;
 
   /**
-   * Creates a gate that confirms nothing before the first turn.
-   *
-   * @param isWrapped whether the application has wrapped the state machine that publishes the state
+   * Creates a gate that confirms nothing before the first turn, or returns null if queries must run
+   * on the state machine's context. Another threading model suggests handlers that block.
    */
-  public MemberGate(
-      MemberContext parts,
-      PublishedState state,
-      boolean isWrapped,
-      StateMachineCalls calls,
-      PendingReads reads,
-      Applier applier) {
+  public static MemberGate of(MemberContext parts, PendingReads reads, Applier applier) {
+    return parts.options().getStateMachineThreading() == ThreadingModel.EVENT_LOOP
+        ? parts
+            .features()
+            .published()
+            .filter(PublishedState::publishes)
+            .map(state -> new MemberGate(parts, state, reads, applier))
+            .orElse(null)
+        : null;
+  }
+
+  private MemberGate(
+      MemberContext parts, PublishedState state, PendingReads reads, Applier applier) {
     this.parts = parts;
     this.scheduler = parts.scheduler();
     this.host = parts.host();
     this.state = state;
-    this.calls = calls;
+    this.calls = parts.stateMachine();
     this.reads = reads;
     this.applier = applier;
     this.direct =
-        isWrapped
+        parts.features().isWrapped()
             ? null
             : new DirectQueries(parts.options(), scheduler, scheduler::nanoTime, state);
     applier.queries().include(direct);

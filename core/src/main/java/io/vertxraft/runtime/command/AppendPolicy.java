@@ -16,9 +16,9 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
-import io.vertxraft.runtime.context.Wrapped;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Enforces read-only mode and the limits of the session table on the leader, before the log.
@@ -55,7 +55,7 @@ public final class AppendPolicy {
   private final LogTime time;
 
   /** Null unless the clients of the state machine find each other. */
-  private final PresenceState presence;
+  private final Optional<PresenceState> presence;
 
   /** The term in which this member last led. The fields below belong to it. */
   private long term;
@@ -81,7 +81,7 @@ public final class AppendPolicy {
   public AppendPolicy(MemberContext parts, AppliedState applied, LogTime time, Copy copy) {
     this.host = parts.host();
     this.copy = copy;
-    this.presence = Wrapped.find(parts.stateMachine(), PresenceState.class);
+    this.presence = parts.features().presence();
     this.time = time;
     this.options = parts.options();
     this.core = parts.core();
@@ -227,7 +227,7 @@ public final class AppendPolicy {
 
   /** Until a leader is ready, the entry that records a copy may be in its log, but not applied. */
   private boolean mayHaveInherited() {
-    if (presence == null || hasNoInherited) {
+    if (presence.isEmpty() || hasNoInherited) {
       return false;
     }
     hasNoInherited = core.isReady() && !copy.isMarked() && applied.inheritedUntilMs() == 0;
@@ -237,7 +237,7 @@ public final class AppendPolicy {
   private boolean joins(Envelope command) {
     return CommandBodies.commandsOf(command).stream()
         .map(part -> Buffer.buffer().appendBytes(part.bytes(), part.from(), part.length()))
-        .anyMatch(presence::joins);
+        .anyMatch(presence.get()::joins);
   }
 
   private Rejected awaitsInherited() {

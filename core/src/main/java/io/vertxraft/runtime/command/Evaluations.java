@@ -16,7 +16,6 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
-import io.vertxraft.runtime.context.StateMachineCalls;
 import java.lang.System.Logger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,11 +47,7 @@ import java.util.function.Consumer;
  */
 public final class Evaluations {
   /** What the queue needs from the rest of the member. */
-  public record Links(
-      StateMachineCalls calls,
-      QuorumClock clock,
-      Runnable forgetSessionOrder,
-      Consumer<Throwable> failed) {}
+  public record Links(QuorumClock clock, Runnable forgetSessionOrder, Consumer<Throwable> failed) {}
 
   private static final Logger LOG = Logs.of(Evaluations.class);
   private static final long NO_CHAIN = -1;
@@ -132,14 +127,13 @@ public final class Evaluations {
   /** Creates the queue of a member whose state machine evaluates under its own version. */
   public Evaluations(
       MemberContext parts,
-      EvaluatingState state,
       AppliedState applied,
       PendingProposals proposals,
       LogTime time,
       Links links) {
     this.parts = parts;
     this.core = parts.core();
-    this.state = state;
+    this.state = parts.features().evaluating();
     this.workers = state.workerRecords();
     this.applied = applied;
     this.proposals = proposals;
@@ -391,8 +385,8 @@ public final class Evaluations {
   /** Runs on the state machine's context. */
   private void run(Batch started, boolean restarts, boolean records) {
     try {
-      links
-          .calls()
+      parts
+          .stateMachine()
           .evaluate(
               state::evaluating,
               () -> {

@@ -8,7 +8,6 @@ import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -50,8 +49,6 @@ public final class LogTime {
   private final AppliedState applied;
   private final LogClock clock = new LogClock();
   private final boolean isTimed;
-
-  /** Null unless the state machine may evaluate commands. */
   private final EvaluatingState evaluating;
 
   private BooleanSupplier isReadOnly = () -> false;
@@ -78,8 +75,8 @@ public final class LogTime {
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.applied = applied;
-    this.isTimed = Wrapped.find(parts.stateMachine(), TimedState.class) != null;
-    this.evaluating = Wrapped.find(parts.stateMachine(), EvaluatingState.class);
+    this.isTimed = parts.features().timed().isPresent();
+    this.evaluating = parts.features().evaluating();
   }
 
   /** Sets the source of a ready leader's mode. */
@@ -88,7 +85,7 @@ public final class LogTime {
   }
 
   private boolean isEvaluated() {
-    return evaluating != null && evaluating.evaluatesAt(applied.applicationVersion());
+    return evaluating.evaluatesAt(applied.applicationVersion());
   }
 
   /** Returns whether this leader holds the timers back, because the group is read-only. */

@@ -20,11 +20,11 @@ import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
@@ -54,10 +54,7 @@ public final class ProposalRouter {
   private final AppendPolicy policy;
   private final LogTime time;
   private final AppliedState applied;
-
-  /** Null unless the state machine has timers. */
-  private final TimedState timed;
-
+  private final Optional<TimedState> timed;
   private final IntSupplier writesInFlight;
   private final GroupCommit waiting = new GroupCommit();
   private final AppendWindow window;
@@ -82,7 +79,7 @@ public final class ProposalRouter {
       IntSupplier writesInFlight) {
     this.policy = policy;
     this.applied = policy.applied();
-    this.timed = Wrapped.find(parts.stateMachine(), TimedState.class);
+    this.timed = parts.features().timed();
     this.time = time;
     this.versions = versions;
     this.parts = parts;
@@ -301,8 +298,8 @@ public final class ProposalRouter {
         evaluations.turnEnded();
       }
       if (core.isLeader()) {
-        boolean fires = timed != null && !time.holdsTimers();
-        proposals.lead(fires ? timed.timers() : null, fires ? time.nowMs() : 0);
+        boolean fires = timed.isPresent() && !time.holdsTimers();
+        proposals.lead(fires ? timed.get().timers() : null, fires ? time.nowMs() : 0);
       }
     }
     release();
@@ -324,7 +321,8 @@ public final class ProposalRouter {
     List<byte[]> commands = new ArrayList<>(batch.size());
     List<Proposal> taken = new ArrayList<>(batch.size());
     long timeMs = time.nowMs();
-    if (timed != null && batch.stream().anyMatch(each -> each.kind() == Envelope.Kind.READ_ONLY)) {
+    if (timed.isPresent()
+        && batch.stream().anyMatch(each -> each.kind() == Envelope.Kind.READ_ONLY)) {
       time.beforeSwitch(timeMs);
     }
     int queued = 0;

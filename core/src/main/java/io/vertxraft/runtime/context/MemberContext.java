@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.context;
 
 import io.vertxraft.RaftOptions;
-import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.spi.GroupStorage;
@@ -13,7 +12,8 @@ import io.vertxraft.spi.RaftScheduler;
  * @param options the member's options
  * @param scheduler the clock and the node's context
  * @param storage the group's storage
- * @param stateMachine the application's state machine
+ * @param stateMachine the application's state machine, wrapped so that its calls are monitored
+ * @param features what the state machine offers beyond its public interface
  * @param stateMachineContext the context on which the state machine runs
  * @param core the consensus core
  * @param host runs the core in turns
@@ -28,7 +28,8 @@ public record MemberContext(
     RaftOptions options,
     RaftScheduler scheduler,
     GroupStorage storage,
-    StateMachine stateMachine,
+    StateMachineCalls stateMachine,
+    StateFeatures features,
     CallContext stateMachineContext,
     RaftCore core,
     ConsensusHost host,

@@ -6,7 +6,6 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException;
 import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotsUnsupportedException;
-import io.vertxraft.StateMachine;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.logging.RateLimitedLog;
 import io.vertxraft.impl.state.ObservedState;
@@ -67,10 +66,7 @@ public final class StateMachineFailures {
 
   /** Redacts the failure of a start, save or load, unless a model has written its message. */
   public static Throwable redact(
-      StateMachine stateMachine, String method, long index, Throwable thrown) {
-    ObservedState observed = Wrapped.find(stateMachine, ObservedState.class);
-    return thrown != null && observed != null && observed.explains(thrown)
-        ? thrown
-        : redact(method, index, thrown);
+      ObservedState observed, String method, long index, Throwable thrown) {
+    return thrown != null && observed.explains(thrown) ? thrown : redact(method, index, thrown);
   }
 }

@@ -39,7 +39,6 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.context.HostBudgets;
-import io.vertxraft.runtime.context.Wrapped;
 import io.vertxraft.runtime.host.balancing.HostOperations;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.link.HostCalls;
@@ -420,8 +419,7 @@ public final class HostRuntime
     return replicas.all().values().stream()
         .map(Replica::node)
         .filter(Objects::nonNull)
-        .map(node -> Wrapped.find(node.stateMachine(), ObservedState.class))
-        .filter(Objects::nonNull)
+        .map(node -> node.features().observed())
         .toList();
   }
 

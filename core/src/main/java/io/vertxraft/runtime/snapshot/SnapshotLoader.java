@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VertxException;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.apply.SessionTable;
 import io.vertxraft.runtime.context.CallContext;
@@ -32,6 +33,7 @@ public final class SnapshotLoader implements Applier.Loader {
   private final RaftScheduler scheduler;
   private final SnapshotStorage storage;
   private final StateMachine stateMachine;
+  private final ObservedState observed;
   private final CallContext stateMachineContext;
   private final long timeoutMs;
   private final boolean isWitness;
@@ -50,6 +52,7 @@ public final class SnapshotLoader implements Applier.Loader {
     this.scheduler = parts.scheduler();
     this.storage = parts.storage().snapshots();
     this.stateMachine = parts.stateMachine();
+    this.observed = parts.features().observed();
     this.stateMachineContext = parts.stateMachineContext();
     this.timeoutMs = parts.options().getSnapshots().getLoadTimeoutMs();
     this.opened = opened;
@@ -164,7 +167,7 @@ public final class SnapshotLoader implements Applier.Loader {
     }
 
     private Throwable redacted(Throwable cause) {
-      return over ? cause : StateMachineFailures.redact(stateMachine, "loadSnapshot", index, cause);
+      return over ? cause : StateMachineFailures.redact(observed, "loadSnapshot", index, cause);
     }
 
     private Future<Void> call(CallbackGuard guard) {

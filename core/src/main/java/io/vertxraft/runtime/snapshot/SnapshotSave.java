@@ -290,7 +290,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     if (cause != null) {
       giveUp(
           StateMachineFailures.redact(
-              parts.stateMachine(), "saveSnapshot", head.lastIndex(), cause));
+              parts.features().observed(), "saveSnapshot", head.lastIndex(), cause));
     } else {
       stateMachineDone = true;
       pump();
