@@ -1,10 +1,10 @@
 package io.vertxraft.runtime;
 
 import io.vertx.core.Future;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.consensus.LogView;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.identity.SecondGroup;
-import java.util.function.Consumer;
 
 /**
  * Takes a member out of a {@linkplain SecondGroup second group}. The claim is recorded first, so
@@ -13,19 +13,19 @@ import java.util.function.Consumer;
 final class Fencing {
   private final MemberContext parts;
   private final MemberMetadata metadata;
-  private final Consumer<String> alarm;
+  private final Runnable onExcluded;
   private final FailureSink lifecycle;
 
   /**
    * Creates the fencing of one member.
    *
-   * @param alarm takes the advice for a member that has to keep its data
+   * @param onExcluded runs if the member has to keep its data, and so stays fenced
    */
   Fencing(
-      MemberContext parts, MemberMetadata metadata, Consumer<String> alarm, FailureSink lifecycle) {
+      MemberContext parts, MemberMetadata metadata, Runnable onExcluded, FailureSink lifecycle) {
     this.parts = parts;
     this.metadata = metadata;
-    this.alarm = alarm;
+    this.onExcluded = onExcluded;
     this.lifecycle = lifecycle;
   }
 
@@ -65,8 +65,12 @@ final class Fencing {
   }
 
   private void raiseAlarm() {
-    alarm.accept(
-        SecondGroup.advice(
-            parts.core().nodeId(), parts.options().getGroupId(), metadata.claimedBy()));
+    parts
+        .alarms()
+        .raise(
+            RaftAlarm.SECOND_GROUP,
+            SecondGroup.advice(
+                parts.core().nodeId(), parts.options().getGroupId(), metadata.claimedBy()));
+    onExcluded.run();
   }
 }

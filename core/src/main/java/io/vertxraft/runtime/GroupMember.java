@@ -19,9 +19,9 @@ import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.impl.state.EvaluatingState;
-import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.runtime.apply.AppliedView;
@@ -30,8 +30,10 @@ import io.vertxraft.runtime.apply.MemberGate;
 import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.apply.SessionOrder;
+import io.vertxraft.runtime.apply.StateReports;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.AppendPolicy;
+import io.vertxraft.runtime.command.BacklogReport;
 import io.vertxraft.runtime.command.Evaluations;
 import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
@@ -40,6 +42,7 @@ import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.command.QuorumClock;
 import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.command.VersionGate;
+import io.vertxraft.runtime.context.Alarms;
 import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.ConsensusHost;
@@ -52,14 +55,17 @@ import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StateFeatures;
+import io.vertxraft.runtime.context.StateMachineCalls;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.format.UnvalidatedCommands;
-import io.vertxraft.runtime.health.MemberHealth;
+import io.vertxraft.runtime.health.MemberMonitor;
 import io.vertxraft.runtime.identity.ForeignGroups;
+import io.vertxraft.runtime.identity.IdentityAlarms;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
+import io.vertxraft.runtime.membership.JoinTroubles;
 import io.vertxraft.runtime.membership.MembershipRequests;
 import io.vertxraft.runtime.membership.PeerFailures;
 import io.vertxraft.runtime.membership.RemovalWatch;
@@ -69,6 +75,7 @@ import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -89,13 +96,14 @@ final class GroupMember {
   private final RaftCore core;
   private final ConsensusHost host;
   private final MemberEvents events;
-  private final MemberHealth health;
+  private final MemberMonitor health;
   private final EventHistory history;
 
   private final MemberContext parts;
   private final LogWriter logWriter;
   private final LogReader logReader;
   private final Applier applier;
+  private final StateReports reports;
   private final SnapshotExecutor snapshots;
   private final LogRoom room;
   private final StateLimit stateLimit;
@@ -163,16 +171,14 @@ final class GroupMember {
             opened.storage(),
             scheduler,
             this::storageFailed);
-    this.health = newHealth(features.observed());
     this.parts = newContext(features, probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
     SnapshotLoader loader = new SnapshotLoader(parts, opened.toLoad());
     this.applier = new Applier(parts, opened.state(), loader);
     calls.feeds().attach(parts, applier, this::storageFailed);
-    this.snapshots =
-        new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);
-    this.room = new LogRoom(parts, applier, snapshots, health::witnessLog);
+    this.snapshots = new SnapshotExecutor(parts, applier, loader, opened.unreadable());
+    this.room = new LogRoom(parts, applier, snapshots);
     this.stateLimit =
         new StateLimit(parts, opened.metadata(), snapshots::newestBytes, this::storageFailed);
     this.transfers = new TransferCalls(parts);
@@ -183,20 +189,40 @@ final class GroupMember {
     this.finalizer = new UpgradeFinalizer(parts, versions, new AppliedView(applier));
     this.replicas =
         new ReplicaChecks(
-            parts, applier, snapshots, proposals, this::diverged, this::storageFailed);
+            parts,
+            applier,
+            snapshots,
+            proposals,
+            how -> views().diverged(how),
+            this::storageFailed);
     this.router = newRouter(evaluating);
+    this.identity = new MemberIdentity(parts);
+    this.foreignGroups = new ForeignGroups(parts, identity);
+    this.fencing =
+        new Fencing(
+            parts,
+            opened.metadata(),
+            () -> calls.exclude(Rejections.notLeader(parts)),
+            failureSink);
+    this.handshake =
+        new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
+    parts.alarms().watch(new IdentityAlarms(parts, handshake)::check);
+    this.reports = new StateReports(parts);
+    this.health =
+        new MemberMonitor(
+            parts,
+            proposals,
+            handshake::trouble,
+            logWriter::writeNanos,
+            List.of(proposals::look, logWriter::look, applier::look));
     this.notices = newNotices();
     this.gate = MemberGate.of(parts, calls.reads(), applier);
     this.reads = new ReadRouter(parts, calls.reads(), applier, gate);
     this.effects = newEffects();
-    this.identity = new MemberIdentity(parts);
-    this.foreignGroups = new ForeignGroups(parts, identity);
-    this.fencing = new Fencing(parts, opened.metadata(), this::fenced, failureSink);
-    this.handshake =
-        new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
     this.views = newViews();
     this.skips = new EntrySkipCalls(parts, opened.state().skips(), () -> stuck);
-    this.membership = new MembershipRequests(parts, health::candidates, identity::reachesOthers);
+    this.membership =
+        new MembershipRequests(parts, health.contacts()::candidates, identity::reachesOthers);
     this.removal = new RemovalWatch(parts, calls::exclude);
     this.bootstrap = new BootstrapCalls(parts);
     this.hosted = new HostedMember(parts, health, replicas, views, removal);
@@ -219,11 +245,13 @@ final class GroupMember {
             path,
             handshake,
             identity,
-            health,
+            health.contacts(),
+            notices,
             hosted,
             reads,
             skips,
             membership,
+            calls.admin(),
             status,
             failureSink);
     connectStages(path);
@@ -244,18 +272,6 @@ final class GroupMember {
         options.getNodeId(), opened.storage().events(), calls.shared().budgets().events());
   }
 
-  private MemberHealth newHealth(ObservedState observed) {
-    return new MemberHealth(
-        options,
-        scheduler,
-        core,
-        events,
-        unvalidated,
-        observed,
-        proposals,
-        calls.shared().supervision());
-  }
-
   private MemberContext newContext(StateFeatures features, Probe probe) {
     PeerCalls peers =
         new PeerCalls(
@@ -266,7 +282,7 @@ final class GroupMember {
         options,
         scheduler,
         opened.storage(),
-        health.stateMachine(),
+        new StateMachineCalls(unvalidated, scheduler::nanoTime),
         features,
         new CallContext(opened.context(), VertxScheduler.vitalsOf(scheduler)),
         core,
@@ -276,6 +292,7 @@ final class GroupMember {
         new BootstrapRequest(
             options.getNodeId(), "group", opened.storage().bootstrapFile(), scheduler),
         events,
+        new Alarms(options, scheduler, events, calls.shared().isHosted()),
         probe,
         calls.shared());
   }
@@ -342,10 +359,6 @@ final class GroupMember {
               scheduler,
               core,
               peer -> PeerClocks.ask(parts.peers(), peer, options.getElectionTimeoutMs()));
-      health.watchClock(clock::alarm);
-      evaluating
-          .workerRecords()
-          .ifPresent(workers -> health.watchTasks(() -> workers.lateness(logTime.nowMs())));
       Evaluations.Links links = new Evaluations.Links(clock, order::clear, failureSink);
       created.evaluateWith(new Evaluations(parts, applied, proposals, logTime, links));
     }
@@ -376,12 +389,11 @@ final class GroupMember {
   }
 
   void start(Transport.Endpoint endpoint) {
-    health.watchPeers(endpoint, handshake, parts);
     core.troubles(
-        health.troubles(this::obstacleToJoining, new PeerFailures(this::askStatus)::take));
+        new JoinTroubles(
+            health.contacts(), this::obstacleToJoining, new PeerFailures(this::askStatus)));
     parts.peers().bind(endpoint);
     router.start();
-    receiver.start(calls.admin());
     replicas.start();
     parts.addresses().start(Relocation.listed(parts, opened, this::storageFailed));
     // A host decides for its replicas, and a transport without connections dials nothing.
@@ -396,8 +408,6 @@ final class GroupMember {
     room.start();
     opened.storage().failureHandler(this::storageFailed);
     stateLimit.start();
-    health.watchWrites(logWriter::writeNanos);
-    health.watchSpace(room::diskAlarm, stateLimit::alarm);
     events.publish(
         RaftEventType.STARTED,
         null,
@@ -407,7 +417,7 @@ final class GroupMember {
     }
     fencing.start();
     shortenRecordedPromise();
-    health.watchProcess(List.of(proposals::look, logWriter::look, applier::look));
+    health.start();
     snapshots.start();
     if (opened.toLoad() != null) {
       applier.restore(opened.toLoad().manifest().lastIndex());
@@ -433,11 +443,6 @@ final class GroupMember {
               recorded,
               () -> opened.metadata().promiseNanos(promise).onFailure(this::storageFailed));
     }
-  }
-
-  private void fenced(String advice) {
-    health.fenced(advice);
-    calls.exclude(Rejections.notLeader(parts));
   }
 
   private void discovered(long group) {
@@ -505,7 +510,7 @@ final class GroupMember {
         .stateMachineContext()
         .call(
             () -> {
-              Future<?> applied = health.stateMachine().applied();
+              Future<?> applied = parts.stateMachine().applied();
               if (applied == null) {
                 ended.complete();
               } else {
@@ -518,7 +523,13 @@ final class GroupMember {
   void describe(RaftStatus target) {
     long now = scheduler.nanoTime();
     StatusBuilder.addCore(target, core, notices.roleSince(), now);
-    health.describe(target, opened.storage().room(), now);
+    health.describe(target, now);
+    reports.describe(target);
+    BacklogReport backlog = router.checkBacklog();
+    if (backlog != null) {
+      target.setBacklog(backlog.work()).setStalled(backlog.isStalled());
+    }
+    target.setAlarms(parts.alarms().describe(now));
     stateLimit.describe(target.getProcess());
     logTime.describe(target);
     copy.describe(target);
@@ -577,7 +588,7 @@ final class GroupMember {
   }
 
   String alarmText(String code) {
-    return health.alarmText(code);
+    return parts.alarms().textOf(code);
   }
 
   /** See {@link Transport.Receiver#mayDial}; may be called on any thread. */
@@ -732,7 +743,7 @@ final class GroupMember {
   }
 
   ForwardDrain newForwardDrain() {
-    return new ForwardDrain(parts, health::isResponsive);
+    return new ForwardDrain(parts, health.contacts()::isResponsive);
   }
 
   private boolean mayQuiesce() {
@@ -792,8 +803,7 @@ final class GroupMember {
     stuck.start();
   }
 
-  private void diverged(String how) {
-    health.diverged(how);
-    views.diverged(how);
+  private ViewPublisher views() {
+    return views;
   }
 }

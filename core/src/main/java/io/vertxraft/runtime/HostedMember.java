@@ -12,7 +12,7 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
-import io.vertxraft.runtime.health.MemberHealth;
+import io.vertxraft.runtime.health.MemberMonitor;
 import io.vertxraft.runtime.membership.RemovalWatch;
 import java.util.function.BooleanSupplier;
 
@@ -25,7 +25,7 @@ final class HostedMember implements Supervision.Supervised {
   private final MemberContext parts;
   private final RaftCore core;
   private final Supervision supervision;
-  private final MemberHealth health;
+  private final MemberMonitor health;
   private final ReplicaChecks checks;
   private final ViewPublisher views;
   private final CampaignGate gate;
@@ -39,7 +39,7 @@ final class HostedMember implements Supervision.Supervised {
 
   HostedMember(
       MemberContext parts,
-      MemberHealth health,
+      MemberMonitor health,
       ReplicaChecks checks,
       ViewPublisher views,
       RemovalWatch removal) {

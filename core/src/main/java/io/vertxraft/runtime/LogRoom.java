@@ -2,6 +2,7 @@ package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.WitnessStatus;
 import io.vertxraft.consensus.DiskReserve;
@@ -13,7 +14,6 @@ import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.Room;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Tells the consensus core whether this member has space for entries. A data member has none while
@@ -35,7 +35,6 @@ final class LogRoom {
   private final RaftCore core;
   private final Applier applier;
   private final SnapshotExecutor snapshots;
-  private final Consumer<String> alarm;
   private final long bytesMax;
 
   /** Begins with the last sample at or before the safe index. */
@@ -46,17 +45,13 @@ final class LogRoom {
   private boolean isAlarming;
   private boolean wasDiskLow;
 
-  /**
-   * Creates the watch of one member; {@code alarm} takes the text of a witness's alarm, or null.
-   */
-  LogRoom(
-      MemberContext parts, Applier applier, SnapshotExecutor snapshots, Consumer<String> alarm) {
+  LogRoom(MemberContext parts, Applier applier, SnapshotExecutor snapshots) {
     this.parts = parts;
     this.core = parts.core();
     this.applier = applier;
     this.snapshots = snapshots;
-    this.alarm = alarm;
     this.bytesMax = parts.options().getWitnessLogBytesMax();
+    parts.alarms().watch(RaftAlarm.DISK_FULL, this::diskAlarm, "disk space is sufficient again");
   }
 
   void start() {
@@ -90,7 +85,7 @@ final class LogRoom {
   }
 
   /** Returns the text of the alarm of a low disk, or null. */
-  String diskAlarm() {
+  private String diskAlarm() {
     return disk().low() && hasOwnBudget() ? disk().reason() : null;
   }
 
@@ -152,7 +147,8 @@ final class LogRoom {
     isFull = retained >= bytesMax;
     if (isFull != wasFull || isAlarming != (retained > bytesMax / 2)) {
       isAlarming = retained > bytesMax / 2;
-      alarm.accept(isAlarming ? advice(isFull ? "has reached" : "exceeds half of") : null);
+      String text = isAlarming ? advice(isFull ? "has reached" : "exceeds half of") : null;
+      parts.alarms().report(RaftAlarm.WITNESS_LOG, text, "the data members have caught up");
     }
   }
 

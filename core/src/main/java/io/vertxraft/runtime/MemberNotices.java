@@ -10,6 +10,7 @@ import io.vertxraft.consensus.Effects;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.ProposalRouter;
@@ -19,9 +20,12 @@ import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.StatusBuilder;
-import io.vertxraft.runtime.health.MemberHealth;
+import io.vertxraft.runtime.health.MemberMonitor;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -46,8 +50,13 @@ final class MemberNotices {
   private final ReplicaFate fate;
   private final GroupStorage storage;
   private final Consumer<Throwable> storageFailed;
-  private final MemberHealth health;
+  private final MemberMonitor health;
   private final PeerCalls peerCalls;
+
+  /** The other members whose votes this member has received as a candidate in one term. */
+  private final Set<String> votes = new TreeSet<>();
+
+  private long votesTerm;
   private long votedTerm;
   private String votedFor;
   private long roleSince;
@@ -65,7 +74,7 @@ final class MemberNotices {
       ProposalRouter router,
       TransferCalls transfers,
       Readiness readiness,
-      MemberHealth health,
+      MemberMonitor health,
       Consumer<Throwable> storageFailed) {
     this.options = parts.options();
     this.core = parts.core();
@@ -110,6 +119,21 @@ final class MemberNotices {
     return roleCause;
   }
 
+  /** Records a vote before the consensus core counts it. Votes after the win are ignored. */
+  void voteReceived(String from, VoteReply reply) {
+    if (reply.granted() && reply.term() == core.term() && core.roleKind() == RoleKind.CANDIDATE) {
+      if (votesTerm != reply.term()) {
+        votes.clear();
+        votesTerm = reply.term();
+      }
+      votes.add(from);
+    }
+  }
+
+  private List<String> votes(long term) {
+    return term == votesTerm ? List.copyOf(votes) : List.of();
+  }
+
   void note(Effects.Notice notice) {
     if (notice instanceof Effects.RoleChanged changed) {
       roleSince = scheduler.nanoTime();
@@ -120,7 +144,7 @@ final class MemberNotices {
         // Only an election that the previous leader initiates skips the pre-vote.
         event.setDetails(EventCodes.election(role == RoleKind.FOLLOWER));
       } else if (changed.role() == RoleKind.LEADER) {
-        event.setDetails(EventCodes.victory(health.votes(changed.term())));
+        event.setDetails(EventCodes.victory(votes(changed.term())));
       }
       role = changed.role();
       events.publish(event.setTerm(changed.term()).setRole(StatusBuilder.role(changed.role())));

@@ -45,7 +45,7 @@ import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.divergence.ChecksumReport;
-import io.vertxraft.runtime.health.MemberHealth;
+import io.vertxraft.runtime.health.PeerContacts;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.ChangeOutcomes;
@@ -73,7 +73,8 @@ final class MessageReceiver {
   private final SnapshotExecutor snapshots;
   private final StartupHandshake handshake;
   private final MemberIdentity identity;
-  private final MemberHealth health;
+  private final PeerContacts contacts;
+  private final MemberNotices notices;
   private final Supplier<RaftStatus> status;
   private final Consumer<Throwable> failureSink;
   private final CommandEncoder encoder;
@@ -82,9 +83,7 @@ final class MessageReceiver {
   private final EntrySkipCalls skips;
   private final MembershipRequests membership;
   private final PeerCalls peers;
-
-  /** Null until the member starts. */
-  private Function<JsonObject, Future<JsonObject>> admin;
+  private final Function<JsonObject, Future<JsonObject>> admin;
 
   /**
    * Creates the receiver for one run of the member.
@@ -96,11 +95,13 @@ final class MessageReceiver {
       WritePath path,
       StartupHandshake handshake,
       MemberIdentity identity,
-      MemberHealth health,
+      PeerContacts contacts,
+      MemberNotices notices,
       HostedMember hosted,
       ReadRouter reads,
       EntrySkipCalls skips,
       MembershipRequests membership,
+      Function<JsonObject, Future<JsonObject>> admin,
       Supplier<RaftStatus> status,
       Consumer<Throwable> failureSink) {
     this.parts = parts;
@@ -109,34 +110,27 @@ final class MessageReceiver {
     this.snapshots = path.snapshots();
     this.handshake = handshake;
     this.identity = identity;
-    this.health = health;
+    this.contacts = contacts;
+    this.notices = notices;
     this.hosted = hosted;
     this.reads = reads;
     this.skips = skips;
     this.membership = membership;
     this.peers = parts.peers();
+    this.admin = admin;
     this.status = status;
     this.failureSink = failureSink;
     this.encoder = new CommandEncoder(parts.options());
   }
 
-  /** Starts dispatching; {@code newAdmin} executes the calls of {@link AdminRequests}. */
-  void start(Function<JsonObject, Future<JsonObject>> newAdmin) {
-    admin = newAdmin;
-  }
-
-  private boolean isStarted() {
-    return admin != null;
-  }
-
   /** Handles a message from a peer. Messages that arrive before the start are dropped. */
   void receive(String from, Origin origin, Message message) {
-    if (isStarted()
+    if (peers.isBound()
         && handshake.admits(from, origin, message)
         && parts.addresses().admits(from, message)) {
-      health.heard(from, origin);
+      contacts.heard(from, origin);
       if (message instanceof VoteReply vote) {
-        health.voteReceived(from, vote);
+        notices.voteReceived(from, vote);
       }
       identity.heard(from, origin, message);
       dispatch(from, origin, message);
@@ -146,7 +140,7 @@ final class MessageReceiver {
   /** Handles the transport's report that a peer's process appears to have exited. */
   void gone(String peer) {
     // The host paces this report for its quiescent replicas.
-    if (isStarted() && !hosted.isQuiescent()) {
+    if (peers.isBound() && !hosted.isQuiescent()) {
       parts.host().step(raft -> raft.gone(peer, parts.scheduler().nanoTime()));
     }
   }
@@ -180,7 +174,7 @@ final class MessageReceiver {
 
   private void dispatchRpc(String from, Origin origin, PeerRpc message) {
     if (message instanceof IntroductionRequest request) {
-      health.peerStopped(from, false);
+      contacts.stopped(from, false);
       peers.peerCloses(from, 0);
       handshake.answer(from, origin, request);
     } else if (message instanceof ForwardRequest request) {
@@ -199,7 +193,7 @@ final class MessageReceiver {
     } else if (message instanceof StatusRequest request) {
       peers.send(from, new StatusReply(request.requestId(), status(request)));
     } else if (message instanceof StatusReply reply && reply.requestId() == FAREWELL) {
-      health.peerStopped(from, true);
+      contacts.stopped(from, true);
       peers.peerCloses(from, MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs()));
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.leadership().leaves(from, now));

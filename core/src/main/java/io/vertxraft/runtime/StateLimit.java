@@ -4,6 +4,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.ProcessStatus;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.state.CountedState;
 import io.vertxraft.impl.state.StateAccount;
@@ -70,6 +71,12 @@ final class StateLimit {
                     parts.scheduler().processUse().heapMaxBytes()));
     this.own = budget.limit();
     this.account = new StateAccount(budget);
+    // A host raises one alarm for all its replicas.
+    if (!parts.shared().isHosted()) {
+      parts
+          .alarms()
+          .watch(RaftAlarm.STATE_LIMIT, budget::alarm, "the state is well below its limit");
+    }
   }
 
   void start() {
@@ -135,11 +142,6 @@ final class StateLimit {
       metadata.stateBytesMax(peer, bytesMax).onFailure(storageFailed::accept);
       update();
     }
-  }
-
-  /** Returns the text of the alarm, or null. A host raises one alarm for all its replicas. */
-  String alarm() {
-    return parts.shared().isHosted() ? null : budget.alarm();
   }
 
   void describe(ProcessStatus target) {

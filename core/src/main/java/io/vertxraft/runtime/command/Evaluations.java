@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.command;
 
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
@@ -142,6 +143,15 @@ public final class Evaluations {
     this.encoder = new CommandEncoder(parts.options());
     long group = Objects.hash(parts.options().getClusterId(), parts.options().getGroupId());
     this.seed = Digests.mix(Digests.mix(group) + parts.scheduler().nanoTime());
+    parts.alarms().watchEvenIfQuiescent(this::checkAlarms);
+  }
+
+  private void checkAlarms() {
+    String lateness = workers.map(each -> each.lateness(time.nowMs())).orElse(null);
+    parts.alarms().report(RaftAlarm.TASKS_LATE, lateness, "no task of this member is late");
+    parts
+        .alarms()
+        .report(RaftAlarm.CLOCK_SKEW, links.clock().alarm(), "no wrong clock affects the leader");
   }
 
   /**

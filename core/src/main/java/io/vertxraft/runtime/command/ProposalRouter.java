@@ -3,6 +3,7 @@ package io.vertxraft.runtime.command;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
@@ -93,6 +94,7 @@ public final class ProposalRouter {
     this.admission = admission;
     this.writesInFlight = writesInFlight;
     this.window = new AppendWindow(options);
+    parts.alarms().watch(this::checkBacklog);
   }
 
   /** Has commands evaluated before the log; call before {@link #start}. */
@@ -315,6 +317,15 @@ public final class ProposalRouter {
   /** Returns the status of the commands that are accepted but neither appended nor forwarded. */
   public StageStatus describe() {
     return proposals.describe(waiting.all());
+  }
+
+  /** Raises or clears the alarm of a backlog, and returns the backlog or null. */
+  public BacklogReport checkBacklog() {
+    BacklogReport backlog = proposals.backlog();
+    parts
+        .alarms()
+        .report(RaftAlarm.BACKLOG, backlog == null ? null : backlog.alarm(), "the backlog is gone");
+    return backlog;
   }
 
   private void append(List<Proposal> batch) {

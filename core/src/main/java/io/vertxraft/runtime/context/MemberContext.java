@@ -21,6 +21,7 @@ import io.vertxraft.spi.RaftScheduler;
  * @param addresses gives the transport the addresses of the peers
  * @param bootstrap the request to create the group
  * @param events publishes events
+ * @param alarms tracks lasting problems
  * @param probe the hook for tests
  * @param shared the services of the host, if there is one
  */
@@ -37,5 +38,6 @@ public record MemberContext(
     MemberAddresses addresses,
     BootstrapRequest bootstrap,
     MemberEvents events,
+    Alarms alarms,
     Probe probe,
     HostServices shared) {}

@@ -46,6 +46,20 @@ public final class PeerCalls {
   /** The number of times that a status request is sent within its timeout. */
   private static final int REPEATS = 4;
 
+  /** Reports no problems, for a status that is requested before the start. */
+  private static final Transport.Endpoint UNBOUND =
+      new Transport.Endpoint() {
+        @Override
+        public void send(String to, Message message) {
+          throw new IllegalStateException("the member has not joined the transport yet");
+        }
+
+        @Override
+        public Future<Void> close() {
+          return Future.succeededFuture();
+        }
+      };
+
   /** A request in flight. */
   private record Call(
       String peer, Class<? extends PeerRpc> answer, long deadline, Promise<PeerRpc> promise) {}
@@ -63,9 +77,7 @@ public final class PeerCalls {
   /** How much longer than the grace period each closing peer may take to answer. */
   private final Map<String, Long> closingNanos = new TreeMap<>();
 
-  /** Null until {@link #bind}. */
-  private Transport.Endpoint endpoint;
-
+  private Transport.Endpoint endpoint = UNBOUND;
   private long nextId;
   private Consumer<PeerRpc> requested = request -> {};
 
@@ -87,7 +99,11 @@ public final class PeerCalls {
     nextId = scheduler.random(1L << 23) << SEQUENCE_BITS;
   }
 
-  /** Returns the endpoint; call only after {@link #bind}. */
+  /** Returns whether {@link #bind} has been called. */
+  public boolean isBound() {
+    return endpoint != UNBOUND;
+  }
+
   public Transport.Endpoint endpoint() {
     return endpoint;
   }

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.DivergenceAction;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.runtime.context.MemberContext;
 import java.util.Set;
@@ -25,7 +26,7 @@ final class Divergence {
   private static final int DISPUTES_MAX = 16;
 
   private final MemberContext parts;
-  private final Consumer<String> alarm;
+  private final Consumer<String> onChange;
   private final Consumer<Throwable> storageFailed;
   private ReplicaVerdict verdict = ReplicaVerdict.UNVERIFIED;
 
@@ -47,11 +48,11 @@ final class Divergence {
   /**
    * Creates the state of one member.
    *
-   * @param alarm takes the alarm's text, or null when it is over
+   * @param onChange takes the alarm's text, or null when it is over
    */
-  Divergence(MemberContext parts, Consumer<String> alarm, Consumer<Throwable> storageFailed) {
+  Divergence(MemberContext parts, Consumer<String> onChange, Consumer<Throwable> storageFailed) {
     this.parts = parts;
-    this.alarm = alarm;
+    this.onChange = onChange;
     this.storageFailed = storageFailed;
   }
 
@@ -140,7 +141,7 @@ final class Divergence {
     disputes.clear();
     isolated = false;
     updateCore();
-    alarm.accept(null);
+    alarm(null);
     return recorded;
   }
 
@@ -156,7 +157,7 @@ final class Divergence {
     updateCore();
     String self = parts.core().nodeId();
     if (verdict == ReplicaVerdict.DISPUTED) {
-      alarm.accept(
+      alarm(
           format(
               "the replies or the state of %s differed from another member's at log index %d, and no"
                   + " majority agreed: make the state machine deterministic (no clock, random numbers or"
@@ -164,7 +165,7 @@ final class Divergence {
                   + " --from ID` against each other member",
               self, differedAt));
     } else {
-      alarm.accept(
+      alarm(
           format(
               "the replies or the state of %s differed from the majority's at log index %d; it %s: find"
                   + " the cause, then run `raftctl replicas repair` against %1$s",
@@ -172,5 +173,11 @@ final class Divergence {
               differedAt,
               isolated ? "rejects reads and does not lead" : "still serves reads"));
     }
+  }
+
+  private void alarm(String text) {
+    String recovery = "the state of " + parts.core().nodeId() + " is valid again";
+    parts.alarms().report(RaftAlarm.STATE_DIVERGED, text, recovery);
+    onChange.accept(text);
   }
 }

@@ -68,14 +68,14 @@ public final class ReplicaChecks {
   /**
    * Creates the checks of one member.
    *
-   * @param alarm takes the text of the divergence alarm, or null when it is over
+   * @param onDivergence takes the text of the divergence alarm, or null when it is over
    */
   public ReplicaChecks(
       MemberContext parts,
       Applier applier,
       SnapshotExecutor snapshots,
       PendingProposals proposals,
-      Consumer<String> alarm,
+      Consumer<String> onDivergence,
       Consumer<Throwable> storageFailed) {
     this.parts = parts;
     this.storageFailed = storageFailed;
@@ -84,7 +84,7 @@ public final class ReplicaChecks {
     this.snapshots = snapshots;
     this.proposals = proposals;
     this.own = new OwnChecksums(parts, this::taken);
-    this.divergence = new Divergence(parts, alarm, storageFailed);
+    this.divergence = new Divergence(parts, onDivergence, storageFailed);
     this.reports = new MemberReports(parts, this::ownStatus);
     this.repair = new ReplicaRepair(parts, applier, snapshots, reports, divergence, this::append);
     this.replayedIndex = core.log().lastIndex();

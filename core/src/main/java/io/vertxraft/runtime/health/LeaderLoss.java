@@ -7,12 +7,10 @@ import io.vertxraft.RaftEventType;
 import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.impl.event.WriteCounts;
 import io.vertxraft.runtime.command.PendingProposals;
+import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 
 /**
  * Reports periods without a leader: how long the last leader has been silent, and what happened to
@@ -25,33 +23,16 @@ final class LeaderLoss {
   private final RaftScheduler scheduler;
   private final MemberEvents events;
   private final PendingProposals proposals;
-  private final ToLongFunction<String> heardAgeMs;
-  private final LongSupplier majorityHeardAgeMs;
-  private final UnaryOperator<String> troubles;
+  private final PeerContacts contacts;
   private boolean lost;
   private long ledTerm;
   private RaftScheduler.Timer timer;
 
-  /**
-   * Creates the reporter of one member.
-   *
-   * @param heardAgeMs milliseconds since the last message from a member, or -1 if there was none
-   * @param majorityHeardAgeMs milliseconds since this member was last in contact with a quorum
-   * @param troubles returns why a member is unreachable, or null
-   */
-  LeaderLoss(
-      RaftScheduler scheduler,
-      MemberEvents events,
-      PendingProposals proposals,
-      ToLongFunction<String> heardAgeMs,
-      LongSupplier majorityHeardAgeMs,
-      UnaryOperator<String> troubles) {
-    this.scheduler = scheduler;
-    this.events = events;
+  LeaderLoss(MemberContext parts, PendingProposals proposals, PeerContacts contacts) {
+    this.scheduler = parts.scheduler();
+    this.events = parts.events();
     this.proposals = proposals;
-    this.heardAgeMs = heardAgeMs;
-    this.majorityHeardAgeMs = majorityHeardAgeMs;
-    this.troubles = troubles;
+    this.contacts = contacts;
   }
 
   /** Starts counting the delayed writes, after reporting those of the previous period. */
@@ -75,10 +56,10 @@ final class LeaderLoss {
       return event;
     }
     if (leader.equals(self)) {
-      return event.setDurationMs(Math.max(0, majorityHeardAgeMs.getAsLong()));
+      return event.setDurationMs(Math.max(0, contacts.majorityHeardAgeMs()));
     }
-    long silentMs = Math.max(0, heardAgeMs.applyAsLong(leader));
-    String trouble = troubles.apply(leader);
+    long silentMs = Math.max(0, contacts.heardAgeMs(leader));
+    String trouble = contacts.trouble(leader);
     return event
         .setPeerId(leader)
         .setDurationMs(silentMs)

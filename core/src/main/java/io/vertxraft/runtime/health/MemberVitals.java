@@ -10,6 +10,7 @@ import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStage;
 import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.PauseMeter.Pause;
@@ -57,18 +58,19 @@ final class MemberVitals implements StageMeter.PaceListener {
   private final long longPauseMs;
   private final long startTimeMs;
   private final List<Pause> gathered = new ArrayList<>();
-  private List<MemberHealth.Stage> stages = List.of();
+  private final List<MemberMonitor.Stage> stages;
   private RaftScheduler.Timer timer;
   private long looks;
   private long lookedAt;
   private long toldAt;
   private boolean told;
 
-  MemberVitals(
-      RaftOptions options, RaftScheduler scheduler, MemberEvents events, Supervision supervision) {
-    this.supervision = supervision;
-    this.scheduler = scheduler;
-    this.events = events;
+  MemberVitals(MemberContext parts, List<MemberMonitor.Stage> stages) {
+    RaftOptions options = parts.options();
+    this.supervision = parts.shared().supervision();
+    this.scheduler = parts.scheduler();
+    this.events = parts.events();
+    this.stages = stages;
     this.lookedAt = scheduler.nanoTime();
     this.startTimeMs = scheduler.wallMillis();
     long periodMs =
@@ -80,8 +82,7 @@ final class MemberVitals implements StageMeter.PaceListener {
             : new PauseMeter(scheduler, TimeUnit.MILLISECONDS.toNanos(periodMs), this::paused);
   }
 
-  void start(List<MemberHealth.Stage> newStages) {
-    stages = newStages;
+  void start() {
     if (pauses != null) {
       pauses.start();
       arm();

@@ -2,8 +2,13 @@ package io.vertxraft.runtime.health;
 
 import io.vertxraft.Member;
 import io.vertxraft.PeerContact;
+import io.vertxraft.consensus.Quorum;
+import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.Speakers;
+import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +20,7 @@ import java.util.function.UnaryOperator;
  * Tracks when each peer last sent a message of any type, and why it is unreachable. Confined to the
  * node's context.
  */
-final class PeerContacts {
+public final class PeerContacts {
   /** The connectivity of one peer. */
   private static final class Contact {
     private boolean made;
@@ -38,30 +43,23 @@ final class PeerContacts {
 
   private static final long CANDIDATE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final String self;
+  private final MemberContext parts;
+  private final RaftScheduler scheduler;
+  private final RaftCore core;
+  private final UnaryOperator<String> dropped;
   private final Map<String, Contact> contacts = new TreeMap<>();
-  private UnaryOperator<String> troubles = member -> null;
-  private UnaryOperator<String> ignoredCallers = member -> null;
 
-  PeerContacts(String self) {
-    this.self = self;
+  /** Creates the contacts; {@code dropped} returns why a member's messages are dropped, or null. */
+  PeerContacts(MemberContext parts, UnaryOperator<String> dropped) {
+    this.parts = parts;
+    this.scheduler = parts.scheduler();
+    this.core = parts.core();
+    this.dropped = dropped;
   }
 
-  /**
-   * Sets the source of the reasons why members are unreachable.
-   *
-   * @param newTroubles returns the reason for a member's id, or null
-   */
-  void troubles(UnaryOperator<String> newTroubles) {
-    troubles = newTroubles;
-  }
-
-  /** Sets the source of the descriptions of processes that use a member's id in vain. */
-  void ignoredCallers(UnaryOperator<String> source) {
-    ignoredCallers = source;
-  }
-
-  void heard(String from, Origin origin, long now) {
+  /** Records an admitted message from a peer. */
+  public void heard(String from, Origin origin) {
+    long now = scheduler.nanoTime();
     Contact contact = contacts.get(from);
     if (contact == null && contacts.size() < CONTACTS_MAX) {
       contact = of(from);
@@ -74,26 +72,38 @@ final class PeerContacts {
     }
   }
 
-  /** Records a shutdown or a start. A message after {@code by} counts as a start too. */
-  void stopped(String member, boolean stopped, long by) {
+  /** Records that a peer has announced its shutdown, or its start. */
+  public void stopped(String member, boolean stopped) {
     Contact contact = contacts.get(member);
     if (contact != null) {
       contact.stopped = stopped;
-      contact.stoppedBy = by;
+      // A graceful shutdown takes at most three election timeouts; a later message is a start.
+      contact.stoppedBy = scheduler.nanoTime() + 4 * electionTimeoutNanos();
     }
   }
 
   /** Returns whether a member has announced its shutdown, and is not known to run again. */
-  boolean isStopped(String member) {
+  private boolean isStopped(String member) {
     Contact contact = contacts.get(member);
     return contact != null && contact.stopped;
   }
 
-  /** Counts the last ping of a member's host, {@code age} nanoseconds ago, as a message. */
-  void pinged(String member, long age, long now) {
-    Contact contact = contacts.get(member);
-    if (contact != null && contact.made && age < now - contact.heardAt) {
-      contact.heardAt = now - age;
+  /**
+   * Returns whether a peer is reachable, has not announced its shutdown, and has sent a message
+   * within the last election timeout.
+   */
+  public boolean isResponsive(String peer) {
+    return trouble(peer) == null && !isStopped(peer) && hasHeard(peer, electionTimeoutNanos());
+  }
+
+  /** Counts the last ping of each member's host as a message. */
+  void countPings(long now) {
+    for (String member : core.configuration().members()) {
+      long age = parts.shared().supervision().liveness().silence(member, now);
+      Contact contact = contacts.get(member);
+      if (contact != null && contact.made && age < now - contact.heardAt) {
+        contact.heardAt = now - age;
+      }
     }
   }
 
@@ -102,17 +112,20 @@ final class PeerContacts {
   }
 
   /** Returns the ids of non-members that have recently sent messages. */
-  List<String> candidates(List<Member> members, long now) {
+  public List<String> candidates() {
+    List<Member> members = CurrentMembers.of(parts.options(), core);
     return contacts.keySet().stream()
         .filter(id -> members.stream().noneMatch(member -> member.getNodeId().equals(id)))
-        .filter(id -> hasHeard(id, CANDIDATE_NANOS, now))
+        .filter(id -> hasHeard(id, CANDIDATE_NANOS))
         .toList();
   }
 
-  /** Returns whether a member's recent messages have alternated between two incarnations. */
-  boolean isDoubled(String member, long now) {
+  /** Returns whether two processes run as one member. */
+  public boolean runsTwice(String member) {
     Contact contact = contacts.get(member);
-    return contact != null && contact.speakers.areTwo(now);
+    // Their connections may displace each other so fast that only the transport sees both.
+    return parts.peers().endpoint().runsTwice(member)
+        || (contact != null && contact.speakers.areTwo(scheduler.nanoTime()));
   }
 
   /** Returns the incarnation in a member's last message, or 0 if it is unknown. */
@@ -122,22 +135,44 @@ final class PeerContacts {
   }
 
   /** Returns whether a member has sent a message in the last {@code nanos}. */
-  boolean hasHeard(String member, long nanos, long now) {
+  boolean hasHeard(String member, long nanos) {
     Contact contact = contacts.get(member);
-    return contact != null && contact.made && now - contact.heardAt <= nanos;
+    return contact != null && contact.made && scheduler.nanoTime() - contact.heardAt <= nanos;
   }
 
   /** Returns the milliseconds since the last message from a member, or -1 if there was none. */
-  long heardAgeMs(String member, long now) {
+  long heardAgeMs(String member) {
     Contact contact = contacts.get(member);
     return contact == null || !contact.made
         ? -1
-        : TimeUnit.NANOSECONDS.toMillis(now - contact.heardAt);
+        : TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - contact.heardAt);
+  }
+
+  /**
+   * Returns the milliseconds since this member was last in contact with a quorum, counting itself,
+   * or -1 if it never was.
+   */
+  long majorityHeardAgeMs() {
+    if (core.configuration().voters().isEmpty()) {
+      return 0;
+    }
+    // Negated, because the quorum's value is the largest that a majority has reached.
+    long ageMs =
+        -Quorum.reachedValue(
+            core.configuration(),
+            id -> {
+              long heardMs = id.equals(core.nodeId()) ? 0 : heardAgeMs(id);
+              return heardMs < 0 ? -Long.MAX_VALUE : -heardMs;
+            });
+    return ageMs == Long.MAX_VALUE ? -1 : ageMs;
   }
 
   /** Returns why a member is unreachable, or null. */
-  String trouble(String member) {
-    return troubles.apply(member);
+  public String trouble(String member) {
+    String stranger = dropped.apply(member);
+    return stranger == null
+        ? parts.addresses().explain(member, parts.peers().endpoint().trouble(member))
+        : stranger;
   }
 
   /**
@@ -154,20 +189,24 @@ final class PeerContacts {
     return troubled ? now - contact.troubledSince : 0;
   }
 
-  List<PeerContact> describe(List<Member> members, long now) {
+  List<PeerContact> describe() {
     List<PeerContact> described = new ArrayList<>();
-    for (Member member : members) {
+    for (Member member : CurrentMembers.of(parts.options(), core)) {
       String id = member.getNodeId();
-      if (!id.equals(self)) {
+      if (!id.equals(core.nodeId())) {
         described.add(
             new PeerContact()
                 .setNodeId(id)
                 .setTrouble(trouble(id))
-                .setIgnoredCaller(ignoredCallers.apply(id))
+                .setIgnoredCaller(parts.peers().endpoint().ignoredCaller(id))
                 .setStopped(isStopped(id))
-                .setHeardAgeMs(heardAgeMs(id, now)));
+                .setHeardAgeMs(heardAgeMs(id)));
       }
     }
     return described;
+  }
+
+  private long electionTimeoutNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
   }
 }

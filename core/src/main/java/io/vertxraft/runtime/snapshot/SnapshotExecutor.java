@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertxraft.Backup;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftException;
 import io.vertxraft.SnapshotActivity;
@@ -34,7 +35,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /**
  * Coordinates a member's snapshot operations, one at a time: saving its own state, downloading a
@@ -57,7 +57,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   private final Backups backups;
   private final HostBudgets budgets;
   private final CacheLimit cacheLimit;
-  private final Consumer<String> alarm;
 
   private SnapshotServer server;
   private SpaceReclaimer reclaimer;
@@ -91,16 +90,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
    * Creates an executor that has not started.
    *
    * @param unreadable the reason why each unusable snapshot was rejected, by its last index
-   * @param alarm takes the text of the alarm about failing snapshots, or null when it is over
    */
   public SnapshotExecutor(
-      MemberContext parts,
-      Applier applier,
-      SnapshotLoader loader,
-      Map<Long, String> unreadable,
-      Consumer<String> alarm) {
+      MemberContext parts, Applier applier, SnapshotLoader loader, Map<Long, String> unreadable) {
     this.parts = parts;
-    this.alarm = alarm;
     this.options = parts.options().getSnapshots();
     this.applier = applier;
     this.loader = loader;
@@ -419,7 +412,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   public void saved(SnapshotSave ended, SnapshotManifest manifest) {
     save = null;
     misfit = null;
-    alarm.accept(null);
+    alarm(null);
     SnapshotResult result = report.saved(ended, manifest);
     triggers.taken(manifest.lastIndex(), ended.sum());
     added(manifest);
@@ -455,14 +448,13 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     String gapAlarm = gap.failed(ended, cause);
     misfit = Misfit.of(cause, ended, parts.storage().room());
     if (gapAlarm != null) {
-      alarm.accept(gapAlarm);
+      alarm(gapAlarm);
     } else if (misfit != null) {
-      alarm.accept(misfit.describe(catalog.newestBytes()));
+      alarm(misfit.describe(catalog.newestBytes()));
     } else if (!(cause instanceof Preempted
         || cause instanceof SnapshotPostponedException
         || cause instanceof StorageException)) {
-      alarm.accept(
-          "the state cannot be saved, so the log grows and backups fail: " + cause.getMessage());
+      alarm("the state cannot be saved, so the log grows and backups fail: " + cause.getMessage());
     }
     if (ended.isByItself() && !(cause instanceof Preempted)) {
       triggers.failed();
@@ -683,5 +675,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
           status, SnapshotActivity.SAVING, save.lastIndex(), now - save.startedAt());
     }
     return status;
+  }
+
+  private void alarm(String text) {
+    parts.alarms().report(RaftAlarm.SNAPSHOT_FAILING, text, "a snapshot has been saved");
   }
 }

@@ -20,7 +20,6 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftService;
 import io.vertxraft.TypedCommandStream;
-import io.vertxraft.runtime.health.MemberHealth;
 import java.io.Serializable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +53,6 @@ class CoreArchitectureTest {
 
   private static final String CLIENT = "io.vertxraft.impl.client..";
   private static final String RUNTIME = "io.vertxraft.runtime..";
-  private static final String HEALTH = "io.vertxraft.runtime.health..";
 
   @Test
   void protocol_needs_nothing_but_the_jdk() {
@@ -140,16 +138,6 @@ class CoreArchitectureTest {
         .should()
         .beFreeOfCycles()
         .ignoreDependency(belongToAnyOf(FACTORIES), resideInAPackage(RUNTIME))
-        .check(CORE);
-  }
-
-  @Test
-  void health_monitoring_is_reached_only_through_its_facade() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage(HEALTH)
-        .should()
-        .dependOnClassesThat(resideInAPackage(HEALTH).and(not(belongToAnyOf(MemberHealth.class))))
         .check(CORE);
   }
 

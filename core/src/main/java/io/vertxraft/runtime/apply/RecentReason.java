@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.health;
+package io.vertxraft.runtime.apply;
 
 import java.util.concurrent.TimeUnit;
 
