@@ -7,8 +7,8 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.apply.ReplyChecksum;
 import io.vertxraft.runtime.apply.StuckEntry;
+import io.vertxraft.runtime.command.EvaluationStage;
 import io.vertxraft.runtime.command.PendingProposals;
-import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
@@ -26,7 +26,7 @@ final class ApplyResults implements Applier.Listener {
   private final Applier applier;
   private final SnapshotExecutor snapshots;
   private final ReplicaChecks replicas;
-  private final ProposalRouter router;
+  private final EvaluationStage evaluation;
   private final Runnable advanceLogTime;
   private final BiConsumer<StuckEntry, Throwable> onStuck;
   private final FailureSink failureSink;
@@ -40,7 +40,7 @@ final class ApplyResults implements Applier.Listener {
   ApplyResults(
       MemberContext parts,
       WritePath path,
-      ProposalRouter router,
+      EvaluationStage evaluation,
       ReplicaChecks replicas,
       Runnable advanceLogTime,
       BiConsumer<StuckEntry, Throwable> onStuck,
@@ -50,7 +50,7 @@ final class ApplyResults implements Applier.Listener {
     this.proposals = path.proposals();
     this.applier = path.applier();
     this.snapshots = path.snapshots();
-    this.router = router;
+    this.evaluation = evaluation;
     this.replicas = replicas;
     this.advanceLogTime = advanceLogTime;
     this.onStuck = onStuck;
@@ -74,7 +74,7 @@ final class ApplyResults implements Applier.Listener {
   @Override
   public void applied(long index) {
     advanceLogTime.run();
-    router.applied(index);
+    evaluation.applied(index);
     proposals.appliedUpTo(index);
     proposals.flush();
     host.step(raft -> raft.applied(index));
@@ -88,7 +88,7 @@ final class ApplyResults implements Applier.Listener {
 
   @Override
   public void restored(long index) {
-    router.restored();
+    evaluation.restored();
     proposals.appliedUpTo(index);
     proposals.flush();
     // The state may be ahead of a corrupt log.

@@ -14,7 +14,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.SnapshotManifest;
 import java.lang.System.Logger;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Records in the log that a group is a copy. That makes it read-only if its state machine
@@ -36,7 +35,6 @@ final class CopyHold implements AppendPolicy.Copy {
   private final RaftCore core;
   private final MemberRecovery.Opened opened;
   private final AppliedState applied;
-  private final Consumer<Throwable> storageFailed;
 
   private final Optional<TimedState> timed;
   private final boolean hasPresence;
@@ -49,16 +47,11 @@ final class CopyHold implements AppendPolicy.Copy {
   private volatile String notice;
   private CopyRecord noticed = CopyRecord.NONE;
 
-  CopyHold(
-      MemberContext parts,
-      MemberRecovery.Opened opened,
-      AppliedState applied,
-      Consumer<Throwable> storageFailed) {
+  CopyHold(MemberContext parts, MemberRecovery.Opened opened, AppliedState applied) {
     this.parts = parts;
     this.core = parts.core();
     this.opened = opened;
     this.applied = applied;
-    this.storageFailed = storageFailed;
     this.timed = parts.features().timed();
     this.hasPresence = parts.features().presence().isPresent();
   }
@@ -81,7 +74,7 @@ final class CopyHold implements AppendPolicy.Copy {
     if (cause != null && (hasPresence || timed.orElseThrow().actsByItself())) {
       store(new CopyRecord(cause, core.log().lastIndex(), core.log().lastTerm()));
     }
-    metadata.place(place).onFailure(storageFailed::accept);
+    metadata.place(place).onFailure(parts::storageFailed);
   }
 
   private CopyCause causeAtStart(boolean hasMoved) {
@@ -118,7 +111,7 @@ final class CopyHold implements AppendPolicy.Copy {
 
   private void store(CopyRecord next) {
     mark = next;
-    opened.metadata().copyMark(next).onFailure(storageFailed::accept);
+    opened.metadata().copyMark(next).onFailure(parts::storageFailed);
   }
 
   @Override

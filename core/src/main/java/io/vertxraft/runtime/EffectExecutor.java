@@ -78,7 +78,7 @@ final class EffectExecutor {
     lease = new LeaseState(LeaseState.Kind.EXPIRED, core.term(), 0);
   }
 
-  void send(Effects.Outbound outbound) {
+  private void send(Effects.Outbound outbound) {
     peers.send(outbound.to(), outbound.message());
   }
 

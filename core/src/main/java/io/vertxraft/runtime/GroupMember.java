@@ -15,13 +15,10 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.LeaseState;
-import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.reads.ReadGate;
-import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.runtime.apply.AppliedView;
@@ -32,16 +29,9 @@ import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.apply.SessionOrder;
 import io.vertxraft.runtime.apply.StateReports;
 import io.vertxraft.runtime.apply.StuckEntry;
-import io.vertxraft.runtime.command.AppendPolicy;
-import io.vertxraft.runtime.command.BacklogReport;
-import io.vertxraft.runtime.command.Evaluations;
-import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.command.Proposal;
-import io.vertxraft.runtime.command.ProposalRouter;
-import io.vertxraft.runtime.command.QuorumClock;
-import io.vertxraft.runtime.command.UpgradeFinalizer;
-import io.vertxraft.runtime.command.VersionGate;
+import io.vertxraft.runtime.command.Writes;
 import io.vertxraft.runtime.context.Alarms;
 import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CallContext;
@@ -52,7 +42,6 @@ import io.vertxraft.runtime.context.MemberAddresses;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PeerCalls;
-import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StateFeatures;
 import io.vertxraft.runtime.context.StateMachineCalls;
@@ -75,7 +64,6 @@ import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -108,13 +96,10 @@ final class GroupMember {
   private final LogRoom room;
   private final StateLimit stateLimit;
   private final TransferCalls transfers;
-  private final LogTime logTime;
   private final CopyHold copy;
   private final UnvalidatedCommands unvalidated;
-  private final VersionGate versions;
-  private final UpgradeFinalizer finalizer;
   private final ReplicaChecks replicas;
-  private final ProposalRouter router;
+  private final Writes writes;
   private final MemberNotices notices;
   private final EffectExecutor effects;
   private final MemberIdentity identity;
@@ -172,30 +157,20 @@ final class GroupMember {
             scheduler,
             this::storageFailed);
     this.parts = newContext(features, probe);
-    this.logWriter = new LogWriter(parts, this::storageFailed);
-    this.logReader = new LogReader(parts, this::storageFailed);
+    this.logWriter = new LogWriter(parts);
+    this.logReader = new LogReader(parts);
     SnapshotLoader loader = new SnapshotLoader(parts, opened.toLoad());
     this.applier = new Applier(parts, opened.state(), loader);
-    calls.feeds().attach(parts, applier, this::storageFailed);
+    calls.feeds().attach(parts, applier);
     this.snapshots = new SnapshotExecutor(parts, applier, loader, opened.unreadable());
     this.room = new LogRoom(parts, applier, snapshots);
-    this.stateLimit =
-        new StateLimit(parts, opened.metadata(), snapshots::newestBytes, this::storageFailed);
+    this.stateLimit = new StateLimit(parts, opened.metadata(), snapshots::newestBytes);
     this.transfers = new TransferCalls(parts);
-    this.logTime = new LogTime(parts, new AppliedView(applier));
-    this.copy = new CopyHold(parts, opened, new AppliedView(applier), this::storageFailed);
-    EvaluatingState evaluating = features.evaluating();
-    this.versions = newVersionGate(evaluating);
-    this.finalizer = new UpgradeFinalizer(parts, versions, new AppliedView(applier));
+    AppliedView applied = new AppliedView(applier, new SessionOrder());
+    this.copy = new CopyHold(parts, opened, applied);
+    this.writes = new Writes(parts, proposals, applied, copy, logWriter::writesInFlight);
     this.replicas =
-        new ReplicaChecks(
-            parts,
-            applier,
-            snapshots,
-            proposals,
-            how -> views().diverged(how),
-            this::storageFailed);
-    this.router = newRouter(evaluating);
+        new ReplicaChecks(parts, applier, snapshots, proposals, how -> views().diverged(how));
     this.identity = new MemberIdentity(parts);
     this.foreignGroups = new ForeignGroups(parts, identity);
     this.fencing =
@@ -204,8 +179,7 @@ final class GroupMember {
             opened.metadata(),
             () -> calls.exclude(Rejections.notLeader(parts)),
             failureSink);
-    this.handshake =
-        new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
+    this.handshake = new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy);
     parts.alarms().watch(new IdentityAlarms(parts, handshake)::check);
     this.reports = new StateReports(parts);
     this.health =
@@ -231,8 +205,7 @@ final class GroupMember {
             identity,
             effects,
             handshake,
-            router,
-            finalizer,
+            writes,
             calls.memberPolls(),
             hosted,
             membership,
@@ -252,8 +225,7 @@ final class GroupMember {
             skips,
             membership,
             calls.admin(),
-            status,
-            failureSink);
+            status);
     connectStages(path);
   }
 
@@ -261,10 +233,16 @@ final class GroupMember {
   private void connectStages(WritePath path) {
     host.connect(turns::endTurn);
     host.watch(List.of(this::renewLeaseDemand, stateLimit::look, health::check, views::refresh));
-    logWriter.connect(effects::send, router::release);
+    logWriter.connect(writes.router()::release);
     applier.connect(
         new ApplyResults(
-            parts, path, router, replicas, logTime::nowMs, this::stateMachineFailed, failureSink));
+            parts,
+            path,
+            writes.evaluation(),
+            replicas,
+            writes.time()::nowMs,
+            this::stateMachineFailed,
+            failureSink));
   }
 
   private EventHistory newHistory() {
@@ -293,6 +271,7 @@ final class GroupMember {
             options.getNodeId(), "group", opened.storage().bootstrapFile(), scheduler),
         events,
         new Alarms(options, scheduler, events, calls.shared().isHosted()),
+        failureSink,
         probe,
         calls.shared());
   }
@@ -316,53 +295,16 @@ final class GroupMember {
     return new ViewPublisher(
         parts,
         identity,
-        versions::hasOlderFormat,
+        writes.versions()::hasOlderFormat,
         copy::isReadOnly,
-        logTime::isAwaited,
+        writes.time()::isAwaited,
         () -> applier.isRecovered(),
         snapshots::replicaBytes);
   }
 
   private MemberNotices newNotices() {
     return new MemberNotices(
-        parts,
-        applier,
-        logTime,
-        copy,
-        router,
-        transfers,
-        calls.readiness(),
-        health,
-        this::storageFailed);
-  }
-
-  private VersionGate newVersionGate(EvaluatingState evaluating) {
-    return new VersionGate(
-        parts, new AppliedView(applier), logTime::nowMs, evaluating::evaluatesAt);
-  }
-
-  private ProposalRouter newRouter(EvaluatingState evaluating) {
-    SessionOrder order = new SessionOrder();
-    AppliedView applied = new AppliedView(applier);
-    ProposalRouter created =
-        new ProposalRouter(
-            parts,
-            proposals,
-            entry -> order.admits(entry, core.term(), applier.sessions(), applied.index()),
-            versions,
-            new AppendPolicy(parts, applied, logTime, copy),
-            logTime,
-            logWriter::writesInFlight);
-    if (evaluating.evaluatesAt(parts.stateMachine().applicationVersion())) {
-      QuorumClock clock =
-          new QuorumClock(
-              scheduler,
-              core,
-              peer -> PeerClocks.ask(parts.peers(), peer, options.getElectionTimeoutMs()));
-      Evaluations.Links links = new Evaluations.Links(clock, order::clear, failureSink);
-      created.evaluateWith(new Evaluations(parts, applied, proposals, logTime, links));
-    }
-    return created;
+        parts, applier, writes.time(), copy, writes.router(), transfers, calls.readiness(), health);
   }
 
   RaftCore core() {
@@ -393,12 +335,12 @@ final class GroupMember {
         new JoinTroubles(
             health.contacts(), this::obstacleToJoining, new PeerFailures(this::askStatus)));
     parts.peers().bind(endpoint);
-    router.start();
+    writes.start();
     replicas.start();
-    parts.addresses().start(Relocation.listed(parts, opened, this::storageFailed));
+    parts.addresses().start(Relocation.listed(parts, opened));
     // A host decides for its replicas, and a transport without connections dials nothing.
     boolean dials = !parts.shared().isHosted() && endpoint.redialNanos() > 0;
-    copy.start(dials && Relocation.check(parts, opened, this::storageFailed));
+    copy.start(dials && Relocation.check(parts, opened));
     identity.start();
     calls.memberPolls().attach(parts, hosted::located);
     hosted.start(this::mayQuiesce);
@@ -430,7 +372,7 @@ final class GroupMember {
 
   private String obstacleToJoining(String nodeId) {
     String foreign = foreignGroups.obstacle(nodeId);
-    return foreign == null ? versions.obstacle(nodeId) : foreign;
+    return foreign == null ? writes.versions().obstacle(nodeId) : foreign;
   }
 
   /** Records a shorter election timeout once the promises made with the longer one have ended. */
@@ -451,7 +393,7 @@ final class GroupMember {
 
   /** Rejects the write whose handler is running, because the member is about to fail for it. */
   void outOfMemory() {
-    router.rejectEvaluating();
+    writes.evaluation().rejectEvaluating();
   }
 
   /**
@@ -476,8 +418,7 @@ final class GroupMember {
     }
     host.stop();
     hosted.stop();
-    logTime.stop();
-    router.abandonEvaluations();
+    writes.stop();
     health.stop();
     logWriter.stop();
     logReader.stop();
@@ -487,7 +428,6 @@ final class GroupMember {
     replicas.stop(answer);
     snapshots.stop(answer);
     transfers.stop();
-    finalizer.stop();
     effects.stop();
     handshake.stop();
     parts.addresses().stop();
@@ -525,13 +465,9 @@ final class GroupMember {
     StatusBuilder.addCore(target, core, notices.roleSince(), now);
     health.describe(target, now);
     reports.describe(target);
-    BacklogReport backlog = router.checkBacklog();
-    if (backlog != null) {
-      target.setBacklog(backlog.work()).setStalled(backlog.isStalled());
-    }
+    writes.describe(target);
     target.setAlarms(parts.alarms().describe(now));
     stateLimit.describe(target.getProcess());
-    logTime.describe(target);
     copy.describe(target);
     replicas.describe(target).setEffectiveApplicationVersion(effectiveVersion());
     boolean damaged = core.eligibility().isDamaged();
@@ -553,7 +489,7 @@ final class GroupMember {
         .setWitness(room.describe())
         .setStages(
             List.of(
-                router.describe(),
+                writes.router().describe(),
                 logWriter.describe(core.eligibility().oldestWriteAge(now)),
                 applier.describe(now)))
         .setReadsInFlight(calls.reads().inFlight())
@@ -570,7 +506,7 @@ final class GroupMember {
 
   void propose(List<Proposal> batch) {
     hosted.called();
-    router.offer(batch);
+    writes.router().offer(batch);
   }
 
   void read(List<Read> batch) {
@@ -637,7 +573,7 @@ final class GroupMember {
     if (!core.isLeader() && core.leaderId() != null) {
       return AdminRequests.finalizeUpgrade(parts, core.leaderId());
     }
-    Future<Integer> finalized = finalizer.run();
+    Future<Integer> finalized = writes.finalizer().run();
     if (!finalized.isComplete()) {
       hosted.wake(WakeCause.COMMAND);
     }
@@ -748,13 +684,11 @@ final class GroupMember {
 
   private boolean mayQuiesce() {
     return stuck == null
-        && finalizer.isIdle()
-        && router.isIdle()
+        && writes.isIdle()
         && core.appliedIndex() >= core.commitIndex()
         && !applier.isLoading()
         && !core.eligibility().isIsolated()
-        && core.snapshots().gapEnd() == 0
-        && proposals.inFlight() == 0;
+        && core.snapshots().gapEnd() == 0;
   }
 
   /** Returns whether commands in flight can still be committed, as far as this member knows. */
@@ -776,8 +710,7 @@ final class GroupMember {
   // --- wiring -----------------------------------------------------------------------------------
 
   private void storageFailed(Throwable cause) {
-    parts.probe().reached(Mark.STORAGE_FAILED);
-    failureSink.accept(cause);
+    parts.storageFailed(cause);
   }
 
   private int effectiveVersion() {
@@ -791,9 +724,13 @@ final class GroupMember {
   private void stateMachineFailed(StuckEntry where, Throwable cause) {
     stuck =
         new StuckMember(
-            parts, transfers, opened.state().skips(), where, logTime::nowMs, failureSink::news);
-    router.stop();
-    finalizer.stop();
+            parts,
+            transfers,
+            opened.state().skips(),
+            where,
+            writes.time()::nowMs,
+            failureSink::news);
+    writes.stop();
     RaftException failure = failureSink.stuck(where, cause);
     replicas.stop(failure);
     snapshots.stateLost(failure);

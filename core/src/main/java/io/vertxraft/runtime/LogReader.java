@@ -8,7 +8,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.StorageException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Reads entries from storage for replication, and compacts the stored log once no read needs the
@@ -16,7 +15,6 @@ import java.util.function.Consumer;
  */
 final class LogReader {
   private final MemberContext parts;
-  private final Consumer<Throwable> storageFailed;
   private final List<Effects.Load> underWay = new ArrayList<>();
 
   /** The first index to keep in a pending compaction, or 0 if none is pending. */
@@ -24,9 +22,8 @@ final class LogReader {
 
   private boolean stopped;
 
-  LogReader(MemberContext parts, Consumer<Throwable> storageFailed) {
+  LogReader(MemberContext parts) {
     this.parts = parts;
-    this.storageFailed = storageFailed;
   }
 
   void stop() {
@@ -62,7 +59,7 @@ final class LogReader {
     RaftCore core = parts.core();
     boolean leads = core.isLeader() && core.term() == load.term();
     if (leads || cause instanceof StorageException) {
-      storageFailed.accept(cause);
+      parts.storageFailed(cause);
     } else {
       parts.probe().reached(Mark.LOAD_DISCARDED);
     }
@@ -93,7 +90,7 @@ final class LogReader {
                     .events()
                     .publish(RaftEventType.LOG_COMPACTED, null, "the log begins at index " + first);
               } else {
-                storageFailed.accept(done.cause());
+                parts.storageFailed(done.cause());
               }
             });
   }

@@ -12,7 +12,6 @@ import io.vertxraft.spi.StorageWrite;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,9 +23,9 @@ import java.util.function.LongSupplier;
  * arrive during an fsync.
  */
 final class LogWriter {
+  private final MemberContext parts;
   private final GroupStorage storage;
   private final ConsensusHost host;
-  private final Consumer<Throwable> onFailure;
   private final LongSupplier nanoTime;
   private final StageMeter meter = new StageMeter(RaftStage.LOG);
   private final ArrayDeque<Effects.Persist> inFlight = new ArrayDeque<>();
@@ -37,26 +36,19 @@ final class LogWriter {
   /** Messages whose writes are durable, to be sent at the end of the turn. */
   private final List<Effects.Outbound> released = new ArrayList<>();
 
-  private Consumer<Effects.Outbound> sender;
   private Runnable onDurable;
   private long latestNanos;
   private boolean stopped;
 
-  LogWriter(MemberContext parts, Consumer<Throwable> onFailure) {
+  LogWriter(MemberContext parts) {
+    this.parts = parts;
     this.storage = parts.storage();
     this.host = parts.host();
-    this.onFailure = onFailure;
     this.nanoTime = parts.scheduler()::nanoTime;
   }
 
-  /**
-   * Connects the next stages; call before the first write.
-   *
-   * @param newSender sends the messages of durable writes
-   * @param newOnDurable runs after the consensus core has learned of a durable write
-   */
-  void connect(Consumer<Effects.Outbound> newSender, Runnable newOnDurable) {
-    sender = newSender;
+  /** Sets what runs after the core has learned of a durable write; call before the first one. */
+  void connect(Runnable newOnDurable) {
     onDurable = newOnDurable;
   }
 
@@ -117,7 +109,7 @@ final class LogWriter {
     if (!stopped && !released.isEmpty()) {
       List<Effects.Outbound> leaving = List.copyOf(released);
       released.clear();
-      leaving.forEach(sender);
+      leaving.forEach(outbound -> parts.peers().send(outbound.to(), outbound.message()));
     }
   }
 
@@ -140,7 +132,7 @@ final class LogWriter {
       return;
     }
     if (failure != null) {
-      onFailure.accept(failure);
+      parts.storageFailed(failure);
       return;
     }
     // Storage completes writes in the order they were issued.

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Dispatches the consensus core's notices, such as a new role or leader, to the affected
@@ -37,6 +36,7 @@ final class MemberNotices {
   /** A randomized election timeout lasts up to two, and then the election needs its time. */
   private static final int CHANGE_TIMEOUTS = 3;
 
+  private final MemberContext parts;
   private final RaftOptions options;
   private final RaftCore core;
   private final RaftScheduler scheduler;
@@ -49,7 +49,6 @@ final class MemberNotices {
   private final Readiness readiness;
   private final ReplicaFate fate;
   private final GroupStorage storage;
-  private final Consumer<Throwable> storageFailed;
   private final MemberMonitor health;
   private final PeerCalls peerCalls;
 
@@ -74,8 +73,8 @@ final class MemberNotices {
       ProposalRouter router,
       TransferCalls transfers,
       Readiness readiness,
-      MemberMonitor health,
-      Consumer<Throwable> storageFailed) {
+      MemberMonitor health) {
+    this.parts = parts;
     this.options = parts.options();
     this.core = parts.core();
     this.scheduler = parts.scheduler();
@@ -92,7 +91,6 @@ final class MemberNotices {
     this.votedTerm = core.term();
     this.votedFor = core.votedFor();
     this.storage = parts.storage();
-    this.storageFailed = storageFailed;
     this.roleSince = scheduler.nanoTime();
   }
 
@@ -172,10 +170,10 @@ final class MemberNotices {
           RaftEventType.DAMAGE_HEALED,
           null,
           "the lost entries are restored, up to index " + healed.index());
-      storage.healed().onFailure(storageFailed::accept);
+      storage.healed().onFailure(parts::storageFailed);
     } else if (notice instanceof Effects.StateAhead ahead) {
       // Deferred, because a turn is not reentrant.
-      scheduler.execute(() -> storageFailed.accept(foreignState(ahead)));
+      scheduler.execute(() -> parts.storageFailed(foreignState(ahead)));
     }
   }
 

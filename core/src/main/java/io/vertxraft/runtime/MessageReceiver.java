@@ -52,7 +52,6 @@ import io.vertxraft.runtime.membership.ChangeOutcomes;
 import io.vertxraft.runtime.membership.MembershipRequests;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.StorageException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -76,7 +75,6 @@ final class MessageReceiver {
   private final PeerContacts contacts;
   private final MemberNotices notices;
   private final Supplier<RaftStatus> status;
-  private final Consumer<Throwable> failureSink;
   private final CommandEncoder encoder;
   private final HostedMember hosted;
   private final ReadRouter reads;
@@ -85,11 +83,7 @@ final class MessageReceiver {
   private final PeerCalls peers;
   private final Function<JsonObject, Future<JsonObject>> admin;
 
-  /**
-   * Creates the receiver for one run of the member.
-   *
-   * @param failureSink is notified if a message makes it impossible for the member to continue
-   */
+  /** Creates the receiver for one run of the member. */
   MessageReceiver(
       MemberContext parts,
       WritePath path,
@@ -102,8 +96,7 @@ final class MessageReceiver {
       EntrySkipCalls skips,
       MembershipRequests membership,
       Function<JsonObject, Future<JsonObject>> admin,
-      Supplier<RaftStatus> status,
-      Consumer<Throwable> failureSink) {
+      Supplier<RaftStatus> status) {
     this.parts = parts;
     this.proposals = path.proposals();
     this.applier = path.applier();
@@ -119,7 +112,6 @@ final class MessageReceiver {
     this.peers = parts.peers();
     this.admin = admin;
     this.status = status;
-    this.failureSink = failureSink;
     this.encoder = new CommandEncoder(parts.options());
   }
 
@@ -153,7 +145,7 @@ final class MessageReceiver {
     boolean isOfLeader = message instanceof Heartbeat || message instanceof InstallSnapshot;
     StorageException conflict = isOfLeader ? MemberRole.conflict(parts.core(), message) : null;
     if (conflict != null && ((RaftMessage) message).term() >= parts.core().term()) {
-      failureSink.accept(conflict);
+      parts.failed().accept(conflict);
     } else if (message instanceof RaftMessage raftMessage) {
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.receive(from, origin, raftMessage, now));
@@ -167,7 +159,7 @@ final class MessageReceiver {
     try {
       return applier.admits(message);
     } catch (IllegalStateException e) {
-      failureSink.accept(e);
+      parts.failed().accept(e);
       return false;
     }
   }

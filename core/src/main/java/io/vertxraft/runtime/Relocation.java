@@ -13,7 +13,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import java.lang.System.Logger;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -55,11 +54,10 @@ final class Relocation {
    *
    * @return whether the options place the member and all its peers elsewhere than its log does
    */
-  static boolean check(
-      MemberContext parts, MemberRecovery.Opened opened, Consumer<Throwable> storageFailed) {
+  static boolean check(MemberContext parts, MemberRecovery.Opened opened) {
     Relocation start = new Relocation(parts, opened);
     LongConsumer record =
-        value -> opened.metadata().listedPeers(value).onFailure(storageFailed::accept);
+        value -> opened.metadata().listedPeers(value).onFailure(parts::storageFailed);
     boolean isSuspect = start.isSuspect();
     if (isSuspect) {
       record.accept(SUSPECT);
@@ -117,13 +115,12 @@ final class Relocation {
   }
 
   /** Returns the addresses in the options, with what the directory has recorded about them. */
-  static ListedAddresses listed(
-      MemberContext parts, MemberRecovery.Opened opened, Consumer<Throwable> storageFailed) {
+  static ListedAddresses listed(MemberContext parts, MemberRecovery.Opened opened) {
     MemberMetadata metadata = opened.metadata();
     return new ListedAddresses(
         parts.options().getMembers(),
         metadata::listedAddress,
-        (id, hash) -> metadata.listedAddress(id, hash).onFailure(storageFailed::accept));
+        (id, hash) -> metadata.listedAddress(id, hash).onFailure(parts::storageFailed));
   }
 
   private boolean isSuspect() {

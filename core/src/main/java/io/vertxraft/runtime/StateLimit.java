@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -35,7 +34,6 @@ final class StateLimit {
   private final MemberContext parts;
   private final MemberMetadata metadata;
   private final LongSupplier snapshotBytes;
-  private final Consumer<Throwable> storageFailed;
 
   /** Null if the state machine counts nothing. */
   private final CountedState state;
@@ -50,16 +48,11 @@ final class StateLimit {
   private boolean isCounting;
   private long lookedAt;
 
-  StateLimit(
-      MemberContext parts,
-      MemberMetadata metadata,
-      LongSupplier snapshotBytes,
-      Consumer<Throwable> storageFailed) {
+  StateLimit(MemberContext parts, MemberMetadata metadata, LongSupplier snapshotBytes) {
     this.parts = parts;
     this.state = parts.features().counted().orElse(null);
     this.metadata = metadata;
     this.snapshotBytes = snapshotBytes;
-    this.storageFailed = storageFailed;
     String self = parts.options().getNodeId();
     this.budget =
         parts.shared().isHosted()
@@ -139,7 +132,7 @@ final class StateLimit {
   private void record(String peer, RaftStatus status) {
     long bytesMax = status.getWitness() == null ? status.getProcess().getStateBytesMax() : 0;
     if (isCounting && bytesMax >= 0) {
-      metadata.stateBytesMax(peer, bytesMax).onFailure(storageFailed::accept);
+      metadata.stateBytesMax(peer, bytesMax).onFailure(parts::storageFailed);
       update();
     }
   }

@@ -1,8 +1,7 @@
 package io.vertxraft.runtime;
 
 import io.vertxraft.consensus.Effects;
-import io.vertxraft.runtime.command.ProposalRouter;
-import io.vertxraft.runtime.command.UpgradeFinalizer;
+import io.vertxraft.runtime.command.Writes;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.MemberPolls;
@@ -17,8 +16,7 @@ final class TurnSequence {
   private final MemberIdentity identity;
   private final EffectExecutor effects;
   private final StartupHandshake handshake;
-  private final ProposalRouter router;
-  private final UpgradeFinalizer finalizer;
+  private final Writes writes;
   private final MemberPolls memberPolls;
   private final HostedMember hosted;
   private final MembershipRequests membership;
@@ -29,8 +27,7 @@ final class TurnSequence {
       MemberIdentity identity,
       EffectExecutor effects,
       StartupHandshake handshake,
-      ProposalRouter router,
-      UpgradeFinalizer finalizer,
+      Writes writes,
       MemberPolls memberPolls,
       HostedMember hosted,
       MembershipRequests membership,
@@ -43,8 +40,7 @@ final class TurnSequence {
     this.identity = identity;
     this.effects = effects;
     this.handshake = handshake;
-    this.router = router;
-    this.finalizer = finalizer;
+    this.writes = writes;
     this.memberPolls = memberPolls;
   }
 
@@ -54,8 +50,7 @@ final class TurnSequence {
     effects.execute(decided);
     identity.turnEnded();
     handshake.turnEnded();
-    router.turnEnded();
-    finalizer.turnEnded();
+    writes.turnEnded();
     membership.turnEnded();
     removal.turnEnded();
     memberPolls.turnEnded();

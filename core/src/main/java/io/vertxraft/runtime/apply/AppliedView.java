@@ -6,7 +6,7 @@ import io.vertxraft.runtime.command.AppliedState;
 import io.vertxraft.runtime.command.CopyRecord;
 
 /** Presents an applier and its session table to the write path. Confined to the node's context. */
-public record AppliedView(Applier applier) implements AppliedState {
+public record AppliedView(Applier applier, SessionOrder order) implements AppliedState {
   @Override
   public long index() {
     return applier.isLoading() ? 0 : applier.appliedIndex();
@@ -101,5 +101,15 @@ public record AppliedView(Applier applier) implements AppliedState {
   @Override
   public boolean hasCommands() {
     return applier.hasCommands();
+  }
+
+  @Override
+  public boolean admitsInOrder(byte[] entry, long term) {
+    return order.admits(entry, term, applier.sessions(), index());
+  }
+
+  @Override
+  public void forgetOrder() {
+    order.clear();
   }
 }

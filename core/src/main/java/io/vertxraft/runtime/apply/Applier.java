@@ -88,6 +88,24 @@ public final class Applier {
     Future<SessionTable> load(long index, boolean stateToo);
   }
 
+  /** What the applier is doing. It begins something new only when it is idle. */
+  private enum Activity {
+    IDLE,
+    /** Reading entries that the cache no longer has. */
+    READING,
+    APPLYING,
+    /** Loading a snapshot. */
+    LOADING,
+    /** Running a {@link StateCall}. */
+    CALLING,
+    /** Rehearsing the conversions of the next version. */
+    REHEARSING,
+    /** Final, like the next one. */
+    STOPPED,
+    /** The next entry destroys the group. */
+    DESTROYED
+  }
+
   /** A batch of a replay must not block an event loop that other groups share. */
   private static final long REPLAY_BYTES_MAX = 128 * 1024;
 
@@ -126,14 +144,12 @@ public final class Applier {
   /** The last index of the latest applied batch that had commands. */
   private long commandsIndex;
 
-  private boolean busy;
+  private Activity activity = Activity.IDLE;
 
   /** The size of the batch in flight, or 0 if there is none, and its start time. */
   private long batchBytes;
 
   private long batchSince;
-  private boolean stopped;
-  private boolean destroyed;
 
   /** Latches the result of {@link #knowsDecisions()}. */
   private boolean knowsDecisions;
@@ -148,8 +164,6 @@ public final class Applier {
 
   /** Incremented to invalidate the storage read in flight. */
   private long readEpoch;
-
-  private boolean reading;
 
   private ReplyChecksum replyChecksum;
   private final ReplayCheck replay;
@@ -246,7 +260,7 @@ public final class Applier {
 
   /** Returns whether all entries before the one that destroys the group are applied. */
   boolean isDestroyed() {
-    return destroyed;
+    return activity == Activity.DESTROYED;
   }
 
   public boolean isPaused() {
@@ -291,7 +305,7 @@ public final class Applier {
   /** Runs the due queries between batches, so that none sees a partly applied batch. */
   private void runQueries() {
     queriesScheduled = false;
-    if (!busy && !stopped && !owesRehearsal()) {
+    if (activity == Activity.IDLE && !owesRehearsal()) {
       queries.run(appliedIndex, Math.max(appliedIndex, stateIndex));
     }
   }
@@ -355,7 +369,7 @@ public final class Applier {
     if (decision != null) {
       throw CommittedBatch.appliedAndSkipped(decision);
     }
-    boolean applying = busy && !stopped;
+    boolean applying = activity != Activity.IDLE && !hasEnded();
     return !applying || skips.lateDecision(message, Math.max(givenIndex, seenIndex)) == null;
   }
 
@@ -400,10 +414,9 @@ public final class Applier {
     }
     restoreIndex = index;
     commitIndex = Math.max(commitIndex, index);
-    if (reading) {
+    if (activity == Activity.READING) {
       // What is read may be gone from the log by now, and be part of another one.
-      reading = false;
-      busy = false;
+      enter(Activity.IDLE);
       readEpoch++;
     }
     stored.forget();
@@ -446,11 +459,22 @@ public final class Applier {
   /** Stops applying entries, without waiting for the state machine's current call. */
   public void stop() {
     pacer.cancel();
-    stopped = true;
+    enter(Activity.STOPPED);
+  }
+
+  private boolean hasEnded() {
+    return activity == Activity.STOPPED || activity == Activity.DESTROYED;
+  }
+
+  /** A result that arrives after the end must not revive the applier. */
+  private void enter(Activity next) {
+    if (!hasEnded()) {
+      activity = next;
+    }
   }
 
   private void next() {
-    if (busy || stopped) {
+    if (activity != Activity.IDLE) {
       return;
     }
     if (isLoading()) {
@@ -467,14 +491,14 @@ public final class Applier {
   }
 
   private void load(long index) {
-    busy = true;
+    enter(Activity.LOADING);
     loader
         .load(index, index > stateIndex)
         .onComplete(done -> loaded(index, done.result(), done.cause()));
   }
 
   private void loaded(long index, SessionTable table, Throwable cause) {
-    if (stopped) {
+    if (hasEnded()) {
       return;
     }
     if (cause != null) {
@@ -491,7 +515,7 @@ public final class Applier {
           table.ineffective().seenFrom(index + 1);
           sizes.restart(index);
           askWakeTime();
-          busy = false;
+          enter(Activity.IDLE);
           listener.restored(index);
           runQueries();
           next();
@@ -500,7 +524,7 @@ public final class Applier {
 
   private void callState(StateCall due) {
     waitingCall = null;
-    busy = true;
+    enter(Activity.CALLING);
     replay.saving(appliedIndex);
     due.begin(appliedIndex);
     stateMachineContext.call(
@@ -511,8 +535,8 @@ public final class Applier {
   }
 
   private void stateCalled(StateCall due) {
-    if (!stopped) {
-      busy = false;
+    if (!hasEnded()) {
+      enter(Activity.IDLE);
       due.returned();
       runQueries();
       next();
@@ -526,13 +550,13 @@ public final class Applier {
       // Wait until this entry is durable, or until a decision to skip it is committed or lost.
       return;
     }
-    busy = true;
+    enter(Activity.APPLYING);
     int batchMax = probe.chooses(Choice.APPLY_ONE_ENTRY) ? 1 : options.getApplyEntriesMax();
     int entriesMax = (int) Math.min(batchMax, last - appliedIndex);
     List<LogEntry> cached = log.cachedFrom(from, entriesMax, options.getApplyBytesMax());
     if (cached.isEmpty()) {
       probe.reached(Mark.APPLY_LOADED);
-      reading = true;
+      enter(Activity.READING);
       long epoch = readEpoch;
       // Entries evicted from the cache are durable; later ones may not be, and are still cached.
       long bytesMax =
@@ -559,7 +583,7 @@ public final class Applier {
     if (epoch != readEpoch) {
       return;
     }
-    reading = false;
+    enter(Activity.APPLYING);
     if (cause == null) {
       guarded(() -> applyRead(entries));
     } else {
@@ -571,7 +595,7 @@ public final class Applier {
   private void applyRead(List<LogEntry> entries) {
     long last = entries.get(entries.size() - 1).index();
     if (skips.appliesUpTo(appliedIndex + 1, applicableIndex()) < last) {
-      busy = false;
+      enter(Activity.IDLE);
       next();
     } else {
       apply(entries);
@@ -588,7 +612,7 @@ public final class Applier {
   }
 
   private void apply(List<LogEntry> available) {
-    if (stopped) {
+    if (hasEnded()) {
       return;
     }
     if (core.witnesses().isLocal()) {
@@ -597,8 +621,7 @@ public final class Applier {
       return;
     }
     if (Envelope.destroys(available.get(0))) {
-      stopped = true;
-      destroyed = true;
+      enter(Activity.DESTROYED);
       // Deferred, because a turn is not reentrant.
       scheduler.execute(listener::destroyed);
       return;
@@ -623,10 +646,10 @@ public final class Applier {
 
   /** A witness only measures the entries, so it needs to know no version of their content. */
   private void passOver(List<LogEntry> entries) {
-    if (!stopped) {
+    if (!hasEnded()) {
       appliedIndex = entries.get(entries.size() - 1).index();
       sizes.add(appliedIndex, entries.stream().mapToLong(LogEntry::encodedBytes).sum());
-      busy = false;
+      enter(Activity.IDLE);
       listener.applied(appliedIndex);
       next();
     }
@@ -659,13 +682,13 @@ public final class Applier {
   }
 
   private void rehearse() {
-    busy = true;
+    enter(Activity.REHEARSING);
     callStateMachine(List.of(), unrehearsed, none -> rehearsed());
   }
 
   private void rehearsed() {
     unrehearsed(null);
-    busy = false;
+    enter(Activity.IDLE);
     requestTurn.run();
     runQueries();
     next();
@@ -707,7 +730,7 @@ public final class Applier {
   }
 
   private void applied(CommittedBatch batch, List<Buffer> replies) {
-    if (stopped) {
+    if (hasEnded()) {
       return;
     }
     int commands = batch.commands().size();
@@ -723,7 +746,7 @@ public final class Applier {
     }
     String difference = replay.add(batch.commands(), replies, batch.lastIndex());
     if (difference != null) {
-      stopped = true;
+      enter(Activity.STOPPED);
       listener.stuck(new StuckEntry(0, 0, 0, difference), new IllegalStateException(difference));
       return;
     }
@@ -739,7 +762,7 @@ public final class Applier {
     if (ReplicaCheckEntry.is(batch.lastEntry())) {
       checked(batch.lastEntry());
     }
-    busy = false;
+    enter(Activity.IDLE);
     listener.applied(appliedIndex);
     runQueries();
     next();
@@ -757,17 +780,17 @@ public final class Applier {
 
   /** Stops after a state machine failure, which invalidates the state but not the log. */
   private void stuck(List<Command> batch, Throwable cause) {
-    if (!stopped) {
-      stopped = true;
+    if (!hasEnded()) {
+      enter(Activity.STOPPED);
       listener.stuck(StuckEntry.in(batch, cause, options.getGroupId()), cause);
     }
   }
 
   private void fail(Throwable cause) {
-    if (stopped) {
+    if (hasEnded()) {
       return;
     }
-    stopped = true;
+    enter(Activity.STOPPED);
     if (cause instanceof ApplicationVersions.Unsupported) {
       // The member keeps answering, so that its vote counts and the leader learns its version.
       listener.stuck(new StuckEntry(0, 0, 0, cause.getMessage()), cause);

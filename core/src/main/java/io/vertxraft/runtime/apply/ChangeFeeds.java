@@ -76,13 +76,12 @@ public final class ChangeFeeds {
   }
 
   /** Starts serving a member's log. */
-  public void attach(
-      MemberContext newParts, Applier applier, Consumer<Throwable> newStorageFailed) {
+  public void attach(MemberContext newParts, Applier applier) {
     parts = newParts;
     sessions = applier::sessions;
     queries = applier.queries();
     watches = new Watches(newParts, applier);
-    storageFailed = newStorageFailed;
+    storageFailed = newParts::storageFailed;
   }
 
   /** Fails the feeds because the log is discarded, which invalidates their positions. */

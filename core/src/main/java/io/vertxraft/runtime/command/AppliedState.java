@@ -61,4 +61,13 @@ public interface AppliedState {
 
   /** Returns whether the state machine has received a command, or has started with a state. */
   boolean hasCommands();
+
+  /**
+   * Returns whether a session's envelope follows its predecessor, which is applied or was admitted
+   * in this term. If so, the caller must append it.
+   */
+  boolean admitsInOrder(byte[] entry, long term);
+
+  /** Forgets the admitted envelopes, some of which have turned out to have no effect. */
+  void forgetOrder();
 }

@@ -16,6 +16,7 @@ import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import java.lang.System.Logger;
 import java.util.ArrayDeque;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Has a leader's commands evaluated by an {@link EvaluatingState}, and appends their effects.
@@ -46,9 +46,14 @@ import java.util.function.Consumer;
  * switches a group to evaluation is the first base; later commands without a base, which a
  * rolled-back leader may append, have no effect.
  */
-public final class Evaluations {
-  /** What the queue needs from the rest of the member. */
-  public record Links(QuorumClock clock, Runnable forgetSessionOrder, Consumer<Throwable> failed) {}
+final class Evaluations implements EvaluationStage {
+  /**
+   * What the queue needs from the router.
+   *
+   * @param onProgress is called when {@link Evaluations#advance} has work to do
+   * @param allowsBackground whether this member may append entries that no caller has asked for
+   */
+  record Links(AppendWindow window, Runnable onProgress, BooleanSupplier allowsBackground) {}
 
   private static final Logger LOG = Logs.of(Evaluations.class);
   private static final long NO_CHAIN = -1;
@@ -83,7 +88,7 @@ public final class Evaluations {
   private final AppliedState applied;
   private final PendingProposals proposals;
   private final LogTime time;
-  private final Links links;
+  private final QuorumClock clock;
   private final CommandEncoder encoder;
   private final long seed;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
@@ -94,9 +99,9 @@ public final class Evaluations {
   /** The commands in {@link #chain}, and those in the queue that will join it. */
   private final Set<CommandId> ids = new HashSet<>();
 
-  private AppendWindow window;
-  private Runnable onProgress;
-  private BooleanSupplier allowsBackground = () -> false;
+  private final AppendWindow window;
+  private final Runnable onProgress;
+  private final BooleanSupplier allowsBackground;
 
   /** The base of the next entry. */
   private long tip = NO_CHAIN;
@@ -126,7 +131,7 @@ public final class Evaluations {
   private long term;
 
   /** Creates the queue of a member whose state machine evaluates under its own version. */
-  public Evaluations(
+  Evaluations(
       MemberContext parts,
       AppliedState applied,
       PendingProposals proposals,
@@ -139,34 +144,27 @@ public final class Evaluations {
     this.applied = applied;
     this.proposals = proposals;
     this.time = time;
-    this.links = links;
+    this.window = links.window();
+    this.onProgress = links.onProgress();
+    this.allowsBackground = links.allowsBackground();
+    this.clock =
+        new QuorumClock(
+            parts.scheduler(),
+            core,
+            peer -> PeerClocks.ask(parts.peers(), peer, parts.options().getElectionTimeoutMs()));
     this.encoder = new CommandEncoder(parts.options());
     long group = Objects.hash(parts.options().getClusterId(), parts.options().getGroupId());
     this.seed = Digests.mix(Digests.mix(group) + parts.scheduler().nanoTime());
+    time.onWakeUp(this::wakeUp);
+    clock.onChange(this::clockChanged);
+    workers.ifPresent(each -> each.onDue(() -> parts.scheduler().execute(this::recordsAreDue)));
     parts.alarms().watchEvenIfQuiescent(this::checkAlarms);
   }
 
   private void checkAlarms() {
     String lateness = workers.map(each -> each.lateness(time.nowMs())).orElse(null);
     parts.alarms().report(RaftAlarm.TASKS_LATE, lateness, "no task of this member is late");
-    parts
-        .alarms()
-        .report(RaftAlarm.CLOCK_SKEW, links.clock().alarm(), "no wrong clock affects the leader");
-  }
-
-  /**
-   * Connects the queue to the router.
-   *
-   * @param progress is called when {@link #advance} has work to do
-   * @param background whether this member may append entries that no caller has asked for
-   */
-  void start(AppendWindow newWindow, Runnable progress, BooleanSupplier background) {
-    allowsBackground = background;
-    window = newWindow;
-    onProgress = progress;
-    time.onWakeUp(this::wakeUp);
-    links.clock().onChange(this::clockChanged);
-    workers.ifPresent(each -> each.onDue(() -> parts.scheduler().execute(this::recordsAreDue)));
+    parts.alarms().report(RaftAlarm.CLOCK_SKEW, clock.alarm(), "no wrong clock affects the leader");
   }
 
   private void recordsAreDue() {
@@ -187,8 +185,17 @@ public final class Evaluations {
         && state.evaluatesAt(applied.applicationVersion());
   }
 
+  @Override
+  public void offered(List<Proposal> own) {
+    for (Proposal proposal : own) {
+      if (proposal.startsReadOnly()) {
+        finishAttemptsBefore(proposal);
+      }
+    }
+  }
+
   /** Holds a request for read-only mode back, because no attempt could be recorded after it. */
-  void finishAttemptsBefore(Proposal request) {
+  private void finishAttemptsBefore(Proposal request) {
     if (workers.isPresent()) {
       long leftMs = TimeUnit.NANOSECONDS.toMillis(request.leftNanos(parts.scheduler().nanoTime()));
       switchesWaiting++;
@@ -204,8 +211,8 @@ public final class Evaluations {
     onProgress.run();
   }
 
-  /** Lets the state and the clock follow this member's leadership. */
-  void turnEnded() {
+  @Override
+  public void turnEnded() {
     boolean needsClock = core.isLeader() && state.usesTimeOfDay();
     if (needsClock) {
       enterTerm();
@@ -225,9 +232,9 @@ public final class Evaluations {
   private void runClock(boolean runs) {
     runsClock = runs;
     if (runs) {
-      links.clock().await(serves ? state.nextDeadlineMs() : Long.MAX_VALUE);
+      clock.await(serves ? state.nextDeadlineMs() : Long.MAX_VALUE);
     } else {
-      links.clock().stop();
+      clock.stop();
     }
   }
 
@@ -248,13 +255,14 @@ public final class Evaluations {
    * Returns whether an entry must stay before the queue. Until a leader is ready, it knows neither
    * the version at the end of its log nor which commands are duplicates.
    */
-  boolean holds(Envelope.Kind kind) {
+  @Override
+  public boolean holds(Envelope.Kind kind) {
     return (kind == Envelope.Kind.READ_ONLY && switchesWaiting > 0)
         || (isOrdered(kind) && !(queue.isEmpty() && core.isReady()));
   }
 
-  /** Returns whether an entry goes through the queue if the log ends with the given version. */
-  boolean takes(byte[] entry, int version) {
+  @Override
+  public boolean takes(byte[] entry, int version) {
     EntryType type = EntryCodec.typeOf(entry);
     return state.evaluatesAt(version)
         && (type == EntryType.COMMAND
@@ -262,7 +270,8 @@ public final class Evaluations {
   }
 
   /** Returns why not even the refusals of a compressed entry might fit into the log, or null. */
-  Rejected refusal(byte[] entry) {
+  @Override
+  public Rejected refusal(byte[] entry) {
     return EntryCodec.typeOf(entry) == EntryType.ENVELOPE
         ? EntrySizeCheck.refusal(
             CommandBodies.bytesOf(Envelope.ofUnsealed(entry))
@@ -272,8 +281,8 @@ public final class Evaluations {
         : null;
   }
 
-  /** Queues an entry that has passed all checks. */
-  void add(Proposal proposal, byte[] entry) {
+  @Override
+  public void add(Proposal proposal, byte[] entry) {
     enterTerm();
     Envelope envelope =
         EntryCodec.typeOf(entry) == EntryType.COMMAND
@@ -302,8 +311,8 @@ public final class Evaluations {
     }
   }
 
-  /** Appends the finished batch, and starts the next. The leader must be able to append. */
-  void advance() {
+  @Override
+  public void advance() {
     enterTerm();
     if (isBatchDone) {
       append();
@@ -318,7 +327,7 @@ public final class Evaluations {
   }
 
   private boolean hasBackgroundWork() {
-    return (state.hasBackgroundWork() || state.nextDeadlineMs() <= links.clock().passedMs())
+    return (state.hasBackgroundWork() || state.nextDeadlineMs() <= clock.passedMs())
         && allowsBackground.getAsBoolean();
   }
 
@@ -367,7 +376,7 @@ public final class Evaluations {
       return Optional.of(new QuorumClock.Time(parts.scheduler().wallMillis(), false));
     }
     runsClock = true;
-    return links.clock().now();
+    return clock.now();
   }
 
   private Moment momentAt(QuorumClock.Time now) {
@@ -381,7 +390,7 @@ public final class Evaluations {
         Math.min(parts.options().getCommandBytesMax(), carried),
         core.log().lastIndex(),
         now.wallMs(),
-        allowsBackground.getAsBoolean() ? links.clock().passedMs() : Long.MIN_VALUE,
+        allowsBackground.getAsBoolean() ? clock.passedMs() : Long.MIN_VALUE,
         seed,
         now.isDisputed());
   }
@@ -436,7 +445,7 @@ public final class Evaluations {
       onProgress.run();
       LOG.log(Logger.Level.WARNING, Rejections.outOfMemory(core.nodeId()).getMessage(), cause);
     } else {
-      links.failed().accept(cause);
+      parts.failed().accept(cause);
     }
   }
 
@@ -446,7 +455,8 @@ public final class Evaluations {
    *
    * @return false if no command is being evaluated
    */
-  boolean rejectEvaluating() {
+  @Override
+  public boolean rejectEvaluating() {
     int position = batch == null ? -1 : batch.evaluating();
     if (position < 0) {
       return false;
@@ -518,8 +528,8 @@ public final class Evaluations {
         Envelope.NO_BASE);
   }
 
-  /** Learns that the entries up to an index are applied or loaded; call between batches. */
-  void applied(long index) {
+  @Override
+  public void applied(long index) {
     long last = NO_CHAIN;
     while (!chain.isEmpty() && chain.peek().index() <= index) {
       ChainEntry entry = chain.remove();
@@ -535,10 +545,15 @@ public final class Evaluations {
     }
   }
 
+  @Override
+  public void restored() {
+    breakChain();
+  }
+
   /** No queued command may take effect now, because it could overtake a rejected one. */
-  void breakChain() {
+  private void breakChain() {
     queue.forEach(each -> each.isSkipped = true);
-    links.forgetSessionOrder().run();
+    applied.forgetOrder();
     chain.clear();
     ids.clear();
     tip = NO_CHAIN;
@@ -548,8 +563,8 @@ public final class Evaluations {
     moment = null;
   }
 
-  /** Rejects the queued entries, because this member's term or its state machine has ended. */
-  void abandon() {
+  @Override
+  public void abandon() {
     for (Queued each; (each = queue.poll()) != null; ) {
       parts.probe().reached(Mark.EVALUATION_ABANDONED);
       Rejected notLeader = Rejections.notLeader(parts);
@@ -566,8 +581,8 @@ public final class Evaluations {
     isDue = false;
   }
 
-  /** Returns whether nothing waits for its evaluation. */
-  boolean isIdle() {
+  @Override
+  public boolean isIdle() {
     return queue.isEmpty() && batch == null && !isDue && !hasBackgroundWork() && !hasDueRecords();
   }
 }

@@ -3,7 +3,6 @@ package io.vertxraft.runtime.command;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
@@ -33,12 +32,6 @@ import java.util.function.IntSupplier;
  * and rejects them otherwise. Confined to the node's context.
  */
 public final class ProposalRouter {
-  /** Checks session commands against the replicated state. */
-  public interface Admission {
-    /** Returns whether an envelope may be appended now. If so, the caller must append it. */
-    boolean admits(byte[] entry);
-  }
-
   /** Half of the messages that a transport queues by default. */
   private static final int FORWARDED_BACKLOG_MAX = 8_192;
 
@@ -50,7 +43,6 @@ public final class ProposalRouter {
   private final GroupStorage storage;
   private final Probe probe;
   private final PendingProposals proposals;
-  private final Admission admission;
   private final VersionGate versions;
   private final AppendPolicy policy;
   private final LogTime time;
@@ -58,25 +50,18 @@ public final class ProposalRouter {
   private final Optional<TimedState> timed;
   private final IntSupplier writesInFlight;
   private final GroupCommit waiting = new GroupCommit();
+  private final EvaluationStage evaluation;
   private final AppendWindow window;
-
-  /** Null unless the state machine evaluates commands before the log. */
-  private Evaluations evaluations;
-
   private boolean stopped;
 
-  /**
-   * Creates a router, which must be {@linkplain #start started} before use.
-   *
-   * @param writesInFlight supplies the number of log writes in flight
-   */
-  public ProposalRouter(
+  ProposalRouter(
       MemberContext parts,
       PendingProposals proposals,
-      Admission admission,
       VersionGate versions,
       AppendPolicy policy,
       LogTime time,
+      EvaluationStage evaluation,
+      AppendWindow window,
       IntSupplier writesInFlight) {
     this.policy = policy;
     this.applied = policy.applied();
@@ -91,67 +76,21 @@ public final class ProposalRouter {
     this.storage = parts.storage();
     this.probe = parts.probe();
     this.proposals = proposals;
-    this.admission = admission;
     this.writesInFlight = writesInFlight;
-    this.window = new AppendWindow(options);
-    parts.alarms().watch(this::checkBacklog);
+    this.evaluation = evaluation;
+    this.window = window;
   }
 
-  /** Has commands evaluated before the log; call before {@link #start}. */
-  public void evaluateWith(Evaluations queue) {
-    evaluations = queue;
-  }
-
-  /** Call before the first command. */
-  public void start() {
-    EntrySizeCheck.compare(options, parts.peers().endpoint());
-    if (evaluations != null) {
-      evaluations.start(window, this::release, this::allowsBackgroundWork);
-    }
-  }
-
-  private boolean allowsBackgroundWork() {
+  /** Returns whether this member may append entries that no caller has asked for. */
+  boolean allowsBackgroundWork() {
     return !stopped && time.serves() && policy.acceptsCommands();
   }
 
-  /** Rejects all further commands, which the failed state machine would never apply. */
-  public void stop() {
+  /** Rejects all further commands, which would never be applied here. */
+  void stop() {
     stopped = true;
     time.stop();
-    abandonEvaluations();
-  }
-
-  /** Rejects the command that is being evaluated, if any, for a lack of memory. */
-  public void rejectEvaluating() {
-    if (evaluations != null) {
-      evaluations.rejectEvaluating();
-    }
-  }
-
-  /** Rejects the commands that wait for their evaluation, and starts no further one. */
-  public void abandonEvaluations() {
-    if (evaluations != null) {
-      evaluations.abandon();
-    }
-  }
-
-  /** Learns that the entries up to an index are applied; call between batches. */
-  public void applied(long index) {
-    if (evaluations != null) {
-      evaluations.applied(index);
-    }
-  }
-
-  /** Learns that a snapshot has replaced the state. */
-  public void restored() {
-    if (evaluations != null) {
-      evaluations.breakChain();
-    }
-  }
-
-  /** Returns whether no evaluation is pending. */
-  public boolean isIdle() {
-    return evaluations == null || evaluations.isIdle();
+    evaluation.abandon();
   }
 
   /** Appends new commands if this member is the leader; otherwise forwards or rejects them. */
@@ -161,13 +100,7 @@ public final class ProposalRouter {
       release();
     }
     List<Proposal> own = route(batch);
-    if (evaluations != null) {
-      for (Proposal proposal : own) {
-        if (proposal.startsReadOnly()) {
-          evaluations.finishAttemptsBefore(proposal);
-        }
-      }
-    }
+    evaluation.offered(own);
     if (!own.isEmpty() && core.leadership().holdsProposals()) {
       probe.reached(Mark.PROPOSALS_HELD);
     }
@@ -184,9 +117,7 @@ public final class ProposalRouter {
       route(waiting.take());
     }
     while (core.isLeader() && !core.leadership().holdsProposals()) {
-      if (evaluations != null) {
-        evaluations.advance();
-      }
+      evaluation.advance();
       List<Proposal> due = waiting.takeDue(writesInFlight.getAsInt(), freeBytes(), this::mustWait);
       if (due.isEmpty()) {
         return;
@@ -283,22 +214,20 @@ public final class ProposalRouter {
   private boolean mustWait(Proposal proposal) {
     int version = proposal.requiredVersion;
     return policy.isUndecided(proposal.kind())
-        || (evaluations != null && evaluations.holds(proposal.kind()))
+        || evaluation.holds(proposal.kind())
         || versions.awaitsFormat()
         || (!versions.admits(version) && versions.isUndecided(version));
   }
 
   /** Appends the leader's own entries, and releases the commands that need not wait any longer. */
-  public void turnEnded() {
+  void turnEnded() {
     window.freeUpTo(core.commitIndex());
     waiting.dropExpired(proposals.inFlight());
     if (!stopped) {
       policy.turnEnded();
       versions.raiseIfSupported();
       time.turnEnded();
-      if (evaluations != null) {
-        evaluations.turnEnded();
-      }
+      evaluation.turnEnded();
       if (core.isLeader()) {
         boolean fires = timed.isPresent() && !time.holdsTimers();
         proposals.lead(fires ? timed.get().timers() : null, fires ? time.nowMs() : 0);
@@ -311,7 +240,7 @@ public final class ProposalRouter {
   public void leadershipLost() {
     proposals.leadershipLost(core.commitIndex(), core.leaderId());
     window.freeUpTo(Long.MAX_VALUE);
-    abandonEvaluations();
+    evaluation.abandon();
   }
 
   /** Returns the status of the commands that are accepted but neither appended nor forwarded. */
@@ -319,15 +248,7 @@ public final class ProposalRouter {
     return proposals.describe(waiting.all());
   }
 
-  /** Raises or clears the alarm of a backlog, and returns the backlog or null. */
-  public BacklogReport checkBacklog() {
-    BacklogReport backlog = proposals.backlog();
-    parts
-        .alarms()
-        .report(RaftAlarm.BACKLOG, backlog == null ? null : backlog.alarm(), "the backlog is gone");
-    return backlog;
-  }
-
+  /** Checks commands in log order, and appends those that the evaluation stage does not take. */
   private void append(List<Proposal> batch) {
     List<byte[]> commands = new ArrayList<>(batch.size());
     List<Proposal> taken = new ArrayList<>(batch.size());
@@ -343,8 +264,8 @@ public final class ProposalRouter {
           versions.admits(proposal.requiredVersion)
               ? policy.refusal(entry, core.log().lastIndex() + taken.size() + queued + 1)
               : versions.rejection(proposal.requiredVersion);
-      boolean isQueued = evaluations != null && evaluations.takes(entry, versions.effective());
-      refusal = refusal == null && isQueued ? evaluations.refusal(entry) : refusal;
+      boolean isQueued = evaluation.takes(entry, versions.effective());
+      refusal = refusal == null && isQueued ? evaluation.refusal(entry) : refusal;
       if (refusal != null) {
         proposals.fail(proposal, refusal);
         continue;
@@ -357,14 +278,14 @@ public final class ProposalRouter {
         }
       }
       if (EntryCodec.typeOf(entry) == EntryType.ENVELOPE) {
-        if (!admission.admits(entry)) {
+        if (!applied.admitsInOrder(entry, core.term())) {
           proposals.fail(proposal, Rejections.outOfOrder());
           continue;
         }
         time.stamp(entry, timeMs);
       }
       if (isQueued) {
-        evaluations.add(proposal, entry);
+        evaluation.add(proposal, entry);
         queued++;
         continue;
       }

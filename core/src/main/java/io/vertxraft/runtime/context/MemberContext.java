@@ -1,10 +1,12 @@
 package io.vertxraft.runtime.context;
 
 import io.vertxraft.RaftOptions;
+import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.function.Consumer;
 
 /**
  * The dependencies that a member's components share.
@@ -22,6 +24,7 @@ import io.vertxraft.spi.RaftScheduler;
  * @param bootstrap the request to create the group
  * @param events publishes events
  * @param alarms tracks lasting problems
+ * @param failed ends the member because of an error
  * @param probe the hook for tests
  * @param shared the services of the host, if there is one
  */
@@ -39,5 +42,13 @@ public record MemberContext(
     BootstrapRequest bootstrap,
     MemberEvents events,
     Alarms alarms,
+    Consumer<Throwable> failed,
     Probe probe,
-    HostServices shared) {}
+    HostServices shared) {
+
+  /** Ends the member because its storage has failed. */
+  public void storageFailed(Throwable cause) {
+    probe.reached(Mark.STORAGE_FAILED);
+    failed.accept(cause);
+  }
+}

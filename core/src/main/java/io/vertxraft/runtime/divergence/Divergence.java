@@ -27,7 +27,6 @@ final class Divergence {
 
   private final MemberContext parts;
   private final Consumer<String> onChange;
-  private final Consumer<Throwable> storageFailed;
   private ReplicaVerdict verdict = ReplicaVerdict.UNVERIFIED;
 
   /** The latest check at which this member has differed. */
@@ -50,10 +49,9 @@ final class Divergence {
    *
    * @param onChange takes the alarm's text, or null when it is over
    */
-  Divergence(MemberContext parts, Consumer<String> onChange, Consumer<Throwable> storageFailed) {
+  Divergence(MemberContext parts, Consumer<String> onChange) {
     this.parts = parts;
     this.onChange = onChange;
-    this.storageFailed = storageFailed;
   }
 
   /** Resumes an isolation from before the restart, unless the options no longer allow one. */
@@ -146,7 +144,7 @@ final class Divergence {
   }
 
   private Future<Void> record(long index) {
-    return parts.storage().putMetadata(ISOLATED_AT, index).onFailure(storageFailed::accept);
+    return parts.storage().putMetadata(ISOLATED_AT, index).onFailure(parts::storageFailed);
   }
 
   private void updateCore() {

@@ -39,7 +39,6 @@ public final class ReplicaChecks {
   private static final int IDLE_FACTOR = 200;
 
   private final MemberContext parts;
-  private final Consumer<Throwable> storageFailed;
   private final RaftCore core;
   private final Applier applier;
   private final SnapshotExecutor snapshots;
@@ -75,16 +74,14 @@ public final class ReplicaChecks {
       Applier applier,
       SnapshotExecutor snapshots,
       PendingProposals proposals,
-      Consumer<String> onDivergence,
-      Consumer<Throwable> storageFailed) {
+      Consumer<String> onDivergence) {
     this.parts = parts;
-    this.storageFailed = storageFailed;
     this.core = parts.core();
     this.applier = applier;
     this.snapshots = snapshots;
     this.proposals = proposals;
     this.own = new OwnChecksums(parts, this::taken);
-    this.divergence = new Divergence(parts, onDivergence, storageFailed);
+    this.divergence = new Divergence(parts, onDivergence);
     this.reports = new MemberReports(parts, this::ownStatus);
     this.repair = new ReplicaRepair(parts, applier, snapshots, reports, divergence, this::append);
     this.replayedIndex = core.log().lastIndex();
@@ -142,7 +139,7 @@ public final class ReplicaChecks {
 
   /** A group that applies no commands appends no checks. */
   private void tick() {
-    recordReplies().onFailure(storageFailed::accept);
+    recordReplies().onFailure(parts::storageFailed);
     if (core.quiescence().isQuiescent() && open.isEmpty() && applier.replyChecksum().isEmpty()) {
       timer = null;
       return;

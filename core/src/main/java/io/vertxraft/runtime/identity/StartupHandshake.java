@@ -32,7 +32,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -50,7 +49,6 @@ public final class StartupHandshake {
   private final MemberContext parts;
   private final RaftCore core;
   private final MemberIdentity identity;
-  private final Consumer<Throwable> failureSink;
   private final ForeignGroups foreignGroups;
   private final LongConsumer claimed;
 
@@ -106,8 +104,7 @@ public final class StartupHandshake {
       MemberContext parts,
       MemberIdentity identity,
       ForeignGroups foreignGroups,
-      LongConsumer claimed,
-      Consumer<Throwable> failureSink) {
+      LongConsumer claimed) {
     this.foreignGroups = foreignGroups;
     this.claimed = claimed;
     this.parts = parts;
@@ -115,7 +112,6 @@ public final class StartupHandshake {
     this.identity = identity;
     this.marker = new CommitMarker(parts);
     this.splitBrain = new SplitBrain(parts);
-    this.failureSink = failureSink;
   }
 
   /** Starts the handshake. */
@@ -508,9 +504,11 @@ public final class StartupHandshake {
     }
     isEnding = false;
     if (!stopped && isSure.getAsBoolean()) {
-      failureSink.accept(
-          new StorageException(
-              StorageException.Kind.WRONG_OWNER, leftBehind == null ? why.get() : leftBehind));
+      parts
+          .failed()
+          .accept(
+              new StorageException(
+                  StorageException.Kind.WRONG_OWNER, leftBehind == null ? why.get() : leftBehind));
     }
     completeIfOver(now);
   }

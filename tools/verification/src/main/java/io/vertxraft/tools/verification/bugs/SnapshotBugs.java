@@ -61,8 +61,8 @@ final class SnapshotBugs {
           List.of(
               runtime(
                   "apply.Applier",
-                  "    if (reading) {\n      // What is read",
-                  "    if (busy) {\n      // What is read")),
+                  "if (activity == Activity.READING) {",
+                  "if (activity != Activity.IDLE) {")),
           SnapshotStories::aBatchIsBeingAppliedWhenASnapshotIsThere,
           "I6");
 
