@@ -8,12 +8,14 @@ import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.apply.ReplyChecksum;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.EvaluationStage;
+import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Delivers the applier's results to the pending proposals, the consensus core, the snapshots and
@@ -27,34 +29,28 @@ final class ApplyResults implements Applier.Listener {
   private final SnapshotExecutor snapshots;
   private final ReplicaChecks replicas;
   private final EvaluationStage evaluation;
-  private final Runnable advanceLogTime;
+  private final LogTime logTime;
   private final BiConsumer<StuckEntry, Throwable> onStuck;
-  private final FailureSink failureSink;
+  private final Runnable onDestroyed;
+  private final Consumer<Throwable> onFailure;
 
-  /**
-   * Creates the listener of one member's applier.
-   *
-   * @param advanceLogTime brings the leader's log clock up to the applied log time
-   * @param onStuck is notified when the state machine fails
-   */
   ApplyResults(
       MemberContext parts,
-      WritePath path,
-      EvaluationStage evaluation,
-      ReplicaChecks replicas,
-      Runnable advanceLogTime,
+      Subsystems systems,
+      PendingProposals proposals,
       BiConsumer<StuckEntry, Throwable> onStuck,
-      FailureSink failureSink) {
+      Runnable onDestroyed) {
     this.core = parts.core();
     this.host = parts.host();
-    this.proposals = path.proposals();
-    this.applier = path.applier();
-    this.snapshots = path.snapshots();
-    this.evaluation = evaluation;
-    this.replicas = replicas;
-    this.advanceLogTime = advanceLogTime;
+    this.proposals = proposals;
+    this.applier = systems.applier();
+    this.snapshots = systems.snapshots();
+    this.replicas = systems.replicas();
+    this.evaluation = systems.writes().evaluation();
+    this.logTime = systems.writes().time();
     this.onStuck = onStuck;
-    this.failureSink = failureSink;
+    this.onDestroyed = onDestroyed;
+    this.onFailure = parts.failed();
   }
 
   @Override
@@ -73,7 +69,8 @@ final class ApplyResults implements Applier.Listener {
 
   @Override
   public void applied(long index) {
-    advanceLogTime.run();
+    // Reading the leader's log clock brings it up to the applied log time.
+    long unused = logTime.nowMs();
     evaluation.applied(index);
     proposals.appliedUpTo(index);
     proposals.flush();
@@ -99,7 +96,7 @@ final class ApplyResults implements Applier.Listener {
 
   @Override
   public void destroyed() {
-    failureSink.destroyed();
+    onDestroyed.run();
   }
 
   @Override
@@ -109,6 +106,6 @@ final class ApplyResults implements Applier.Listener {
 
   @Override
   public void failed(Throwable cause) {
-    failureSink.accept(cause);
+    onFailure.accept(cause);
   }
 }

@@ -2,9 +2,12 @@ package io.vertxraft.runtime;
 
 import io.vertx.core.Future;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.LogView;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.identity.SecondGroup;
+import java.util.function.Consumer;
 
 /**
  * Takes a member out of a {@linkplain SecondGroup second group}. The claim is recorded first, so
@@ -13,20 +16,15 @@ import io.vertxraft.runtime.identity.SecondGroup;
 final class Fencing {
   private final MemberContext parts;
   private final MemberMetadata metadata;
-  private final Runnable onExcluded;
-  private final FailureSink lifecycle;
+  private final Runnable rejoin;
+  private final Consumer<Rejected> excluded;
 
-  /**
-   * Creates the fencing of one member.
-   *
-   * @param onExcluded runs if the member has to keep its data, and so stays fenced
-   */
   Fencing(
-      MemberContext parts, MemberMetadata metadata, Runnable onExcluded, FailureSink lifecycle) {
+      MemberContext parts, MemberMetadata metadata, Runnable rejoin, Consumer<Rejected> excluded) {
     this.parts = parts;
     this.metadata = metadata;
-    this.onExcluded = onExcluded;
-    this.lifecycle = lifecycle;
+    this.rejoin = rejoin;
+    this.excluded = excluded;
   }
 
   /** Raises the alarm of a member that starts fenced. */
@@ -43,11 +41,11 @@ final class Fencing {
     metadata
         .claimedBy(claimant)
         .compose(recorded -> holdsNoCommand())
-        .onFailure(lifecycle::accept)
+        .onFailure(parts.failed()::accept)
         .onSuccess(
             isEmpty -> {
               if (isEmpty) {
-                lifecycle.rejoin();
+                rejoin.run();
               } else {
                 raiseAlarm();
               }
@@ -71,6 +69,6 @@ final class Fencing {
             RaftAlarm.SECOND_GROUP,
             SecondGroup.advice(
                 parts.core().nodeId(), parts.options().getGroupId(), metadata.claimedBy()));
-    onExcluded.run();
+    excluded.accept(Rejections.notLeader(parts));
   }
 }

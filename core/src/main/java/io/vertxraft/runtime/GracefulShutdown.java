@@ -39,7 +39,8 @@ final class GracefulShutdown {
       RaftOptions options, RaftScheduler scheduler, GroupMember member, Runnable refuseAll) {
     this.scheduler = scheduler;
     this.member = member;
-    this.forwards = member.newForwardDrain();
+    this.forwards =
+        new ForwardDrain(member.parts(), member.systems().health().contacts()::isResponsive);
     this.refuseAll = refuseAll;
     this.electionTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
     this.successors = CurrentMembers.of(options, member.core()).size() - 1;
@@ -59,7 +60,14 @@ final class GracefulShutdown {
       return;
     }
     if (successors-- > 0 && member.core().isLeader()) {
-      member.transferAtOnce().onSuccess(over -> refuse()).onFailure(nobodyTookOver -> handOver());
+      // The workers are drained already, so the transfer need not wait for them.
+      member
+          .systems()
+          .admin()
+          .transfers()
+          .begin(null)
+          .onSuccess(over -> refuse())
+          .onFailure(nobodyTookOver -> handOver());
     } else {
       refuse();
     }

@@ -1,6 +1,5 @@
 package io.vertxraft.runtime;
 
-import io.vertxraft.Member;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.protocol.EntryType;
@@ -37,18 +36,13 @@ final class HostedMember implements Supervision.Supervised {
 
   private boolean isQuiescent;
 
-  HostedMember(
-      MemberContext parts,
-      MemberMonitor health,
-      ReplicaChecks checks,
-      ViewPublisher views,
-      RemovalWatch removal) {
-    this.removal = removal;
-    this.checks = checks;
+  HostedMember(MemberContext parts, Subsystems systems, ViewPublisher views) {
+    this.removal = systems.membership().removal();
+    this.checks = systems.replicas();
     this.parts = parts;
     this.core = parts.core();
     this.supervision = parts.shared().supervision();
-    this.health = health;
+    this.health = systems.health();
     this.views = views;
     this.gate = new CampaignGate(parts);
   }
@@ -92,13 +86,6 @@ final class HostedMember implements Supervision.Supervised {
       }
     }
     views.turnEnded();
-  }
-
-  /** Returns a member with the address for clients and peers, or null if there is none. */
-  Member located(Member listed) {
-    return parts.shared().isHosted()
-        ? supervision.located(listed)
-        : parts.addresses().located(listed);
   }
 
   /** Reports a batch of commands or reads. */

@@ -55,12 +55,12 @@ final class LocalSender implements RequestSender {
   @Override
   public ReadGate gate() {
     GroupMember running = member.get();
-    return running == null ? null : running.gate();
+    return running == null ? null : running.systems().reads().gate();
   }
 
   @Override
   public boolean hasLeftGroup() {
     GroupMember running = member.get();
-    return running != null && running.state() == NodeState.REMOVED;
+    return running != null && running.systems().membership().removal().state() == NodeState.REMOVED;
   }
 }

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.Effects;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.RoleKind;
@@ -26,7 +27,6 @@ import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 
 /**
  * Dispatches the consensus core's notices, such as a new role or leader, to the affected
@@ -37,6 +37,7 @@ final class MemberNotices {
   private static final int CHANGE_TIMEOUTS = 3;
 
   private final MemberContext parts;
+  private final Subsystems systems;
   private final RaftOptions options;
   private final RaftCore core;
   private final RaftScheduler scheduler;
@@ -65,29 +66,22 @@ final class MemberNotices {
   private RoleKind role = RoleKind.FOLLOWER;
   private volatile String leaderId;
 
-  MemberNotices(
-      MemberContext parts,
-      Applier applier,
-      LogTime logTime,
-      CopyHold copy,
-      ProposalRouter router,
-      TransferCalls transfers,
-      Readiness readiness,
-      MemberMonitor health) {
+  MemberNotices(MemberContext parts, Subsystems systems, Readiness readiness) {
+    this.systems = systems;
     this.parts = parts;
     this.options = parts.options();
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.events = parts.events();
     this.peerCalls = parts.peers();
-    this.applier = applier;
-    this.logTime = logTime;
-    this.copy = copy;
-    this.router = router;
-    this.transfers = transfers;
+    this.applier = systems.applier();
+    this.logTime = systems.writes().time();
+    this.copy = systems.identity().copy();
+    this.router = systems.writes().router();
+    this.transfers = systems.admin().transfers();
     this.readiness = readiness;
     this.fate = parts.shared().fate();
-    this.health = health;
+    this.health = systems.health();
     this.votedTerm = core.term();
     this.votedFor = core.votedFor();
     this.storage = parts.storage();
@@ -99,22 +93,18 @@ final class MemberNotices {
     return leaderId;
   }
 
-  /** Returns the time of the last role change. */
-  long roleSince() {
-    return roleSince;
+  /** Adds the consensus core's state, and how it came about, to a status. */
+  void describe(RaftStatus target, long now) {
+    StatusBuilder.addCore(target, core, roleSince, now);
+    target.setRoleCause(roleCause).setLeaderChanging(isLeaderChanging(now));
   }
 
   /** See {@link io.vertxraft.RaftStatus#isLeaderChanging()}. */
-  boolean isLeaderChanging(long now) {
+  private boolean isLeaderChanging(long now) {
     long changeNanosMax = MILLISECONDS.toNanos(CHANGE_TIMEOUTS * options.getElectionTimeoutMs());
     // The core may have lost its leader in this turn, before the notice.
     return (leaderId != null && !leaderId.equals(core.leaderId()))
         || (hasLostLeader && now - leaderLostAt < changeNanosMax);
-  }
-
-  /** Returns the cause of the last role change, or null if there was none. */
-  String roleCause() {
-    return roleCause;
   }
 
   /** Records a vote before the consensus core counts it. Votes after the win are ignored. */
@@ -206,12 +196,8 @@ final class MemberNotices {
     }
   }
 
-  /**
-   * Publishes votes and the readiness of the leader and of this member, at the end of a turn.
-   *
-   * @param serves whether the state machine is operational
-   */
-  void turnEnded(BooleanSupplier serves) {
+  /** Publishes votes and the readiness of the leader and of this member, at the end of a turn. */
+  void turnEnded() {
     String vote = core.votedFor();
     if (vote != null && (core.term() != votedTerm || !vote.equals(votedFor))) {
       events.publish(RaftEventType.VOTED, vote, "voted for " + vote);
@@ -223,7 +209,7 @@ final class MemberNotices {
     }
     boolean isUsable =
         applier.isRecovered()
-            && serves.getAsBoolean()
+            && systems.serves()
             && (core.isLeader() ? core.isReady() : core.witnesses().servingLeader() != null)
             && !CurrentMembers.isRemoved(options, core);
     readiness.leads(isUsable && core.isLeader() && !copy.awaitsOperator() ? core.term() : 0);

@@ -49,7 +49,7 @@ import io.vertxraft.runtime.health.PeerContacts;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.ChangeOutcomes;
-import io.vertxraft.runtime.membership.MembershipRequests;
+import io.vertxraft.runtime.membership.MembershipSubsystem;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.StorageException;
 import java.util.function.Function;
@@ -79,38 +79,31 @@ final class MessageReceiver {
   private final HostedMember hosted;
   private final ReadRouter reads;
   private final EntrySkipCalls skips;
-  private final MembershipRequests membership;
+  private final MembershipSubsystem membership;
   private final PeerCalls peers;
   private final Function<JsonObject, Future<JsonObject>> admin;
 
-  /** Creates the receiver for one run of the member. */
   MessageReceiver(
       MemberContext parts,
-      WritePath path,
-      StartupHandshake handshake,
-      MemberIdentity identity,
-      PeerContacts contacts,
+      Subsystems systems,
+      NodeCalls calls,
       MemberNotices notices,
       HostedMember hosted,
-      ReadRouter reads,
-      EntrySkipCalls skips,
-      MembershipRequests membership,
-      Function<JsonObject, Future<JsonObject>> admin,
       Supplier<RaftStatus> status) {
     this.parts = parts;
-    this.proposals = path.proposals();
-    this.applier = path.applier();
-    this.snapshots = path.snapshots();
-    this.handshake = handshake;
-    this.identity = identity;
-    this.contacts = contacts;
+    this.proposals = calls.proposals();
+    this.applier = systems.applier();
+    this.snapshots = systems.snapshots();
+    this.handshake = systems.identity().handshake();
+    this.identity = systems.identity().own();
+    this.contacts = systems.health().contacts();
     this.notices = notices;
     this.hosted = hosted;
-    this.reads = reads;
-    this.skips = skips;
-    this.membership = membership;
+    this.reads = systems.reads().router();
+    this.skips = systems.admin().skips();
+    this.membership = systems.membership();
     this.peers = parts.peers();
-    this.admin = admin;
+    this.admin = calls.admin();
     this.status = status;
     this.encoder = new CommandEncoder(parts.options());
   }
@@ -215,7 +208,7 @@ final class MessageReceiver {
   }
 
   private Member inUse(Member recorded) {
-    return hosted.located(parts.addresses().found(recorded));
+    return membership.located(parts.addresses().found(recorded));
   }
 
   /**
@@ -267,7 +260,7 @@ final class MessageReceiver {
   private Future<Buffer> passOn(String from, ForwardRequest request, CallStages stages) {
     try {
       if (request.type() == EntryType.CONFIGURATION) {
-        return membership.passedOn(request.command());
+        return membership.requests().passedOn(request.command());
       }
       if (AdminRequests.isAdmin(request)) {
         return AdminRequests.answer(

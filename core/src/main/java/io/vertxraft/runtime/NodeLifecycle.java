@@ -238,7 +238,7 @@ final class NodeLifecycle {
             new Inbound(
                 member.receiver()::receive,
                 member.receiver()::gone,
-                member::mayDial,
+                member.parts().addresses()::mayDial,
                 calls.shared().fate().servesClients()
                     ? clients
                     : request ->
@@ -376,7 +376,8 @@ final class NodeLifecycle {
 
   private void endMember(Throwable cause) {
     if (OutOfMemory.in(cause) != null) {
-      member.outOfMemory();
+      // The write whose handler is running would end the next leader too.
+      member.systems().writes().evaluation().rejectEvaluating();
     }
     RaftException.Fatal fatal = fail(Stage.FAILED, describe(cause), cause);
     member.end(RaftEventType.FAULT, failure, fatal);
@@ -491,7 +492,7 @@ final class NodeLifecycle {
   }
 
   private Future<Void> lastCall() {
-    return member == null ? Future.succeededFuture() : member.lastCall();
+    return member == null ? Future.succeededFuture() : member.systems().state().lastCall();
   }
 
   // --- status -----------------------------------------------------------------------------------
@@ -499,7 +500,8 @@ final class NodeLifecycle {
   RaftStatus status() {
     RaftStatus status =
         StatusBuilder.identity(options, scheduler)
-            .setState(stage == Stage.RUNNING ? member.state() : state())
+            .setState(
+                stage == Stage.RUNNING ? member.systems().membership().removal().state() : state())
             .setFailure(failure)
             .setAttributes(attributes.all())
             .setProposalsInFlight(calls.proposals().inFlight())

@@ -181,7 +181,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
   /** Returns the gate for reads on their callers' threads, or null; thread-safe. */
   public ReadGate gate() {
     GroupMember running = member();
-    return running == null ? null : running.gate();
+    return running == null ? null : running.systems().reads().gate();
   }
 
   /** Returns the state machine, for a host that reads an internal group. */
@@ -198,13 +198,13 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
   public String notice() {
     String ofState = features().observed().notice();
     GroupMember running = member();
-    return running == null ? ofState : running.notice(ofState);
+    return running == null ? ofState : running.systems().identity().copy().notice(ofState);
   }
 
   /** Returns the text of an alarm that concerns no peer, or null; may be called on any thread. */
   public String alarmText(String code) {
     GroupMember running = member();
-    return running == null ? null : running.alarmText(code);
+    return running == null ? null : running.parts().alarms().textOf(code);
   }
 
   /** Returns the backlog that this leader reports, or null; may be called on any thread. */
@@ -227,6 +227,10 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
               "the state machine's formatVersion is %d: return 0 to %d",
               formatVersion, StateMachine.FORMAT_VERSION_MAX));
     }
+  }
+
+  private Subsystems systems() {
+    return member().systems();
   }
 
   private GroupMember member() {
@@ -261,7 +265,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   /** Returns the entry at which the state machine has failed, or null. */
   StuckEntry stuckEntry() {
-    return member() == null ? null : member().stuckEntry();
+    return member() == null ? null : systems().admin().stuckEntry();
   }
 
   /** Returns whether the node has failed or {@link #close} was called. */
@@ -273,7 +277,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
   public LeaderLease lease() {
     return member() == null
         ? new LeaderLease()
-        : StatusBuilder.lease(member().lease(), scheduler.nanoTime());
+        : StatusBuilder.lease(systems().reads().lease(), scheduler.nanoTime());
   }
 
   // --- the API ----------------------------------------------------------------------------------
@@ -449,19 +453,21 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
     if (running == null) {
       return new LeaderLease();
     }
-    running.useLease();
-    return StatusBuilder.lease(running.lease(), scheduler.nanoTime());
+    running.systems().reads().useLease();
+    return StatusBuilder.lease(running.systems().reads().lease(), scheduler.nanoTime());
   }
 
   @Override
   public Future<Void> transferLeadership(String nodeId) {
     Objects.requireNonNull(nodeId, "nodeId");
-    return whileRunning(Rejected.Reason.NOT_LEADER, () -> member().transferLeadership(nodeId));
+    return whileRunning(
+        Rejected.Reason.NOT_LEADER, () -> systems().admin().transfers().request(nodeId));
   }
 
   @Override
   public Future<Void> transferLeadership() {
-    return whileRunning(Rejected.Reason.NOT_LEADER, () -> member().transferLeadership(null));
+    return whileRunning(
+        Rejected.Reason.NOT_LEADER, () -> systems().admin().transfers().request(null));
   }
 
   @Override
@@ -475,7 +481,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
                     return AdminRequests.execute(this, request);
                   }
                   return isMember(nodeId)
-                      ? member().administer(nodeId, request)
+                      ? systems().admin().send(nodeId, request)
                       : Future.failedFuture(notMember(nodeId));
                 }));
   }
@@ -487,12 +493,12 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   @Override
   public Future<Boolean> bootstrap() {
-    return whileTakingPart(() -> member().bootstrap());
+    return whileTakingPart(() -> systems().admin().bootstrap().run());
   }
 
   @Override
   public Future<Void> triggerElection() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().triggerElection());
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().admin().triggerElection());
   }
 
   @Override
@@ -556,7 +562,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   @Override
   public Future<SnapshotResult> snapshot() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().snapshot());
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().snapshots().save());
   }
 
   @Override
@@ -568,23 +574,25 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
             ? CallerFutures.bind(scheduler, Future.succeededFuture())
             : calls.reads().offer(new Read.Place(1, 1));
     return current.compose(
-        applied -> whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().backup(reader)));
+        applied ->
+            whileRunning(
+                Rejected.Reason.SHUTTING_DOWN, () -> systems().snapshots().backup(reader)));
   }
 
   @Override
   public Future<List<ReplicaResult>> checkReplicas() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().replicas().check());
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().replicas().check());
   }
 
   @Override
   public Future<String> repairReplica() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().replicas().repair(null));
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().replicas().repair(null));
   }
 
   @Override
   public Future<String> repairReplica(String sourceId) {
     Objects.requireNonNull(sourceId, "sourceId");
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().replicas().repair(sourceId));
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().replicas().repair(sourceId));
   }
 
   @Override
@@ -595,7 +603,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   @Override
   public Future<Void> skipEntry(long index, long term) {
-    return whileTakingPart(() -> member().skipEntry(index, term));
+    return whileTakingPart(() -> systems().admin().skips().ask(index, term));
   }
 
   /** Runs a call that needs only the log, and so is allowed after the state machine has failed. */
@@ -641,7 +649,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
             !isMember(nodeId)
                 ? Future.failedFuture(notMember(nodeId))
                 : life.state() == NodeState.RUNNING
-                    ? member().askStatus(nodeId)
+                    ? systems().health().askStatus(nodeId)
                     : Future.failedFuture(
                         new Unknown(
                             Unknown.Reason.NODE_STOPPED, nodeId() + " is " + life.state(), null)));
@@ -671,7 +679,10 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
   @Override
   public Future<List<RaftEvent>> history() {
     return onContext(
-        scheduler, () -> Future.succeededFuture(member() == null ? List.of() : member().history()));
+        scheduler,
+        () ->
+            Future.succeededFuture(
+                member() == null ? List.of() : member().parts().events().history().all()));
   }
 
   @Override

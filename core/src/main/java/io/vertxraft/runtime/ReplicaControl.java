@@ -96,7 +96,10 @@ public final class ReplicaControl {
     scheduler.execute(
         () -> {
           if (life.takesPart()) {
-            life.member().step(raft -> raft.leadership().campaign(scheduler.nanoTime()));
+            life.member()
+                .parts()
+                .host()
+                .step(raft -> raft.leadership().campaign(scheduler.nanoTime()));
           }
         });
   }
@@ -118,6 +121,8 @@ public final class ReplicaControl {
   private boolean terminate(RaftCore core) {
     if (core.isLeader() && terminalTerm != core.term() && !core.leadership().holdsProposals()) {
       life.member()
+          .parts()
+          .host()
           .step(
               raft -> {
                 terminalIndex = raft.propose(List.of(Envelope.destroy()));
@@ -137,7 +142,7 @@ public final class ReplicaControl {
     scheduler.execute(
         () -> {
           if (life.takesPart()) {
-            life.member().fail(cause);
+            life.member().parts().failed().accept(cause);
           }
         });
   }

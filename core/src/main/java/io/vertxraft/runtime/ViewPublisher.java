@@ -13,8 +13,6 @@ import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Publishes a hosted replica's {@link ReplicaView} when it changes. Confined to its context. */
@@ -24,11 +22,7 @@ final class ViewPublisher {
   private final GroupStorage storage;
   private final Supervision supervision;
   private final MemberIdentity identity;
-  private final BooleanSupplier hasOlderFormat;
-  private final BooleanSupplier isReadOnly;
-  private final BooleanSupplier hasTimers;
-  private final BooleanSupplier isRecovered;
-  private final LongSupplier bytes;
+  private final Subsystems systems;
   private final ReplicaFate fate;
   private boolean hasReportedTimers;
   private ReplicaView view = ReplicaView.STARTING;
@@ -36,25 +30,14 @@ final class ViewPublisher {
   private String divergence;
   private boolean hasEnded;
 
-  ViewPublisher(
-      MemberContext parts,
-      MemberIdentity identity,
-      BooleanSupplier hasOlderFormat,
-      BooleanSupplier isReadOnly,
-      BooleanSupplier hasTimers,
-      BooleanSupplier isRecovered,
-      LongSupplier bytes) {
-    this.bytes = bytes;
-    this.hasTimers = hasTimers;
-    this.isRecovered = isRecovered;
+  ViewPublisher(MemberContext parts, Subsystems systems) {
+    this.systems = systems;
     this.fate = parts.shared().fate();
-    this.isReadOnly = isReadOnly;
-    this.hasOlderFormat = hasOlderFormat;
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.storage = parts.storage();
     this.supervision = parts.shared().supervision();
-    this.identity = identity;
+    this.identity = systems.identity().own();
     this.hasEnded = !parts.shared().isHosted();
   }
 
@@ -74,8 +57,8 @@ final class ViewPublisher {
         || view.configuration() != memberships.inForce()
         || view.committed() != memberships.at(core.commitIndex())
         || (view.shortage() != null) != storage.room().low()
-        || view.hasOlderFormat() != hasOlderFormat.getAsBoolean()
-        || view.readOnly() != isReadOnly.getAsBoolean()
+        || view.hasOlderFormat() != systems.writes().versions().hasOlderFormat()
+        || view.readOnly() != systems.identity().copy().isReadOnly()
         || view.isolated() != core.eligibility().isIsolated()
         || view.hasConflict() != core.histories().hasConflicts()
         || view.replaying().contains(core.nodeId()) != isReplaying()
@@ -85,7 +68,7 @@ final class ViewPublisher {
 
   /** A replay cannot end without a leader, or after a failure. */
   private boolean isReplaying() {
-    return !isRecovered.getAsBoolean() && core.leaderId() != null && failure == null;
+    return !systems.applier().isRecovered() && core.leaderId() != null && failure == null;
   }
 
   private List<String> replaying() {
@@ -105,7 +88,7 @@ final class ViewPublisher {
     if (hasEnded) {
       return;
     }
-    if (!hasReportedTimers && hasTimers.getAsBoolean()) {
+    if (!hasReportedTimers && systems.writes().time().isAwaited()) {
       hasReportedTimers = true;
       fate.hasTimers();
     }
@@ -129,14 +112,14 @@ final class ViewPublisher {
             replaying(),
             failure,
             room.low() ? room.reason() : null,
-            hasOlderFormat.getAsBoolean(),
-            isReadOnly.getAsBoolean(),
+            systems.writes().versions().hasOlderFormat(),
+            systems.identity().copy().isReadOnly(),
             core.eligibility().isIsolated(),
             divergence,
             core.log().lineage(),
             core.histories().hasConflicts(),
             isBehind(),
-            bytes.getAsLong());
+            systems.snapshots().replicaBytes());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

@@ -83,7 +83,7 @@ public final class MemberGate implements ReadGate {
   }
 
   /** Publishes the state of the core. */
-  void publish(LeaseState lease) {
+  public void publish(LeaseState lease) {
     RaftCore core = parts.core();
     boolean serves =
         !isClosed

@@ -73,13 +73,6 @@ public final class ReadRouter implements PendingReads.Sink {
     applier.queries().answers(this::answered, reads::flush);
   }
 
-  /** Publishes a turn to the readers on other threads, before any of its messages is sent. */
-  public void publish(LeaseState lease) {
-    if (gate != null) {
-      gate.publish(lease);
-    }
-  }
-
   /** Batches a follower's reads so that one ReadIndex request is in flight at a time. */
   private final class Batch {
     private final boolean lease;

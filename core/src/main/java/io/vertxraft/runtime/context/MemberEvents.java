@@ -28,6 +28,11 @@ public final class MemberEvents {
     this.history = history;
   }
 
+  /** Returns the events that this member keeps. */
+  public EventHistory history() {
+    return history;
+  }
+
   /**
    * Publishes an event.
    *

@@ -1,9 +1,11 @@
 package io.vertxraft.runtime.health;
 
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PauseMeter;
@@ -128,6 +130,15 @@ public final class MemberMonitor {
   /** Records that a leader is known again. */
   public void leaderKnown() {
     leaderLoss.led(core.term());
+  }
+
+  /** Requests a peer's status, and keeps the events that it reports. */
+  public Future<RaftStatus> askStatus(String peer) {
+    return parts
+        .peers()
+        .status(peer, parts.options().getElectionTimeoutMs())
+        .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))))
+        .onSuccess(told -> parts.events().history().heard(told.getRecentEvents()));
   }
 
   /** Runs the checks that no timer runs, and adds the contacts and the process to a status. */

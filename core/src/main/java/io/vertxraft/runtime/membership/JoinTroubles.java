@@ -7,7 +7,7 @@ import io.vertxraft.runtime.health.PeerContacts;
 import java.util.function.UnaryOperator;
 
 /** Tells the consensus core which problems prevent a node from becoming a member. */
-public final class JoinTroubles implements PeerTroubles {
+final class JoinTroubles implements PeerTroubles {
   private final PeerContacts contacts;
   private final UnaryOperator<String> obstacles;
   private final PeerFailures failures;
@@ -15,8 +15,7 @@ public final class JoinTroubles implements PeerTroubles {
   /**
    * Creates the view; {@code obstacles} returns a further reason why a node cannot join, or null.
    */
-  public JoinTroubles(
-      PeerContacts contacts, UnaryOperator<String> obstacles, PeerFailures failures) {
+  JoinTroubles(PeerContacts contacts, UnaryOperator<String> obstacles, PeerFailures failures) {
     this.contacts = contacts;
     this.obstacles = obstacles;
     this.failures = failures;

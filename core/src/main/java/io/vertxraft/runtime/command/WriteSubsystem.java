@@ -10,7 +10,7 @@ import java.util.function.IntSupplier;
  * A member's write subsystem: builds the stages between {@link PendingProposals} and the leader's
  * log. Confined to the node's context.
  */
-public final class Writes {
+public final class WriteSubsystem {
   private final MemberContext parts;
   private final PendingProposals proposals;
   private final LogTime time;
@@ -20,7 +20,7 @@ public final class Writes {
   private final ProposalRouter router;
 
   /** Creates the stages; {@code writesInFlight} supplies the number of log writes in flight. */
-  public Writes(
+  public WriteSubsystem(
       MemberContext parts,
       PendingProposals proposals,
       AppliedState applied,
