@@ -167,7 +167,7 @@
                     <exclude>io/vertxraft/runtime/context/VertxScheduler.class</exclude>
                     <exclude>io/vertxraft/runtime/context/VertxScheduler$*.class</exclude>
                     <!-- Captures the stack of a blocked call, which cannot occur in a simulation. -->
-                    <exclude>io/vertxraft/runtime/context/BusyThread.class</exclude>
+                    <exclude>io/vertxraft/runtime/meters/BusyThread.class</exclude>
                   </excludes>
                   <signaturesFiles>
                     <signaturesFile>../consensus/nondeterministic-apis.txt</signaturesFile>

@@ -8,7 +8,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
-import io.vertxraft.runtime.RaftNodes;
+import io.vertxraft.runtime.node.RaftNodes;
 
 /**
  * A duplex stream with end-to-end back-pressure. Written commands are {@linkplain

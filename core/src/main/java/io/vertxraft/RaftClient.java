@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
-import io.vertxraft.runtime.RaftNodes;
+import io.vertxraft.runtime.node.RaftNodes;
 import io.vertxraft.spi.ClientChannel;
 
 /**

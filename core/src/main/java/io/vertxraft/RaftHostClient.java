@@ -4,7 +4,7 @@ import io.vertx.codegen.annotations.GenIgnore;
 import io.vertx.codegen.annotations.VertxGen;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertxraft.runtime.HostClients;
+import io.vertxraft.runtime.node.HostClients;
 import io.vertxraft.spi.HostChannel;
 
 /**

@@ -3,7 +3,7 @@ package io.vertxraft;
 import io.vertx.codegen.annotations.VertxGen;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertxraft.runtime.RaftNodes;
+import io.vertxraft.runtime.node.RaftNodes;
 
 /**
  * Exposes a member on the local or clustered event bus, for verticles that are not members. See

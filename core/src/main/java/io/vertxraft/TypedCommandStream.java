@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
-import io.vertxraft.runtime.RaftNodes;
+import io.vertxraft.runtime.node.RaftNodes;
 
 /**
  * A {@link CommandStream} with application-defined command and reply types, and otherwise the same

@@ -3,7 +3,7 @@ package io.vertxraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.peers.CurrentMembers;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import java.lang.reflect.Field;

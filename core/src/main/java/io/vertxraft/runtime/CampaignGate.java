@@ -4,7 +4,7 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.Supervision;
+import io.vertxraft.runtime.hosting.Supervision;
 import java.util.concurrent.TimeUnit;
 
 /**

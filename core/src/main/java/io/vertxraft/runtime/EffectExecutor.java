@@ -2,9 +2,13 @@ package io.vertxraft.runtime;
 
 import io.vertxraft.consensus.Effects;
 import io.vertxraft.runtime.apply.Applier;
-import io.vertxraft.runtime.apply.ChangeFeeds;
 import io.vertxraft.runtime.apply.EntrySkips;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.feed.ChangeFeeds;
+import io.vertxraft.runtime.log.LogReader;
+import io.vertxraft.runtime.log.LogWriter;
+import io.vertxraft.runtime.recovery.MemberMetadata;
+import io.vertxraft.runtime.recovery.MemberRecovery;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 
 /**

@@ -5,7 +5,7 @@ import io.vertxraft.runtime.apply.StuckEntry;
 import java.util.function.Consumer;
 
 /** Is notified when a member can no longer serve requests. */
-interface FailureSink extends Consumer<Throwable> {
+public interface FailureSink extends Consumer<Throwable> {
   /**
    * Reports that the state machine has failed; the member keeps running without it.
    *

@@ -13,25 +13,29 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.protocol.StatusReply;
+import io.vertxraft.runtime.admin.AdminRequests;
+import io.vertxraft.runtime.admin.StuckMember;
 import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.Proposal;
-import io.vertxraft.runtime.context.Alarms;
 import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.ConsensusHost;
-import io.vertxraft.runtime.context.CurrentMembers;
-import io.vertxraft.runtime.context.EventHistory;
-import io.vertxraft.runtime.context.MemberAddresses;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.MemberEvents;
-import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.StateFeatures;
 import io.vertxraft.runtime.context.StateMachineCalls;
 import io.vertxraft.runtime.context.VertxScheduler;
+import io.vertxraft.runtime.events.Alarms;
+import io.vertxraft.runtime.events.EventHistory;
+import io.vertxraft.runtime.events.MemberEvents;
 import io.vertxraft.runtime.format.UnvalidatedCommands;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.MembershipRequests;
+import io.vertxraft.runtime.peers.CurrentMembers;
+import io.vertxraft.runtime.peers.MemberAddresses;
+import io.vertxraft.runtime.peers.PeerCalls;
+import io.vertxraft.runtime.recovery.CoreFactory;
+import io.vertxraft.runtime.recovery.MemberRecovery;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
@@ -43,7 +47,7 @@ import java.util.function.Supplier;
  * A running member: connects its {@link Subsystems} with the consensus core, and starts and stops
  * them. Commands and messages pass directly between the subsystems. Confined to the node's context.
  */
-final class GroupMember {
+public final class GroupMember {
   private final MemberRecovery.Opened opened;
   private final NodeCalls calls;
   private final Supplier<RaftStatus> status;
@@ -57,7 +61,7 @@ final class GroupMember {
   private final HostedMember hosted;
   private final MessageReceiver receiver;
 
-  GroupMember(
+  public GroupMember(
       RaftOptions options,
       RaftScheduler scheduler,
       StateMachine stateMachine,
@@ -139,35 +143,35 @@ final class GroupMember {
                 parts, systems, calls.proposals(), this::stateMachineFailed, lifecycle::destroyed));
   }
 
-  MemberContext parts() {
+  public MemberContext parts() {
     return parts;
   }
 
-  Subsystems systems() {
+  public Subsystems systems() {
     return systems;
   }
 
-  RaftCore core() {
+  public RaftCore core() {
     return core;
   }
 
-  MessageReceiver receiver() {
+  public MessageReceiver receiver() {
     return receiver;
   }
 
   /** Returns the group's identity, or 0 if it is unknown; may be called on any thread. */
-  long groupIdentity() {
+  public long groupIdentity() {
     return systems.identity().own().origin().groupId();
   }
 
   /** Returns the leader's id, or null if it is unknown; may be called on any thread. */
-  String leaderId() {
+  public String leaderId() {
     return notices.leaderId();
   }
 
   // --- lifecycle --------------------------------------------------------------------------------
 
-  void start(Transport.Endpoint endpoint) {
+  public void start(Transport.Endpoint endpoint) {
     parts.peers().bind(endpoint);
     systems.writes().start();
     systems.replicas().start();
@@ -187,8 +191,8 @@ final class GroupMember {
     systems.admin().start();
   }
 
-  /** See {@link StartupHandshake#done} and {@link BootstrapCalls#started}. */
-  Future<Void> introduced() {
+  /** See {@link StartupHandshake#done} and {@code BootstrapCalls.started}. */
+  public Future<Void> introduced() {
     return systems
         .identity()
         .handshake()
@@ -203,7 +207,7 @@ final class GroupMember {
    * @param cause a description of the cause
    * @param answer the exception with which to fail pending snapshot and replica calls
    */
-  void end(RaftEventType why, String cause, RaftException answer) {
+  public void end(RaftEventType why, String cause, RaftException answer) {
     if (why == RaftEventType.STOPPED && systems.serves()) {
       systems.replicas().recordReplies();
     }
@@ -226,7 +230,7 @@ final class GroupMember {
     parts.events().history().stop();
   }
 
-  void describe(RaftStatus target) {
+  public void describe(RaftStatus target) {
     long now = parts.scheduler().nanoTime();
     notices.describe(target, now);
     systems.describe(target, core, now);
@@ -238,23 +242,23 @@ final class GroupMember {
 
   // --- requests that concern several subsystems -------------------------------------------------
 
-  void propose(List<Proposal> batch) {
+  public void propose(List<Proposal> batch) {
     hosted.called();
     systems.writes().router().offer(batch);
   }
 
-  void read(List<Read> batch) {
+  public void read(List<Read> batch) {
     hosted.called();
     systems.reads().router().route(batch);
   }
 
-  void readOnlyChanged(boolean readOnly) {
+  public void readOnlyChanged(boolean readOnly) {
     String cause = readOnly ? "writes are rejected" : "writes are accepted";
     RaftEvent event = parts.events().event(RaftEventType.READ_ONLY_CHANGED, null, cause);
     parts.events().publish(event.setDetails(new JsonObject().put("readOnly", readOnly)));
   }
 
-  Future<Integer> finalizeUpgrade() {
+  public Future<Integer> finalizeUpgrade() {
     if (!core.isLeader() && core.leaderId() != null) {
       return AdminRequests.finalizeUpgrade(parts, core.leaderId());
     }
@@ -266,7 +270,7 @@ final class GroupMember {
   }
 
   /** Applies options that have changed at runtime. */
-  void optionsChanged() {
+  public void optionsChanged() {
     long nanos = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
     parts
         .host()
@@ -274,7 +278,7 @@ final class GroupMember {
     systems.snapshots().optionsChanged();
   }
 
-  MembershipRequests membership() {
+  public MembershipRequests membership() {
     core.quiescence().refreshContacts(parts.scheduler().nanoTime());
     return systems.membership().requests();
   }
@@ -282,7 +286,7 @@ final class GroupMember {
   // --- shutdown ---------------------------------------------------------------------------------
 
   /** Announces the shutdown to the peers, and stops this member from becoming leader. */
-  void leave() {
+  public void leave() {
     parts.host().step(raft -> raft.leadership().leave());
     // Peers read only the request id, and a host closes thousands of replicas at once.
     JsonObject last = parts.shared().isHosted() ? new JsonObject() : status.get().toJson();
@@ -295,19 +299,19 @@ final class GroupMember {
   }
 
   /** Returns whether no command, read or log write is in flight. */
-  boolean isIdle() {
+  public boolean isIdle() {
     return calls.proposals().inFlight() == 0
         && calls.reads().inFlight() == 0
         && systems.log().writer().writesInFlight() == 0;
   }
 
   /** Returns whether commands in flight can still be committed, as far as this member knows. */
-  boolean canCommit() {
+  public boolean canCommit() {
     return !isCutOff() && core.leadership().canCommit(parts.scheduler().nanoTime());
   }
 
   /** Returns whether there are peers and the transport reports all of them as unreachable. */
-  boolean isCutOff() {
+  public boolean isCutOff() {
     List<Member> members = CurrentMembers.of(parts.options(), core);
     return members.size() > 1
         && members.stream()

@@ -7,12 +7,13 @@ import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.ReadIndexRequest;
+import io.vertxraft.runtime.admin.AdminRequests;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PauseMeter;
-import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.health.MemberMonitor;
+import io.vertxraft.runtime.hosting.Supervision;
 import io.vertxraft.runtime.membership.RemovalWatch;
+import io.vertxraft.runtime.meters.PauseMeter;
 import java.util.function.BooleanSupplier;
 
 /**

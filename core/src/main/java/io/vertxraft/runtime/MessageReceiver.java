@@ -34,15 +34,15 @@ import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.protocol.VoteReply;
+import io.vertxraft.runtime.admin.AdminRequests;
+import io.vertxraft.runtime.admin.BootstrapCalls;
+import io.vertxraft.runtime.admin.EntrySkipCalls;
+import io.vertxraft.runtime.admin.ForwardDrain;
 import io.vertxraft.runtime.apply.Applier;
-import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.command.CommandEncoder;
 import io.vertxraft.runtime.command.ForwardReplies;
 import io.vertxraft.runtime.command.PendingProposals;
-import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
-import io.vertxraft.runtime.context.PeerClocks;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.divergence.ChecksumReport;
 import io.vertxraft.runtime.health.PeerContacts;
@@ -50,6 +50,11 @@ import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.ChangeOutcomes;
 import io.vertxraft.runtime.membership.MembershipSubsystem;
+import io.vertxraft.runtime.peers.CurrentMembers;
+import io.vertxraft.runtime.peers.PeerCalls;
+import io.vertxraft.runtime.peers.PeerClocks;
+import io.vertxraft.runtime.read.ReadRouter;
+import io.vertxraft.runtime.recovery.MemberRole;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.StorageException;
 import java.util.function.Function;
@@ -59,7 +64,7 @@ import java.util.function.Supplier;
  * Dispatches messages from peers: Raft messages to the consensus core, and RPC requests and replies
  * to their components. Confined to the node's context.
  */
-final class MessageReceiver {
+public final class MessageReceiver {
   /**
    * The request id of the unsolicited status that a member sends when it shuts down. No request
    * uses this id.
@@ -109,7 +114,7 @@ final class MessageReceiver {
   }
 
   /** Handles a message from a peer. Messages that arrive before the start are dropped. */
-  void receive(String from, Origin origin, Message message) {
+  public void receive(String from, Origin origin, Message message) {
     if (peers.isBound()
         && handshake.admits(from, origin, message)
         && parts.addresses().admits(from, message)) {
@@ -123,7 +128,7 @@ final class MessageReceiver {
   }
 
   /** Handles the transport's report that a peer's process appears to have exited. */
-  void gone(String peer) {
+  public void gone(String peer) {
     // The host paces this report for its quiescent replicas.
     if (peers.isBound() && !hosted.isQuiescent()) {
       parts.host().step(raft -> raft.gone(peer, parts.scheduler().nanoTime()));

@@ -9,14 +9,14 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.client.ClientSession;
 import io.vertxraft.impl.client.NetworkClient;
 import io.vertxraft.impl.client.OpenQuestions;
-import io.vertxraft.runtime.apply.ChangeFeeds;
-import io.vertxraft.runtime.apply.PendingReads;
 import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.command.Proposal;
-import io.vertxraft.runtime.context.EventHub;
-import io.vertxraft.runtime.context.HostServices;
+import io.vertxraft.runtime.events.EventHub;
+import io.vertxraft.runtime.feed.ChangeFeeds;
+import io.vertxraft.runtime.hosting.HostServices;
 import io.vertxraft.runtime.membership.MemberPolls;
+import io.vertxraft.runtime.read.PendingReads;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.function.Function;
  * Holds a node's pending commands, reads, feeds, sessions and subscribers. It exists before the
  * member starts and outlives it. All calls are completed when the node stops.
  */
-final class NodeCalls {
+public final class NodeCalls {
   private final HostServices shared;
   private final PendingProposals proposals;
   private final PendingReads reads;
@@ -54,7 +54,7 @@ final class NodeCalls {
    * @param commands receives batches of commands, once calls are {@linkplain #open accepted}
    * @param queries receives batches of reads, likewise
    */
-  NodeCalls(
+  public NodeCalls(
       RaftScheduler scheduler,
       RaftOptions options,
       Probe probe,
@@ -68,56 +68,56 @@ final class NodeCalls {
     this.memberPolls = new MemberPolls(scheduler, options);
   }
 
-  HostServices shared() {
+  public HostServices shared() {
     return shared;
   }
 
-  PendingProposals proposals() {
+  public PendingProposals proposals() {
     return proposals;
   }
 
-  PendingReads reads() {
+  public PendingReads reads() {
     return reads;
   }
 
-  ChangeFeeds feeds() {
+  public ChangeFeeds feeds() {
     return feeds;
   }
 
-  MemberPolls memberPolls() {
+  public MemberPolls memberPolls() {
     return memberPolls;
   }
 
-  EventHub events() {
+  public EventHub events() {
     return events;
   }
 
   /** Returns the handler of the administrative requests of peers. */
-  Function<JsonObject, Future<JsonObject>> admin() {
+  public Function<JsonObject, Future<JsonObject>> admin() {
     return admin;
   }
 
-  void admin(Function<JsonObject, Future<JsonObject>> handler) {
+  public void admin(Function<JsonObject, Future<JsonObject>> handler) {
     admin = handler;
   }
 
-  Readiness readiness() {
+  public Readiness readiness() {
     return readiness;
   }
 
   /** Returns the pending requests of local sessions, including requests to open one. */
-  OpenQuestions questions() {
+  public OpenQuestions questions() {
     return questions;
   }
 
   /** Registers a session that was opened in this process. */
-  void add(ClientSession session) {
+  public void add(ClientSession session) {
     sessions.add(session);
     session.ended().onComplete(done -> sessions.remove(session));
   }
 
   /** Registers a local client, which is closed with the node. */
-  void add(NetworkClient client) {
+  public void add(NetworkClient client) {
     clients.add(client);
     client.ended().onComplete(done -> clients.remove(client));
     if (closure != null) {
@@ -126,20 +126,20 @@ final class NodeCalls {
   }
 
   /** Starts accepting commands and reads. */
-  void open() {
+  public void open() {
     proposals.open();
     reads.open();
   }
 
   /** Starts rejecting commands and reads. */
-  void refuse(RaftException reason) {
+  public void refuse(RaftException reason) {
     proposals.refuse(reason);
     reads.refuse(reason);
     memberPolls.refuse(reason);
   }
 
   /** Fails reads and feeds because the member restarts, and rejects new calls until it runs. */
-  void interrupt(Rejected reason) {
+  public void interrupt(Rejected reason) {
     refuse(reason);
     reads.failAll(reason);
     feeds.detach(reason);
@@ -153,13 +153,13 @@ final class NodeCalls {
    *
    * @param reason the failure, or null when the member has been added again
    */
-  void exclude(Rejected reason) {
+  public void exclude(Rejected reason) {
     feeds.exclude(reason);
     readiness.exclude(reason);
   }
 
   /** Fails all calls because the node has failed. */
-  void fail(RaftException.Fatal cause) {
+  public void fail(RaftException.Fatal cause) {
     proposals.refuse(cause);
     proposals.failAll(cause);
     abandonSessions(cause.getMessage());
@@ -171,7 +171,7 @@ final class NodeCalls {
   }
 
   /** Fails the calls in flight because the node is closing; their outcome may be unknown. */
-  void closeAll(Rejected reason) {
+  public void closeAll(Rejected reason) {
     proposals.closeAll();
     abandonSessions(reason.getMessage());
     closure = reason.getMessage();
@@ -180,7 +180,7 @@ final class NodeCalls {
   }
 
   /** Ends the feeds, the waits for readiness and the event streams. */
-  void end(Rejected reason) {
+  public void end(Rejected reason) {
     feeds.end(null);
     readiness.end(reason);
     events.close();

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Tracks whether a member is ready, and the callers waiting for it. Confined to the node's context.
  */
-final class Readiness {
+public final class Readiness {
   private List<Promise<Void>> waiting = new ArrayList<>();
   private boolean ready;
   private long leaderTerm;
@@ -22,7 +22,7 @@ final class Readiness {
   private RaftException exclusion;
 
   /** Returns a future that completes when the member is ready. */
-  Future<Void> future() {
+  public Future<Void> future() {
     if (ending != null) {
       return Future.failedFuture(ending);
     }
@@ -45,12 +45,12 @@ final class Readiness {
   }
 
   /** Returns the term in which the member's leader tasks may run, or 0. */
-  long leaderTerm() {
+  public long leaderTerm() {
     return leaderTerm;
   }
 
   /** Sets the callback for changes of {@link #leaderTerm()}, which may run inside a turn. */
-  void leadershipHandler(Runnable handler) {
+  public void leadershipHandler(Runnable handler) {
     leadershipHandler = handler;
   }
 

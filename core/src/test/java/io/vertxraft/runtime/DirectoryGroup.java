@@ -15,6 +15,7 @@ import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.SnapshotManifest;

@@ -15,6 +15,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.spi.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;

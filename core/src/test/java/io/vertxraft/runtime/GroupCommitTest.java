@@ -19,6 +19,7 @@ import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.command.GroupCommit;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import java.nio.charset.StandardCharsets;

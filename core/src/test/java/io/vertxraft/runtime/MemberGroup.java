@@ -9,6 +9,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.protocol.Message;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

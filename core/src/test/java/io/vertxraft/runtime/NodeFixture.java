@@ -19,6 +19,7 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.StateMachineContext;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.PeerAddress;

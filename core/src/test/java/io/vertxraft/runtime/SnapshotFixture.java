@@ -21,6 +21,7 @@ import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.spi.RecoveredLog;
 import io.vertxraft.spi.SnapshotManifest;
 import java.util.ArrayList;

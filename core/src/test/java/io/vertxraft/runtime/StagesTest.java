@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftStage;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StageStatus;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

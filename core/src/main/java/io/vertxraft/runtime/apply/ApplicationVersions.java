@@ -59,7 +59,7 @@ public final class ApplicationVersions {
   }
 
   /** Returns the effective version at an index that has been admitted. */
-  int at(long index) {
+  public int at(long index) {
     Map.Entry<Long, Integer> raise = effective == 0 ? null : raises.floorEntry(index);
     return raise == null ? 0 : raise.getValue() & StateMachine.APPLICATION_VERSION_MAX;
   }

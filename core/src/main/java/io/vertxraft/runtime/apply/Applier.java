@@ -23,8 +23,8 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.ReplicaCheckEntry;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.StageMeter;
 import io.vertxraft.runtime.context.StateMachineFailures;
+import io.vertxraft.runtime.meters.StageMeter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.Objects;
@@ -277,23 +277,23 @@ public final class Applier {
     return sessions.ineffective();
   }
 
-  WaitingQueries queries() {
+  public WaitingQueries queries() {
     return queries;
   }
 
   /** Runs a query once the state machine has applied {@code index}. */
-  void query(long index, Read read) {
+  public void query(long index, Read read) {
     queries.add(index, read);
     scheduleQueries();
   }
 
   /** Returns the index after which no entry has reached the state machine. */
-  long changedIndex() {
+  public long changedIndex() {
     return Math.max(commandsIndex, stateIndex);
   }
 
   /** Runs the due queries and watches as soon as no batch is in flight. */
-  void scheduleQueries() {
+  public void scheduleQueries() {
     pacer.flush();
     if (!queriesScheduled) {
       queriesScheduled = true;

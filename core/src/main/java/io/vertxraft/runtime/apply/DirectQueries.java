@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * kind of query must first prove short on the state machine's thread. A handler that is always slow
  * therefore never runs here. Thread-safe.
  */
-final class DirectQueries {
+public final class DirectQueries {
   /** How many queries of a kind must be short at first, and at least after a slow one. */
   static final int PROBATION = 64;
 
@@ -43,7 +43,8 @@ final class DirectQueries {
   /** How many more short queries of each kind the state machine has to answer. */
   private final Map<String, AtomicLong> probations = new ConcurrentHashMap<>();
 
-  DirectQueries(RaftOptions options, Executor owner, LongSupplier nanoTime, PublishedState state) {
+  public DirectQueries(
+      RaftOptions options, Executor owner, LongSupplier nanoTime, PublishedState state) {
     this.options = options;
     this.owner = owner;
     this.nanoTime = nanoTime;
@@ -56,7 +57,7 @@ final class DirectQueries {
    * @param published a state that has the consistency of the read; may be null
    * @return null if the state machine must answer
    */
-  Buffer answer(Object published, Buffer query, CallStages stages) {
+  public Buffer answer(Object published, Buffer query, CallStages stages) {
     String kind = kindOf(published, query);
     AtomicLong probation = kind == null ? null : probations.get(kind);
     if (probation == null || probation.get() > 0 || !TurnBudget.hasTime(owner)) {

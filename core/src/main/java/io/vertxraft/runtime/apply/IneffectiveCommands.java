@@ -83,12 +83,12 @@ public final class IneffectiveCommands {
   }
 
   /** Returns the first index for which {@link #hadEffect} is reliable. */
-  long knownFrom() {
+  public long knownFrom() {
     return knownFrom;
   }
 
   /** Returns whether the commands of an applied entry took effect. */
-  boolean hadEffect(long index) {
+  public boolean hadEffect(long index) {
     if (end == head || index > runs[end - 1]) {
       return true;
     }

@@ -2,36 +2,36 @@ package io.vertxraft.runtime.apply;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
-import io.vertxraft.runtime.context.PendingCall;
+import io.vertxraft.runtime.calls.PendingCall;
 import java.util.concurrent.Executor;
 
 /** One pending call of {@code read}. */
 public final class Read extends PendingCall {
-  final Consistency consistency;
-  final Buffer query;
+  public final Consistency consistency;
+  public final Buffer query;
 
   /** The term of the lease on which the read relies, or 0 if it relies on none. */
-  long leaseTerm;
+  public long leaseTerm;
 
   /** The state machine's applied index when the query ran. */
-  long stateIndex;
+  public long stateIndex;
 
   /** How long a caller that would retry waits for the read; 0 if the caller does not retry. */
-  long attemptNanos;
+  public long attemptNanos;
 
   /** Whether the caller may be in another process. */
-  boolean isOfClient;
+  public boolean isOfClient;
 
   /** When that wait began. */
-  long askedAt;
+  public long askedAt;
 
   /** The position of the command whose fate is requested, or null for a state machine query. */
-  final Place place;
+  public final Place place;
 
   /** A position in a leader's log. */
   public record Place(long term, long index) {}
 
-  Read(Executor caller, Consistency consistency, Buffer query, Place place, long deadline) {
+  public Read(Executor caller, Consistency consistency, Buffer query, Place place, long deadline) {
     super(caller, deadline);
     this.consistency = consistency;
     this.query = query;

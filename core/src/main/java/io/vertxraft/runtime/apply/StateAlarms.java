@@ -2,9 +2,9 @@ package io.vertxraft.runtime.apply;
 
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.impl.state.ObservedState;
-import io.vertxraft.runtime.context.Alarms;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.StateMachineCalls;
+import io.vertxraft.runtime.events.Alarms;
 import io.vertxraft.spi.RaftScheduler;
 
 /** Raises the alarms of the state machine. Confined to the node's context. */

@@ -23,7 +23,15 @@ import java.util.function.BiConsumer;
  * task, between two batches of commands, unless {@link DirectQueries} answers them first. Confined
  * to the node's context.
  */
-final class WaitingQueries {
+public final class WaitingQueries {
+  /** The polls of watches, which see the state between batches like queries. */
+  public interface Watched {
+    boolean isEmpty();
+
+    /** Runs the polls that are due, on the state at an index. */
+    void run(long stateIndex);
+  }
+
   private record Waiting(long index, long order, Read read) {}
 
   private record Answer(Read read, Future<Buffer> result) {}
@@ -38,7 +46,7 @@ final class WaitingQueries {
   private BiConsumer<Read, Future<Buffer>> answered = (read, result) -> {};
   private Runnable batchDone = () -> {};
   private long added;
-  private Watches watches;
+  private Watched watches;
 
   /** Null unless queries may bypass the state machine. */
   private DirectQueries direct;
@@ -56,7 +64,7 @@ final class WaitingQueries {
    * @param handler receives each completed result
    * @param done called after each batch of results
    */
-  void answers(BiConsumer<Read, Future<Buffer>> handler, Runnable done) {
+  public void answers(BiConsumer<Read, Future<Buffer>> handler, Runnable done) {
     answered = handler;
     batchDone = done;
   }
@@ -67,12 +75,12 @@ final class WaitingQueries {
   }
 
   /** Checks the given watches whenever queries may run. */
-  void include(Watches newWatches) {
+  public void include(Watched newWatches) {
     watches = newWatches;
   }
 
   /** Offers the due queries of clients to {@code newDirect}, if any; call before the first read. */
-  void include(DirectQueries newDirect) {
+  public void include(DirectQueries newDirect) {
     direct = newDirect;
   }
 
@@ -174,7 +182,7 @@ final class WaitingQueries {
   }
 
   /** Keeps the message of a state machine's exception from a client. Thread-safe. */
-  <T> Future<T> redacted(String method, long index, Future<T> result) {
+  public <T> Future<T> redacted(String method, long index, Future<T> result) {
     if (result.failed()) {
       return Future.failedFuture(
           StateMachineFailures.redact(failures, method, index, result.cause()));

@@ -1,31 +1,19 @@
 /**
- * Applies the log to the state machine: batching, client sessions, reads and change feeds.
+ * Applies the log to the state machine: batching, client sessions, skipped entries, and the queries
+ * that wait for an index. {@code ApplySubsystem} is the entry.
  *
- * <p><b>Reads need no log entry.</b> {@code ReadRouter} obtains a read index from a heartbeat round
- * (ReadIndex) or the lease, and {@code WaitingQueries} runs the query once that index is applied.
+ * <p>May call {@code calls}, {@code command}, {@code context}, {@code events}, {@code format},
+ * {@code hosting}, {@code meters} and {@code peers}.
  *
  * <p><b>A busy follower applies every 5 ms</b>, because each batch wakes two threads while the
  * leader waits for the next write. Its feeds lag accordingly. Acknowledgements, reads and the last
  * commit of a burst are not delayed.
- *
- * <p><b>A watch reads its state linearizably.</b> The state after a gap or failover is then never
- * older than anything delivered.
  *
  * <p><b>An entry that fails every state machine is skipped through the log.</b> The decision opens
  * a new term, so members search only the first entries of terms. Failed members restart, because
  * their state is undefined after an exception. No snapshot is taken between entry and decision. A
  * durable state machine passes the entry only once the decision is on its member's disk; if it has
  * applied the entry, the member refuses the decision.
- *
- * <p><b>Clients pull feeds in pages.</b> The client's index is the only state, so any member can
- * serve the next page, and a paused reader requests nothing. Throughput is limited to one page per
- * round trip.
- *
- * <p><b>A state transfer restarts after a failover</b>, because another member's state has another
- * index and need not be byte-identical. Clients with the same query share the member's copy.
- *
- * <p><b>Feeds fail only once a removed member has no leader</b>, because a re-added node replays
- * its former removal while catching up.
  *
  * <p><b>A refusal is a reply.</b> {@code CommandRefusedException} is encoded as a reply with a
  * fixed 16-byte prefix and thrown only at the caller. Log, snapshot and wire formats are

@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.runtime.context.MemoryPool;
+import io.vertxraft.runtime.hosting.MemoryPool;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -5,7 +5,7 @@ import io.vertxraft.impl.client.CallTerms;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
-import io.vertxraft.runtime.context.PendingCall;
+import io.vertxraft.runtime.calls.PendingCall;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

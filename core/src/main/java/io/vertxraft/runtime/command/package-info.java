@@ -1,6 +1,9 @@
 /**
  * The write path: takes a command from {@code apply()} to the leader's log, and its outcome back to
- * the caller.
+ * the caller. {@code WriteSubsystem} is the entry.
+ *
+ * <p>May call {@code calls}, {@code context}, {@code events}, {@code hosting}, {@code meters} and
+ * {@code peers}.
  *
  * <p><b>Forwarded commands name a term.</b> Only that term's leader appends them, so duplicated or
  * delayed messages are not applied twice. A leader change makes their outcome {@code Unknown}. A

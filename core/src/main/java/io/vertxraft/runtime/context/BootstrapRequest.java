@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.logging.Logs;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.spi.BootstrapFile;
 import io.vertxraft.spi.RaftScheduler;
 import java.lang.System.Logger;

@@ -10,6 +10,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.peers.CurrentMembers;
 import io.vertxraft.spi.Room;
 import java.util.Locale;
 

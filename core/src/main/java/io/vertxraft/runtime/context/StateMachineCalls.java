@@ -8,6 +8,7 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.runtime.meters.BusyThread;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

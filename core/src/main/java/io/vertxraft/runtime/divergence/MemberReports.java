@@ -10,7 +10,7 @@ import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.runtime.peers.PeerCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.runtime.apply.ReplyChecksum;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import java.lang.System.Logger;
 import java.util.HexFormat;

@@ -1,5 +1,9 @@
 /**
- * Detects replicas whose state has diverged, isolates them, and repairs them.
+ * Detects replicas whose state has diverged, isolates them, and repairs them. {@code ReplicaChecks}
+ * is the entry.
+ *
+ * <p>May call {@code apply}, {@code calls}, {@code command}, {@code context}, {@code events},
+ * {@code hosting}, {@code meters}, {@code peers} and {@code snapshot}.
  *
  * <p><b>Each member judges its own replica</b> from its peers' status, so a diverged leader does
  * not decide. A replica check is a no-op with a payload, and needs no feature negotiation. Reply

@@ -8,7 +8,7 @@ import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.impl.event.WriteCounts;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.context.MemberEvents;
+import io.vertxraft.runtime.events.MemberEvents;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.TimeUnit;
 

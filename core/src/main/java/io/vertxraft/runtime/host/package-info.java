@@ -1,6 +1,10 @@
 /**
  * The host of many groups: node liveness, the lifecycle of replicas, routing and operations.
  *
+ * <p>May call {@code calls}, {@code command}, {@code context}, {@code events}, {@code format},
+ * {@code hosting}, {@code identity}, {@code meters}, {@code node}, {@code peers} and {@code
+ * snapshot}.
+ *
  * <h2>Idle groups</h2>
  *
  * <p>The leader of an idle group flags ordinary heartbeats until every live follower has

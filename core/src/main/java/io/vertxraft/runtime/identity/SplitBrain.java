@@ -8,8 +8,8 @@ import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
-import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.peers.CurrentMembers;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 

@@ -3,9 +3,9 @@ package io.vertxraft.runtime.membership;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.options.OwnHost;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.context.ConfirmedAddresses;
-import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.peers.ConfirmedAddresses;
+import io.vertxraft.runtime.peers.CurrentMembers;
 import io.vertxraft.spi.PeerAddress;
 import java.util.concurrent.TimeUnit;
 

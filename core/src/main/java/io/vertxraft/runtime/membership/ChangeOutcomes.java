@@ -10,8 +10,8 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Ended;
 import io.vertxraft.protocol.MembershipEntry.Outcome;
 import io.vertxraft.protocol.StatusReply;
-import io.vertxraft.runtime.context.CurrentMembers;
-import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.runtime.peers.CurrentMembers;
+import io.vertxraft.runtime.peers.PeerCalls;
 
 /**
  * Tracks the committed outcomes of membership changes. The local log is not enough, because it

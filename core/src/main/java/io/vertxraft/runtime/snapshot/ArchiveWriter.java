@@ -2,7 +2,7 @@ package io.vertxraft.runtime.snapshot;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.StoredSnapshot;
 import java.io.ByteArrayOutputStream;

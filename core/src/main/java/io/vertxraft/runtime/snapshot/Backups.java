@@ -7,7 +7,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.Backup;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SnapshotResult;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.StoredSnapshot;

@@ -8,7 +8,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.WriteStream;
 import io.vertxraft.SnapshotWriter;
-import io.vertxraft.runtime.context.DrainSignal;
+import io.vertxraft.runtime.calls.DrainSignal;
 import io.vertxraft.spi.SnapshotFile;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.vertxraft.runtime.snapshot;
 
 import io.vertx.core.Future;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;

@@ -7,7 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotReply.Outcome;
 import io.vertxraft.protocol.SnapshotRequest;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.SnapshotChunk;
 import io.vertxraft.spi.SnapshotFile;

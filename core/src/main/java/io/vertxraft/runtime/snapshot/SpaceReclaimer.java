@@ -2,7 +2,7 @@ package io.vertxraft.runtime.snapshot;
 
 import io.vertx.core.AsyncResult;
 import io.vertxraft.runtime.apply.LogSizes;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;

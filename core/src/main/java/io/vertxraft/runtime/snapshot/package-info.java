@@ -1,5 +1,9 @@
 /**
- * Saves, downloads, loads and serves state machine snapshots, and decides on log compaction.
+ * Saves, downloads, loads and serves state machine snapshots, and decides on log compaction. {@code
+ * SnapshotExecutor} is the entry.
+ *
+ * <p>May call {@code apply}, {@code calls}, {@code context}, {@code events}, {@code hosting},
+ * {@code meters} and {@code peers}.
  *
  * <p><b>A backup is a snapshot behind a ReadIndex</b>, so it contains every acknowledged write.
  * Keeping the snapshot open prevents its deletion. The archive is encoded on the node's context and

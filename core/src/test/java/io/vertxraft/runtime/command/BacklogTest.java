@@ -9,7 +9,7 @@ import io.vertxraft.ApplyOptions;
 import io.vertxraft.Command;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

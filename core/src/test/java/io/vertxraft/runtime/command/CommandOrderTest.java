@@ -9,7 +9,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.runtime.DirectoryGroup;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import java.nio.ByteBuffer;

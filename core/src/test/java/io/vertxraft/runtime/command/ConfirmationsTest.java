@@ -10,7 +10,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

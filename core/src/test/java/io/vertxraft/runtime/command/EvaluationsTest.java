@@ -18,7 +18,7 @@ import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.runtime.MemberGroup;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

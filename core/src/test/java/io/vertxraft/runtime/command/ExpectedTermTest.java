@@ -17,7 +17,7 @@ import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.MemberGroup;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

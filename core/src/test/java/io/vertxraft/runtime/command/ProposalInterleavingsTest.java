@@ -9,7 +9,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.runtime.ManualScheduler;
-import io.vertxraft.runtime.context.Completions;
+import io.vertxraft.runtime.calls.Completions;
 import io.vertxraft.runtime.context.Rejections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Handler;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.PauseReason;
 import io.vertxraft.runtime.ManualScheduler;
-import io.vertxraft.runtime.context.PauseMeter;
-import io.vertxraft.runtime.context.PauseMeter.Pause;
+import io.vertxraft.runtime.meters.PauseMeter;
+import io.vertxraft.runtime.meters.PauseMeter.Pause;
 import io.vertxraft.spi.ProcessUse;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ReadIndexReply;
 import io.vertxraft.protocol.ReadIndexRequest;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

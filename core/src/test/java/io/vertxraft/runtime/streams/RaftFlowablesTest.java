@@ -14,7 +14,7 @@ import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.TypedCommands;
 import io.vertxraft.runtime.NodeFixture;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.rx.RaftFlowables;
 import java.util.ArrayList;
 import java.util.List;

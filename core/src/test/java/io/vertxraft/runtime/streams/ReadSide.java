@@ -14,7 +14,7 @@ import io.vertxraft.runtime.ManualScheduler;
 import io.vertxraft.runtime.MemorySnapshots.Fault;
 import io.vertxraft.runtime.MemorySnapshots.Step;
 import io.vertxraft.runtime.SnapshotFixture;
-import io.vertxraft.runtime.context.EventHub;
+import io.vertxraft.runtime.events.EventHub;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

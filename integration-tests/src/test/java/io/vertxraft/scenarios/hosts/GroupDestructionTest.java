@@ -20,7 +20,7 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.tools.verification.host.HostTraffic;
 import io.vertxraft.tools.verification.host.SimHost;
 import io.vertxraft.tools.verification.host.SimHosts;

@@ -18,7 +18,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.hosting.ReplicaView;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

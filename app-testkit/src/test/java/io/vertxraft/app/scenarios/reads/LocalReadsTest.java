@@ -37,7 +37,7 @@ import io.vertxraft.app.scenarios.reads.Counters.Shared;
 import io.vertxraft.app.scenarios.reads.Counters.Step;
 import io.vertxraft.app.scenarios.reads.Counters.Where;
 import io.vertxraft.app.testkit.TestCluster;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import io.vertxraft.tools.harness.Await;

@@ -8,7 +8,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.tools.harness.Await;
 import io.vertxraft.tools.harness.FreePorts;

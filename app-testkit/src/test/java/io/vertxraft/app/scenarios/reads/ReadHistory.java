@@ -9,7 +9,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.scenarios.reads.Counters.Step;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.testkit.linearizability.CheckResult;
 import io.vertxraft.testkit.linearizability.CounterModel;
 import io.vertxraft.testkit.linearizability.HistoryRecorder;

@@ -7,12 +7,12 @@ import io.vertx.core.Promise;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftHost;
-import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.OperationMessages.Swept;
 import io.vertxraft.runtime.host.wire.OperationMessages.SwitchMode;
+import io.vertxraft.runtime.hosting.ReplicaView;
 
 /** Executes {@link RaftHost#setReadOnly}. Confined to the host's context. */
 public final class HostReadOnly {

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
-import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.model.Intent;
@@ -12,6 +11,7 @@ import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.OperationMessages.Finalize;
 import io.vertxraft.runtime.host.wire.OperationMessages.Swept;
+import io.vertxraft.runtime.hosting.ReplicaView;
 import java.util.List;
 
 /** Executes {@link RaftHost#finalizeUpgrade}. Confined to the host's context. */

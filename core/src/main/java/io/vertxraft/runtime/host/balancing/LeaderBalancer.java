@@ -1,9 +1,9 @@
 package io.vertxraft.runtime.host.balancing;
 
-import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.hosting.ReplicaView;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.Collections;
 import java.util.Comparator;

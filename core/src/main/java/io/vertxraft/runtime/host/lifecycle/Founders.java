@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
-import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
@@ -18,6 +17,7 @@ import io.vertxraft.runtime.host.wire.CreationMessages.Prepare;
 import io.vertxraft.runtime.host.wire.CreationMessages.Prepared;
 import io.vertxraft.runtime.host.wire.CreationMessages.Start;
 import io.vertxraft.runtime.host.wire.GroupRef;
+import io.vertxraft.runtime.node.NodeRuntime;
 
 /**
  * Serves a {@link GroupLaunch}'s requests on a founder. Each names the creation id, so that a

@@ -9,7 +9,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.impl.host.ReplicaCounts;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.model.LifecycleErrors;

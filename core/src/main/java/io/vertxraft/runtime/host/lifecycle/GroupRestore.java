@@ -11,7 +11,7 @@ import io.vertxraft.impl.backup.ChunkReader;
 import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.impl.backup.Upload;
 import io.vertxraft.impl.host.ShardSet;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.host.model.GroupCharter;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.HostParts;

@@ -9,8 +9,6 @@ import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.NodeRuntime;
-import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.host.model.Holding;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.Holdings;
@@ -24,6 +22,8 @@ import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.ReplicaMessages.Move;
 import io.vertxraft.runtime.host.wire.ReplicaMessages.MoveProgress;
 import io.vertxraft.runtime.host.wire.ReplicaMessages.MoveProgress.Stage;
+import io.vertxraft.runtime.node.NodeRuntime;
+import io.vertxraft.runtime.node.ReplicaControl;
 import io.vertxraft.spi.GroupIdentity;
 import java.util.List;
 

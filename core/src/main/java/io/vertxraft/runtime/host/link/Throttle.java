@@ -2,7 +2,7 @@ package io.vertxraft.runtime.host.link;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;
 import java.util.function.Supplier;

@@ -2,12 +2,12 @@ package io.vertxraft.runtime.host.liveness;
 
 import io.vertx.core.Future;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.wire.HostProtocol;
 import io.vertxraft.runtime.host.wire.ListingMessages.Followed;
 import io.vertxraft.runtime.host.wire.ListingMessages.NotLed;
+import io.vertxraft.runtime.hosting.ReplicaView;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

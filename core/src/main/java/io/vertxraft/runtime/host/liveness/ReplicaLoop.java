@@ -1,8 +1,8 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertxraft.RaftOptions;
-import io.vertxraft.runtime.context.PauseMeter;
-import io.vertxraft.runtime.context.Supervision.Supervised;
+import io.vertxraft.runtime.hosting.Supervision.Supervised;
+import io.vertxraft.runtime.meters.PauseMeter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashSet;
 import java.util.Set;

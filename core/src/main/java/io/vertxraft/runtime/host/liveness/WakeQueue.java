@@ -1,7 +1,7 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertxraft.consensus.WakeCause;
-import io.vertxraft.runtime.context.Supervision.Supervised;
+import io.vertxraft.runtime.hosting.Supervision.Supervised;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashMap;
 import java.util.Map;

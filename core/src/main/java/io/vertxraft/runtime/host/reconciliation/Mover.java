@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.DrainReport.Step;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.model.Roster;

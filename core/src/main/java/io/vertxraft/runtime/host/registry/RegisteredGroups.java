@@ -2,13 +2,13 @@ package io.vertxraft.runtime.host.registry;
 
 import io.vertx.core.Future;
 import io.vertxraft.Member;
-import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.model.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.wire.BackupMessages.Ids;
 import io.vertxraft.runtime.host.wire.BackupMessages.IdsAfter;
 import io.vertxraft.runtime.host.wire.HostProtocol;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;

@@ -8,7 +8,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.impl.context.CallerFutures;
-import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.host.model.LifecycleErrors;
 import io.vertxraft.runtime.host.wire.HostCall;
 import io.vertxraft.spi.GroupIdentity;

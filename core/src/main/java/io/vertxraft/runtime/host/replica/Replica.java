@@ -1,10 +1,10 @@
 package io.vertxraft.runtime.host.replica;
 
 import io.vertxraft.NodeState;
-import io.vertxraft.runtime.NodeRuntime;
-import io.vertxraft.runtime.ReplicaControl;
-import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.model.ReplicaRecord;
+import io.vertxraft.runtime.hosting.ReplicaView;
+import io.vertxraft.runtime.node.NodeRuntime;
+import io.vertxraft.runtime.node.ReplicaControl;
 
 /** A replica on this host. Written on the host's context; readable from any thread. */
 public final class Replica {

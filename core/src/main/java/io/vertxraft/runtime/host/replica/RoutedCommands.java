@@ -11,7 +11,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.client.BoundedCommands;
 import io.vertxraft.impl.client.GroupClient;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.hosting.ReplicaView;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;

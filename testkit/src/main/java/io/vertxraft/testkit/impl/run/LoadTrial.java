@@ -7,7 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.testkit.impl.sim.WorldMark;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.apply.IncompatibleEntryException;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.testkit.impl.sim.SimContext;
 import io.vertxraft.testkit.impl.sim.SimLoop;
 import io.vertxraft.testkit.impl.sim.WorldMark;

@@ -3,7 +3,7 @@ package io.vertxraft.testkit.impl.run;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.peers.CurrentMembers;
 import io.vertxraft.testkit.impl.sim.WorldMark;
 import java.util.List;
 

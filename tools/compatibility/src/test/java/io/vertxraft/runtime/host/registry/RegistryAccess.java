@@ -1,7 +1,7 @@
 package io.vertxraft.runtime.host.registry;
 
 import io.vertxraft.RaftNode;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 
 /** Exposes the package-private table of groups to the compatibility tests. */
 public final class RegistryAccess {

@@ -37,7 +37,7 @@ final class MembershipBugs {
           "A restarted member uses an outdated configuration.",
           List.of(
               SourceEdits.runtime(
-                  "MemberRecovery",
+                  "recovery.MemberRecovery",
                   "memberships.put(entry.index(), MembershipCodec.decode(entry));",
                   "if (entry.index() <= 1) memberships.put(entry.index(),"
                       + " MembershipCodec.decode(entry));")),

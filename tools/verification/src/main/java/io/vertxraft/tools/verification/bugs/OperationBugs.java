@@ -100,7 +100,7 @@ final class OperationBugs {
           "Reads that wait for a follower's ReadIndex request are forgotten when the leader changes.",
           List.of(
               runtime(
-                  "apply.ReadRouter",
+                  "read.ReadRouter",
                   "if (underWay || waiting.isEmpty()) {",
                   "if (underWay || waiting.isEmpty() || core.leaderId() == null || core.isLeader()) {")),
           () -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, 0, "n1")),

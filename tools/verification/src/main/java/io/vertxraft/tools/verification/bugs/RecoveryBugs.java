@@ -46,9 +46,9 @@ final class RecoveryBugs {
           SOURCE,
           "A majority of empty nodes creates a group without the answer of the last initial member.",
           List.of(
-              runtime("BootstrapCalls", "silent.isEmpty() ||", "true ||"),
+              runtime("admin.BootstrapCalls", "silent.isEmpty() ||", "true ||"),
               runtime(
-                  "BootstrapCalls",
+                  "admin.BootstrapCalls",
                   "obstacle == null && directories.equals(previous)",
                   "2 * directories.size() > answers.size()")),
           RecoveryBugs::twoOfThreeLoseTheirDisksWhileTheThirdIsDown,

@@ -29,7 +29,7 @@ final class RuntimeBugs {
           "Votes and acknowledgements are sent when their write is issued, not after fsync.",
           List.of(
               runtime(
-                  "LogWriter",
+                  "log.LogWriter",
                   "      inFlight.add(persist);\n",
                   """
                           inFlight.add(persist);
@@ -44,7 +44,8 @@ final class RuntimeBugs {
           "repeated-append-confirmed-early",
           "yugabyte-db 32875",
           "The answer to a repeated AppendEntries overtakes the write of the first.",
-          List.of(runtime("LogWriter", "} else if (inFlight.isEmpty()) {", "} else if (true) {")),
+          List.of(
+              runtime("log.LogWriter", "} else if (inFlight.isEmpty()) {", "} else if (true) {")),
           RuntimeBugs::followersDisksAreSlow,
           "R-16");
 
@@ -54,7 +55,8 @@ final class RuntimeBugs {
           "classic",
           "A write whose sync has failed counts as done.",
           List.of(
-              runtime("LogWriter", "if (failure != null) {", "if (failure instanceof Error) {")),
+              runtime(
+                  "log.LogWriter", "if (failure != null) {", "if (failure instanceof Error) {")),
           RuntimeBugs::aSyncFails,
           "R-16");
 
@@ -96,7 +98,7 @@ final class RuntimeBugs {
           "classic",
           "A forwarded command that the network repeats is appended again.",
           List.of(
-              runtime("context.PeerCalls", "if (request.requestId() <= newest) {", "if (false) {")),
+              runtime("peers.PeerCalls", "if (request.requestId() <= newest) {", "if (false) {")),
           RuntimeBugs::everyForwardArrivesTwice,
           Stories.APPLIED_ONCE);
 

@@ -47,7 +47,7 @@ final class SnapshotBugs {
           "A crash before the log is replaced leaves a log that contradicts the snapshot.",
           List.of(
               runtime(
-                  "MemberRecovery",
+                  "recovery.MemberRecovery",
                   "index <= log.lastIndex() && log.termAt(index) == manifest.lastTerm();",
                   "index <= log.lastIndex();")),
           SnapshotStories::anOldLeaderCrashesBeforeItsLogIsReplaced,
@@ -82,7 +82,10 @@ final class SnapshotBugs {
           "canonical/raft 199",
           "A member whose snapshot is ahead of its log after a crash does not start.",
           List.of(
-              runtime("MemberRecovery", "fitLog(manifest, !continues)", "fitLog(manifest, false)")),
+              runtime(
+                  "recovery.MemberRecovery",
+                  "fitLog(manifest, !continues)",
+                  "fitLog(manifest, false)")),
           SnapshotStories::aMemberCrashesBeforeItsLogIsReplaced,
           "I7");
 

@@ -15,7 +15,7 @@ final class StreamBugs {
           "A reader that pauses at the last chunk of a file receives the end event"
               + " immediately.",
           List.of(
-              runtime("context.ReadStreamHandlers", "ended && demand.get() > 0", "ended"),
+              runtime("calls.ReadStreamHandlers", "ended && demand.get() > 0", "ended"),
               runtime(
                   "snapshot.StoredReader",
                   "if (over || !handlers.isOpen()) {",

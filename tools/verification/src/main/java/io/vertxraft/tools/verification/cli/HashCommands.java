@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.testkit.impl.run.Recording;
 import io.vertxraft.testkit.impl.run.SimCluster;
 import io.vertxraft.testkit.impl.run.SimNode;

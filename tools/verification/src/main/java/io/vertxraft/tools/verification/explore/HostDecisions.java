@@ -5,7 +5,7 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.ReplicaControl.Standing;
+import io.vertxraft.runtime.node.ReplicaControl.Standing;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.testkit.impl.ChainHash;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.HashMap;

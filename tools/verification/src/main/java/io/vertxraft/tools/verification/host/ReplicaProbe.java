@@ -5,7 +5,7 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.node.NodeRuntime;
 import io.vertxraft.testkit.impl.DiskImage;
 import io.vertxraft.testkit.impl.LogChain;
 import io.vertxraft.testkit.impl.oracle.NodeProbe;

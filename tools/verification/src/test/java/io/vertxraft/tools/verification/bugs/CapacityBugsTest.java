@@ -27,7 +27,7 @@ class CapacityBugsTest {
             Trouble.FILLED),
         Arguments.of(
             "the log takes the space of a due snapshot",
-            runtime("LogRoom", "isFull = snapshots.needsRemainingSpace();", ""),
+            runtime("log.LogRoom", "isFull = snapshots.needsRemainingSpace();", ""),
             Trouble.CRASHES));
   }
 

@@ -19,24 +19,27 @@ class CopyBugsTest {
         Arguments.of(
             "recorded addresses are always dialled",
             runtime(
-                "Relocation",
+                "identity.Relocation",
                 "boolean isSuspect = start.isSuspect();",
                 "boolean isSuspect = false;"),
             Options.OWN),
         Arguments.of(
             "a restart ends the restriction",
-            runtime("Relocation", "record.accept(SUSPECT);", "record.accept(start.hashOfPeers());"),
+            runtime(
+                "identity.Relocation",
+                "record.accept(SUSPECT);",
+                "record.accept(start.hashOfPeers());"),
             Options.OWN),
         Arguments.of(
             "an empty member trusts the log of a copy",
             runtime(
-                "Relocation",
+                "identity.Relocation",
                 "SUSPECT || !logged.isKnown()) {",
                 "SUSPECT || !logged.isKnown()) {\nif (!logged.isKnown()) { return false; }"),
             Options.OWN),
         Arguments.of(
             "the directory of an earlier release is never a copy",
-            runtime("Relocation", "? seemsRewritten() :", "? false :"),
+            runtime("identity.Relocation", "? seemsRewritten() :", "? false :"),
             Options.OWN),
         Arguments.of(
             "a copy passes the recorded addresses to its peers",
@@ -58,7 +61,7 @@ class CopyBugsTest {
             Options.ORIGINAL),
         Arguments.of(
             "a member follows a node without an address",
-            runtime("context.UnknownNodes", "if (!isOfMember(message)) {", "if (true) {"),
+            runtime("peers.UnknownNodes", "if (!isOfMember(message)) {", "if (true) {"),
             Options.ONE_WRONG));
   }
 

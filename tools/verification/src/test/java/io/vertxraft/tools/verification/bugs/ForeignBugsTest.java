@@ -17,7 +17,7 @@ class ForeignBugsTest {
   private static final String RULE = "hasAddress(from) || unknown.accept(from, message)";
 
   private static SourceEdit except(String condition) {
-    return runtime("context.MemberAddresses", RULE, RULE + " || " + condition);
+    return runtime("peers.MemberAddresses", RULE, RULE + " || " + condition);
   }
 
   static List<Arguments> bugs() {

@@ -18,19 +18,19 @@ class HoldBugsTest {
     return List.of(
         Arguments.of(
             "a restore is no copy",
-            runtime("CopyHold", "if (endsWithImport()) {", "if (false) {"),
+            runtime("identity.CopyHold", "if (endsWithImport()) {", "if (false) {"),
             CopyCause.RESTORE),
         Arguments.of(
             "a forced recovery is no copy",
-            runtime("CopyHold", "if (endsWithForcedEntry()) {", "if (false) {"),
+            runtime("identity.CopyHold", "if (endsWithForcedEntry()) {", "if (false) {"),
             CopyCause.RECOVERY),
         Arguments.of(
             "a restart forgets the mark",
-            runtime("CopyHold", "mark = metadata.copyMark();", ""),
+            runtime("identity.CopyHold", "mark = metadata.copyMark();", ""),
             CopyCause.RELOCATION),
         Arguments.of(
             "a member that starts late holds the copy again",
-            runtime("CopyHold", " && !applied.copy().follows(mark);", ";"),
+            runtime("identity.CopyHold", " && !applied.copy().follows(mark);", ";"),
             CopyCause.RESTORE),
         Arguments.of(
             "timers run in a copy",
