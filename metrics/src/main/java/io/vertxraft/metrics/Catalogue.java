@@ -18,11 +18,14 @@ import io.vertxraft.WitnessStatus;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.ServingLeader;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The metric definitions, grouped by source. */
 final class Catalogue {
@@ -267,34 +270,20 @@ final class Catalogue {
               "Entries in all batches of the stage",
               StageStatus::getEntries));
 
-  /** The alarm codes that have a gauge. */
+  /** The alarms that only a host raises. Its gauges need no list of codes. */
+  private static final Set<String> HOST_ALARMS =
+      Set.of(
+          RaftAlarm.TIMING_DIFFERS,
+          RaftAlarm.REGISTRY_UNAVAILABLE,
+          RaftAlarm.DUPLICATE_GROUP,
+          RaftAlarm.REPLICATION_GAP);
+
+  /** The alarm codes that have a gauge; each is the name of its constant. */
   static final List<String> ALARMS =
-      List.of(
-          RaftAlarm.NO_LEADER,
-          RaftAlarm.PEER_UNREACHABLE,
-          RaftAlarm.STATE_MACHINE_SLOW,
-          RaftAlarm.CERTIFICATE_EXPIRES,
-          RaftAlarm.CERTIFICATE_TRUST,
-          RaftAlarm.TLS_OPTIONAL,
-          RaftAlarm.DISK_FORGOT,
-          RaftAlarm.DISK_FULL,
-          RaftAlarm.OTHER_GROUP,
-          RaftAlarm.DUPLICATE_NODE,
-          RaftAlarm.SECOND_GROUP,
-          RaftAlarm.SPLIT_BRAIN,
-          RaftAlarm.MEMBERS_UNBOUND,
-          RaftAlarm.SNAPSHOT_FAILING,
-          RaftAlarm.DATA_NOT_SAVED,
-          RaftAlarm.HANDLER_FAILED,
-          RaftAlarm.COMPONENT_DROPPED,
-          RaftAlarm.INDEX_DUPLICATES,
-          RaftAlarm.EXPIRY_UNCONFIRMED,
-          RaftAlarm.TASKS_LATE,
-          RaftAlarm.CLOCK_SKEW,
-          RaftAlarm.STATE_DIVERGED,
-          RaftAlarm.STATE_LIMIT,
-          RaftAlarm.BACKLOG,
-          RaftAlarm.WITNESS_LOG);
+      Stream.of(RaftAlarm.class.getFields())
+          .map(Field::getName)
+          .filter(code -> !HOST_ALARMS.contains(code))
+          .toList();
 
   /** The published latency quantiles, by tag value. */
   static final Map<String, ToLongFunction<LatencyStatus>> QUANTILES =
