@@ -11,8 +11,6 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The work that a leader has admitted and not yet applied, wherever it waits, and the timers that
@@ -32,58 +30,14 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Backlog {
   private static final int SHORT_WAITS_PER_TIMEOUT = 10;
 
-  private static final int IDLE_SESSIONS_MAX = 256;
   private static final long REPORTED_NANOS = MILLISECONDS.toNanos(2_000);
 
   /** Timers that are less late than this are not counted. */
   private static final long TIMERS_LATE_MS = 100;
 
-  /** A leaky bucket: the offered work, admitted or not, less the time that has passed. */
-  private static final class Excess {
-    private long nanos;
-    private long at;
-
-    long nanos(long now) {
-      return nanos == 0 ? 0 : Math.max(0, nanos - Math.max(0, now - at));
-    }
-
-    void add(long work, long nanosMax, long now) {
-      nanos = Math.min(nanosMax, nanos(now) + work);
-      at = now;
-    }
-  }
-
-  /** The commands that one member, or one of its sessions, has submitted. */
-  static final class Source {
-    /** Two counters, so that callers do not contend with the node's context. */
-    private final AtomicLong entered = new AtomicLong();
-
-    private final AtomicLong left = new AtomicLong();
-    private final Excess offered = new Excess();
-
-    /** A member's sessions, as seen during backlogs. Confined to the node's context. */
-    private final Map<Long, Source> sessions = new HashMap<>();
-
-    /** How many of those have pending commands. Confined likewise. */
-    private int activeSessions;
-
-    private Source session(long id) {
-      if (sessions.size() > 2 * activeSessions + IDLE_SESSIONS_MAX) {
-        sessions.values().removeIf(session -> session.pending() == 0);
-      }
-      return sessions.computeIfAbsent(id, unknown -> new Source());
-    }
-
-    private long pending() {
-      long gone = left.get();
-      return entered.get() - gone;
-    }
-  }
-
   private final long timeoutNanos;
   private final long shortNanos;
-  private final Source local = new Source();
-  private final Map<String, Source> peers = new ConcurrentHashMap<>(2);
+  private final FairShares shares;
 
   /**
    * The proposals that this member has taken as leader; those that have left are removed lazily.
@@ -108,10 +62,12 @@ final class Backlog {
   private volatile long rejectsUntil;
   private volatile boolean isReported;
 
-  /** Written under this object's lock, like the two fields below and each {@link Excess}. */
+  /**
+   * Written under this object's lock, like the two fields below and each {@link FairShares.Excess}.
+   */
   private volatile boolean sheds;
 
-  private final Excess offered = new Excess();
+  private final FairShares.Excess offered = new FairShares.Excess();
 
   /** The pace at which shedding began. A short queue would mistake its latency for a later one. */
   private long shedNanosEach;
@@ -120,14 +76,11 @@ final class Backlog {
   Backlog(long timeoutNanos) {
     this.timeoutNanos = timeoutNanos;
     this.shortNanos = timeoutNanos / SHORT_WAITS_PER_TIMEOUT;
+    this.shares = new FairShares(shortNanos);
   }
 
-  Source local() {
-    return local;
-  }
-
-  Source of(String peer) {
-    return peers.computeIfAbsent(peer, unknown -> new Source());
+  FairShares shares() {
+    return shares;
   }
 
   /** Returns whether this leader has work that has waited for a short wait. Thread-safe. */
@@ -148,10 +101,8 @@ final class Backlog {
   private synchronized Rejected decide(Proposal proposal, long now) {
     Proposal.Conditions conditions = proposal.conditions;
     int commands = proposal.commands;
-    if (proposal.id != null) {
-      proposal.session = conditions.source().session(proposal.id.sessionId());
-    }
-    long pending = pending();
+    shares.findSession(proposal);
+    long pending = shares.pending();
     long waitNanos = isLate(now) ? waitNanos(pending) : 0;
     long allowedNanos = conditions.deadlineNanos();
     boolean overflows = conditions.call().overflows();
@@ -167,7 +118,7 @@ final class Backlog {
       offered.add(commands * nanosEach, shortNanos, now);
     }
     // Shedding one ordered command would fail all behind it. Its stream slows down by itself.
-    boolean isShed = sheds && !proposal.isOrdered && exceedsShare(proposal, nanosEach, now);
+    boolean isShed = sheds && !proposal.isOrdered && shares.isExceeded(proposal, nanosEach, now);
     if (waitNanos > mostOf(allowedNanos)) {
       return rejection(
           waitNanos,
@@ -187,14 +138,6 @@ final class Backlog {
         : null;
   }
 
-  private long pending() {
-    long pending = local.pending();
-    for (Source peer : peers.values()) {
-      pending += peer.pending();
-    }
-    return pending;
-  }
-
   private long waitNanos(long pending) {
     return pending * commandPace.nanosEach() + timersDue * timerPace.nanosEach();
   }
@@ -209,38 +152,6 @@ final class Backlog {
     Proposal first = oldest;
     long longest = Math.max(allowedNanos, first == null ? 0 : first.conditions.deadlineNanos());
     return Math.max(longest / 2, mostOf(timeoutNanos));
-  }
-
-  /**
-   * Returns whether a member exceeds its share, and a session its part of that. Remote clients are
-   * sessions of the member that they call, so a busy one must not starve that member's others.
-   */
-  private boolean exceedsShare(Proposal proposal, long nanosEach, long now) {
-    Source member = proposal.conditions.source();
-    int members = local == member || local.pending() > 0 ? 1 : 0;
-    for (Source peer : peers.values()) {
-      members += peer == member || peer.pending() > 0 ? 1 : 0;
-    }
-    boolean ofMember = exceedsPart(member, members, proposal, nanosEach, now);
-    Source session = proposal.session;
-    if (session == null) {
-      return ofMember;
-    }
-    int parts = members * (member.activeSessions + (session.pending() == 0 ? 1 : 0));
-    boolean ofSession = exceedsPart(session, parts, proposal, nanosEach, now);
-    // Parts of less than one command would together exceed the short wait.
-    return ofMember && (ofSession || parts * nanosEach > shortNanos);
-  }
-
-  /**
-   * Returns whether a source offers more than its part of the capacity, and has filled its part of
-   * a short wait. A modest one is thus served even while the queue is still long.
-   */
-  private boolean exceedsPart(Source source, int parts, Proposal next, long nanosEach, long now) {
-    boolean isBusy =
-        next.conditions.call().overflows() || source.offered.nanos(now) > shortNanos / 2;
-    source.offered.add(nanosEach * next.commands * parts, shortNanos, now);
-    return isBusy && source.pending() * nanosEach > shortNanos / parts;
   }
 
   private String ahead(long pending) {
@@ -271,21 +182,11 @@ final class Backlog {
     isReported = rejects || lateNanos > (isReported ? REPORTED_NANOS / 2 : REPORTED_NANOS);
     return isReported
         ? new BacklogReport(
-            ahead(pending()),
+            ahead(shares.pending()),
             timersDue > 0,
             rejects,
             lateNanos > REPORTED_NANOS && now - appliedAt > REPORTED_NANOS)
         : null;
-  }
-
-  /** Counts an admitted proposal until it has {@link #left}. Thread-safe. */
-  void enter(Proposal proposal) {
-    proposal.isCounted = true;
-    proposal.conditions.source().entered.addAndGet(proposal.commands);
-    if (proposal.session != null) {
-      proposal.conditions.source().activeSessions += proposal.session.pending() == 0 ? 1 : 0;
-      proposal.session.entered.addAndGet(proposal.commands);
-    }
   }
 
   /** Records that this member has taken a counted proposal for its own log. */
@@ -309,15 +210,7 @@ final class Backlog {
 
   /** Records that a proposal is applied, or never will be by this leader. */
   void left(Proposal proposal) {
-    if (proposal.isCounted) {
-      proposal.isCounted = false;
-      AtomicLong left = proposal.conditions.source().left;
-      left.lazySet(left.get() + proposal.commands);
-      if (proposal.session != null) {
-        proposal.session.left.addAndGet(proposal.commands);
-        proposal.conditions.source().activeSessions -= proposal.session.pending() == 0 ? 1 : 0;
-      }
-    }
+    shares.left(proposal);
     if (proposal.isTaken) {
       proposal.isTaken = false;
       takenCommands -= proposal.commands;

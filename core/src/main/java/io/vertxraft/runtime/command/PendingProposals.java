@@ -25,7 +25,6 @@ import io.vertxraft.runtime.calls.Completions;
 import io.vertxraft.runtime.calls.Deadlines;
 import io.vertxraft.runtime.hosting.HostServices;
 import io.vertxraft.runtime.hosting.HostTraffic;
-import io.vertxraft.runtime.hosting.MemoryPool;
 import io.vertxraft.runtime.meters.StageMeter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;
@@ -38,7 +37,9 @@ import java.util.function.Function;
  * Tracks commands from {@code apply} to their outcome. They are queued on any thread, appended in
  * one batch per turn, and completed exactly once.
  *
- * <p>Appended proposals wait in log order.
+ * <p>The methods follow a command's life: it is offered, passed to the {@link Sink}, admitted by
+ * the leader or forwarded, appended, and ended. Appended proposals wait in log order. Outcomes are
+ * collected, and reach the callers at the next {@link #flush}.
  */
 public final class PendingProposals {
   /** Receives proposals on the node's context. */
@@ -51,14 +52,7 @@ public final class PendingProposals {
   private final RaftOptions options;
   private final Probe probe;
   private final Sink sink;
-  private final ProposalBudget budget;
-
-  /** Keep-alives have their own limit, so that commands cannot crowd them out. */
-  private final ProposalBudget keepAlives = new ProposalBudget(16_384, Long.MAX_VALUE);
-
-  /** Null without a host. */
-  private final HostShare hostShare;
-
+  private final PendingLimits limits;
   private final HostTraffic traffic;
   private final Backlog backlog;
   private final Proposal.Conditions usual;
@@ -71,11 +65,6 @@ public final class PendingProposals {
 
   /** The successful commands of local callers since the previous flush. */
   private int writes;
-
-  /** Capacity that the next flush returns to the budget. */
-  private int releasedCount;
-
-  private long releasedBytes;
 
   /** The arrival time of the oldest queued proposal. */
   private volatile long intakeSince;
@@ -103,20 +92,15 @@ public final class PendingProposals {
     this.probe = probe;
     this.sink = sink;
     this.intake = new BatchTrigger(scheduler, this::drain);
-    this.budget =
-        new ProposalBudget(
-            options.getProposalsInFlightMax(), options.getProposalBytesInFlightMax());
-    MemoryPool memory = host.budgets().memory();
-    this.hostShare = memory == null ? null : new HostShare(memory, scheduler, options, budget);
+    this.limits = new PendingLimits(scheduler, options, host.budgets().memory());
     this.traffic = host.traffic();
     this.isHosted = host != HostServices.NONE;
-    this.deadlines =
-        new Deadlines<>(
-            scheduler, () -> budget.count() + keepAlives.count(), this::expired, this::flush);
+    this.deadlines = new Deadlines<>(scheduler, limits::count, this::expired, this::flush);
     long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs());
     this.backlog = new Backlog(timeoutNanos);
     this.usual =
-        new Proposal.Conditions(timeoutNanos, 0, false, CallTerms.UNKNOWN, backlog.local());
+        new Proposal.Conditions(
+            timeoutNanos, 0, false, CallTerms.UNKNOWN, backlog.shares().local());
     this.refusal =
         new Rejected(Rejected.Reason.NOT_LEADER, options.getNodeId() + " has not started", null);
   }
@@ -127,11 +111,11 @@ public final class PendingProposals {
   }
 
   public int inFlight() {
-    return budget.count();
+    return limits.commands().count();
   }
 
   public long bytesInFlight() {
-    return budget.bytes();
+    return limits.commands().bytes();
   }
 
   /** Starts accepting commands. */
@@ -148,6 +132,8 @@ public final class PendingProposals {
   public void refuse(RaftException reason) {
     refusal = reason;
   }
+
+  // --- on any thread -----------------------------------------------------------------------------
 
   /**
    * Submits a local command; may be called on any thread.
@@ -182,7 +168,7 @@ public final class PendingProposals {
       String from, byte[] entry, long term, CallTerms call, CallStages stages) {
     return offer(
         entry,
-        new Proposal.Conditions(usual.allowedNanos(), term, true, call, backlog.of(from)),
+        new Proposal.Conditions(usual.allowedNanos(), term, true, call, backlog.shares().of(from)),
         stages,
         false);
   }
@@ -209,23 +195,13 @@ public final class PendingProposals {
     // knows.
     boolean isDecidedNow = proposal.commands > 0 && proposal.id == null;
     Rejected late = isDecidedNow ? backlog.refusal(proposal, now) : null;
-    if (late != null) {
+    Rejected overloaded = late == null ? limits.acquire(proposal) : late;
+    if (overloaded != null) {
       probe.reached(Mark.OVERLOADED);
-      return CallerFutures.failed(scheduler, late);
-    }
-    // Load from other clients must not expire a session.
-    boolean isKeepAlive = proposal.isKeepAlive;
-    if (!(isKeepAlive ? keepAlives : budget).tryAcquire(entry.length)) {
-      probe.reached(Mark.OVERLOADED);
-      return CallerFutures.failed(scheduler, overloaded());
-    }
-    if (hostShare != null && !isKeepAlive && !hostShare.admits(entry.length)) {
-      budget.release(1, entry.length);
-      probe.reached(Mark.OVERLOADED);
-      return CallerFutures.failed(scheduler, hostShare.overloaded());
+      return CallerFutures.failed(scheduler, overloaded);
     }
     if (isDecidedNow) {
-      backlog.enter(proposal);
+      backlog.shares().enter(proposal);
     }
     if (queue.add(proposal)) {
       intakeSince = now;
@@ -234,17 +210,12 @@ public final class PendingProposals {
     return proposal.future();
   }
 
-  private RaftException overloaded() {
-    return new Rejected(
-        Rejected.Reason.OVERLOADED,
-        format(
-            "too many pending commands (%d of %d commands, %d of %d bytes); retry with backoff",
-            budget.count(),
-            options.getProposalsInFlightMax(),
-            budget.bytes(),
-            options.getProposalBytesInFlightMax()),
-        null);
+  /** Calls back once, on any thread, when an {@code OVERLOADED} command may be retried. */
+  public void whenRoom(Runnable call) {
+    limits.commands().whenRoom(call);
   }
+
+  // --- on the node's context, before the log -----------------------------------------------------
 
   private void drain() {
     List<Proposal> taken = queue.takeAll();
@@ -264,35 +235,6 @@ public final class PendingProposals {
   private void propose(List<Proposal> batch) {
     meter.batch(batch.size());
     sink.propose(batch);
-  }
-
-  /**
-   * Returns the status of the commands that are accepted but neither appended nor forwarded.
-   *
-   * @param held the commands that the router holds back
-   */
-  public StageStatus describe(List<Proposal> held) {
-    List<Proposal> waiting = new ArrayList<>();
-    queue.forEach(waiting::add);
-    long now = scheduler.nanoTime();
-    long oldestNanos = waiting.isEmpty() ? 0 : now - intakeSince;
-    waiting.addAll(held);
-    long bytes = 0;
-    for (Proposal proposal : waiting) {
-      bytes += proposal.bytes;
-    }
-    return meter.describe(waiting.size(), bytes, oldestNanos, now);
-  }
-
-  /** Records that a batch was appended starting at {@code firstIndex}. */
-  public void appended(List<Proposal> batch, long firstIndex, long term) {
-    long index = firstIndex;
-    for (Proposal proposal : batch) {
-      proposal.index = index++;
-      proposal.term = term;
-      proposal.stages.appended();
-      appended.add(proposal);
-    }
   }
 
   /**
@@ -318,7 +260,7 @@ public final class PendingProposals {
         fail(proposal, late);
         return false;
       }
-      backlog.enter(proposal);
+      backlog.shares().enter(proposal);
     }
     backlog.take(proposal, now);
     return true;
@@ -357,16 +299,24 @@ public final class PendingProposals {
     backlog.lead(timers, logTimeMs, scheduler.nanoTime());
   }
 
-  /** Returns the backlog that this leader reports, or null; may be called on any thread. */
-  public BacklogReport backlog() {
-    return backlog.report(scheduler.nanoTime());
-  }
-
   /** Starts enforcing a proposal's deadline. */
   public void watch(Proposal proposal) {
     if (!proposal.watched) {
       proposal.watched = true;
       deadlines.add(proposal);
+    }
+  }
+
+  // --- in the log --------------------------------------------------------------------------------
+
+  /** Records that a batch was appended starting at {@code firstIndex}. */
+  public void appended(List<Proposal> batch, long firstIndex, long term) {
+    long index = firstIndex;
+    for (Proposal proposal : batch) {
+      proposal.index = index++;
+      proposal.term = term;
+      proposal.stages.appended();
+      appended.add(proposal);
     }
   }
 
@@ -467,6 +417,8 @@ public final class PendingProposals {
     flush();
   }
 
+  // --- outcomes ----------------------------------------------------------------------------------
+
   /** Fails all pending proposals because the member has failed. */
   public void failAll(RaftException.Fatal cause) {
     endAll(proposal -> cause);
@@ -492,9 +444,7 @@ public final class PendingProposals {
     drain();
     flush();
     deadlines.stop();
-    if (hostShare != null) {
-      hostShare.close();
-    }
+    limits.close();
   }
 
   public void succeed(Proposal proposal, Buffer reply) {
@@ -544,30 +494,20 @@ public final class PendingProposals {
     }
   }
 
-  /**
-   * Frees capacity at the next {@link #flush()}; batched, because callers contend for the budget.
-   */
+  /** Frees capacity at the next {@link #flush()}. */
   private void release(Proposal proposal) {
-    if (proposal.released) {
-      return;
-    }
-    proposal.released = true;
-    backlog.left(proposal);
-    if (proposal.isKeepAlive) {
-      keepAlives.release(1, proposal.bytes);
-    } else {
-      releasedCount++;
-      releasedBytes += proposal.bytes;
+    if (!proposal.released) {
+      proposal.released = true;
+      backlog.left(proposal);
+      limits.release(proposal);
     }
   }
 
   /** Frees capacity and completes the callers' futures; called once per batch of outcomes. */
   public void flush() {
-    if (releasedCount > 0) {
+    if (limits.hasReleased()) {
       backlog.flush(scheduler.nanoTime());
-      budget.release(releasedCount, releasedBytes);
-      releasedCount = 0;
-      releasedBytes = 0;
+      limits.flush();
     }
     if (answered != null) {
       long now = scheduler.nanoTime();
@@ -578,7 +518,54 @@ public final class PendingProposals {
     }
     deadlines.forgetDone();
     completions.flush();
-    budget.tellWaiting();
+    limits.commands().tellWaiting();
+  }
+
+  private void expired(Proposal proposal) {
+    probe.reached(Mark.DEADLINE_PASSED);
+    Unknown timeout =
+        proposal.unknown(
+            Unknown.Reason.DEADLINE,
+            format(
+                "no outcome within %d ms; the command may still be applied",
+                TimeUnit.NANOSECONDS.toMillis(proposal.conditions.allowedNanos())),
+            null);
+    long now = scheduler.nanoTime();
+    boolean awaitsRetry =
+        proposal.isResumable() && proposal.leftNanos(now) > 0 && backlog.isLate(now);
+    if (proposal.isTaken && (proposal.isHandedOn() || awaitsRetry)) {
+      proposal.lingers = true;
+      report(proposal, timeout);
+    } else {
+      // Its capacity is freed, but a queue may still hold it.
+      byte[] unused = proposal.takeEncoded();
+      fail(proposal, timeout);
+    }
+  }
+
+  // --- status ------------------------------------------------------------------------------------
+
+  /**
+   * Returns the status of the commands that are accepted but neither appended nor forwarded.
+   *
+   * @param held the commands that the router holds back
+   */
+  public StageStatus describe(List<Proposal> held) {
+    List<Proposal> waiting = new ArrayList<>();
+    queue.forEach(waiting::add);
+    long now = scheduler.nanoTime();
+    long oldestNanos = waiting.isEmpty() ? 0 : now - intakeSince;
+    waiting.addAll(held);
+    long bytes = 0;
+    for (Proposal proposal : waiting) {
+      bytes += proposal.bytes;
+    }
+    return meter.describe(waiting.size(), bytes, oldestNanos, now);
+  }
+
+  /** Returns the backlog that this leader reports, or null; may be called on any thread. */
+  public BacklogReport backlog() {
+    return backlog.report(scheduler.nanoTime());
   }
 
   /** Starts counting the writes that the lack of a leader affects, unless it has started. */
@@ -602,32 +589,5 @@ public final class PendingProposals {
   private long oldestNanos(long now) {
     Proposal oldest = appended.peek();
     return oldest == null ? 0 : now - oldest.takenAt();
-  }
-
-  /** Calls back once, on any thread, when an {@code OVERLOADED} command may be retried. */
-  public void whenRoom(Runnable call) {
-    budget.whenRoom(call);
-  }
-
-  private void expired(Proposal proposal) {
-    probe.reached(Mark.DEADLINE_PASSED);
-    Unknown timeout =
-        proposal.unknown(
-            Unknown.Reason.DEADLINE,
-            format(
-                "no outcome within %d ms; the command may still be applied",
-                TimeUnit.NANOSECONDS.toMillis(proposal.conditions.allowedNanos())),
-            null);
-    long now = scheduler.nanoTime();
-    boolean awaitsRetry =
-        proposal.isResumable() && proposal.leftNanos(now) > 0 && backlog.isLate(now);
-    if (proposal.isTaken && (proposal.isHandedOn() || awaitsRetry)) {
-      proposal.lingers = true;
-      report(proposal, timeout);
-    } else {
-      // Its capacity is freed, but a queue may still hold it.
-      byte[] unused = proposal.takeEncoded();
-      fail(proposal, timeout);
-    }
   }
 }

@@ -28,7 +28,7 @@ public final class Proposal extends PendingCall {
       long requiredTerm,
       boolean passedOn,
       CallTerms call,
-      Backlog.Source source) {
+      FairShares.Source source) {
     /** Returns how long an outcome is of use to the caller. */
     long deadlineNanos() {
       return call.timeoutMs() == 0 ? allowedNanos : TimeUnit.MILLISECONDS.toNanos(call.timeoutMs());
@@ -66,7 +66,7 @@ public final class Proposal extends PendingCall {
   boolean isTaken;
 
   /** The share of its session, if it has arrived during a backlog; otherwise null. */
-  Backlog.Source session;
+  FairShares.Source session;
 
   /** Whether it has timed out, but keeps its place and its share of the budget. */
   boolean lingers;
