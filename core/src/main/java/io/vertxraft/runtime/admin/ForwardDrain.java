@@ -26,7 +26,6 @@ public final class ForwardDrain {
   private static final String DRAINED = "drained";
 
   private final MemberContext parts;
-  private final PeerCalls calls;
   private final Predicate<String> isResponsive;
   private final Set<String> asked = new TreeSet<>();
   private final Set<String> drained = new TreeSet<>();
@@ -38,7 +37,6 @@ public final class ForwardDrain {
    */
   public ForwardDrain(MemberContext parts, Predicate<String> isResponsive) {
     this.parts = parts;
-    this.calls = parts.peers();
     this.isResponsive = isResponsive;
   }
 
