@@ -171,11 +171,16 @@ public final class GroupMember {
 
   // --- lifecycle --------------------------------------------------------------------------------
 
+  /**
+   * Starts the member. The calls before the consensus core starts decide what its first turn sends,
+   * and to whom. The replay begins when everything that follows its results is running.
+   */
   public void start(Transport.Endpoint endpoint) {
     parts.peers().bind(endpoint);
     systems.writes().start();
     systems.replicas().start();
     systems.identity().prepare();
+    systems.membership().prepare();
     hosted.start(this::mayQuiesce);
     parts.host().start();
     systems.identity().start();
@@ -211,6 +216,7 @@ public final class GroupMember {
     if (why == RaftEventType.STOPPED && systems.serves()) {
       systems.replicas().recordReplies();
     }
+    // First end the lease and the turns: the later calls fail futures, whose callbacks run at once.
     systems.reads().stop();
     parts.host().stop();
     hosted.stop();

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 
 /**
  * The status values that are sent as attributes, because 0.0.10 reads them there. {@code
- * RaftStatus} and {@code HostStatus} offer them as typed values. Add none: a new value is an
+ * RaftStatus} and {@code HostStatus} offer most as typed values. Add none: a new value is an
  * ordinary property of a status.
  */
 public final class OwnAttributes {

@@ -6,7 +6,7 @@ import io.vertxraft.runtime.command.AppliedState;
 import io.vertxraft.runtime.command.CopyRecord;
 
 /** Presents an applier and its session table to the write path. Confined to the node's context. */
-public record AppliedView(Applier applier, SessionOrder order) implements AppliedState {
+record AppliedView(Applier applier, SessionOrder order) implements AppliedState {
   @Override
   public long index() {
     return applier.isLoading() ? 0 : applier.appliedIndex();

@@ -178,7 +178,7 @@ public final class Applier {
   private ConvertingState unrehearsed;
 
   /** Creates the applier of one member. */
-  public Applier(MemberContext parts, StateAtStart start, Loader loader) {
+  Applier(MemberContext parts, StateAtStart start, Loader loader) {
     this.scheduler = parts.scheduler();
     this.stateMachineContext = parts.stateMachineContext();
     this.stateMachine = parts.stateMachine();
@@ -186,7 +186,7 @@ public final class Applier {
     this.core = parts.core();
     this.requestTurn = () -> parts.host().step(unchanged -> {});
     this.log = core.log();
-    unrehearsed(parts.features().converting().orElse(null));
+    setUnrehearsed(parts.features().converting().orElse(null));
     this.options = parts.options();
     this.probe = parts.probe();
     this.loader = loader;
@@ -664,7 +664,7 @@ public final class Applier {
     if (due == null || !core.isReplayedAt(givenIndex)) {
       return null;
     }
-    unrehearsed(null);
+    setUnrehearsed(null);
     return due;
   }
 
@@ -676,7 +676,7 @@ public final class Applier {
     return unrehearsed != null && core.isReplayedAt(appliedIndex) && !core.witnesses().isLocal();
   }
 
-  private void unrehearsed(ConvertingState conversions) {
+  private void setUnrehearsed(ConvertingState conversions) {
     unrehearsed = conversions;
     core.rehearsalPending(conversions != null);
   }
@@ -687,7 +687,7 @@ public final class Applier {
   }
 
   private void rehearsed() {
-    unrehearsed(null);
+    setUnrehearsed(null);
     enter(Activity.IDLE);
     requestTurn.run();
     runQueries();
@@ -700,22 +700,22 @@ public final class Applier {
     int formatVersion = sessions.versions().effectiveFormat();
     stateMachineContext.call(
         () ->
-            callStateMachine(commands, conversions, formatVersion)
+            applyAndRehearse(commands, conversions, formatVersion)
                 .onComplete(
                     replies -> scheduler.execute(() -> guarded(() -> done.accept(replies))),
                     cause -> scheduler.execute(() -> stuck(commands, cause))));
   }
 
-  private Future<List<Buffer>> callStateMachine(
+  private Future<List<Buffer>> applyAndRehearse(
       List<Command> commands, ConvertingState conversions, int formatVersion) {
     Future<List<Buffer>> applied =
-        commands.isEmpty() ? Future.succeededFuture(List.of()) : callStateMachine(commands);
+        commands.isEmpty() ? Future.succeededFuture(List.of()) : applyCommands(commands);
     return conversions == null
         ? applied
         : applied.compose(replies -> conversions.rehearse(formatVersion).map(replies));
   }
 
-  private Future<List<Buffer>> callStateMachine(List<Command> commands) {
+  private Future<List<Buffer>> applyCommands(List<Command> commands) {
     try {
       return Objects.requireNonNull(
               stateMachine.apply(commands), "StateMachine.apply returned null instead of a future")

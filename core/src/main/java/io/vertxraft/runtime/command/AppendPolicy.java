@@ -53,8 +53,6 @@ public final class AppendPolicy {
   private final RaftCore core;
   private final AppliedState applied;
   private final LogTime time;
-
-  /** Null unless the clients of the state machine find each other. */
   private final Optional<PresenceState> presence;
 
   /** The term in which this member last led. The fields below belong to it. */

@@ -53,11 +53,14 @@ final class Backlog {
 
   private long appliedSinceFlush;
   private long timersFired;
+  // Written on the node's context, and read by the callers' threads.
   private volatile boolean leads;
   private volatile Proposal oldest;
   private volatile long timersDue;
   private volatile long timersLateNanos;
   private volatile long appliedAt;
+
+  // Written on any thread.
   private volatile boolean hasRejected;
   private volatile long rejectsUntil;
   private volatile boolean isReported;
@@ -99,23 +102,14 @@ final class Backlog {
   }
 
   private synchronized Rejected decide(Proposal proposal, long now) {
-    Proposal.Conditions conditions = proposal.conditions;
-    int commands = proposal.commands;
     shares.findSession(proposal);
     long pending = shares.pending();
     long waitNanos = isLate(now) ? waitNanos(pending) : 0;
-    long allowedNanos = conditions.deadlineNanos();
-    boolean overflows = conditions.call().overflows();
-    // A client whose calls are all pending offers nothing, although its overload lasts.
-    sheds = sheds && leads && (overflows || isLate(now) || offered.nanos(now) > 0);
-    if (waitNanos > (overflows ? 2 * shortNanos : limitNanos(allowedNanos))) {
-      shedNanosEach = commandPace.nanosEach();
-      offered.add(shortNanos, shortNanos, now);
-      sheds = true;
-    }
+    long allowedNanos = proposal.conditions.deadlineNanos();
+    updateShedding(proposal.conditions, waitNanos, now);
     long nanosEach = Math.min(shedNanosEach, commandPace.nanosEachMax());
     if (sheds) {
-      offered.add(commands * nanosEach, shortNanos, now);
+      offered.add(proposal.commands * nanosEach, shortNanos, now);
     }
     // Shedding one ordered command would fail all behind it. Its stream slows down by itself.
     boolean isShed = sheds && !proposal.isOrdered && shares.isExceeded(proposal, nanosEach, now);
@@ -136,6 +130,18 @@ final class Backlog {
                 NANOSECONDS.toMillis(pending * nanosEach), ahead(pending)),
             now)
         : null;
+  }
+
+  /** Ends shedding once less is offered than applied, and starts it when the wait is too long. */
+  private void updateShedding(Proposal.Conditions conditions, long waitNanos, long now) {
+    boolean overflows = conditions.call().overflows();
+    // A client whose calls are all pending offers nothing, although its overload lasts.
+    sheds = sheds && leads && (overflows || isLate(now) || offered.nanos(now) > 0);
+    if (waitNanos > (overflows ? 2 * shortNanos : limitNanos(conditions.deadlineNanos()))) {
+      shedNanosEach = commandPace.nanosEach();
+      offered.add(shortNanos, shortNanos, now);
+      sheds = true;
+    }
   }
 
   private long waitNanos(long pending) {

@@ -174,4 +174,8 @@ public final class Proposal extends PendingCall {
   Unknown unknown(Unknown.Reason reason, String message, String leaderId) {
     return new Unknown(reason, message, leaderId, term, index);
   }
+
+  boolean isValidated() {
+    return requiredVersion != CommandValidation.UNVALIDATED;
+  }
 }

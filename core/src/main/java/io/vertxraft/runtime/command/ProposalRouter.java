@@ -10,13 +10,10 @@ import io.vertxraft.StageStatus;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
-import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
-import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.peers.CurrentMembers;
@@ -24,12 +21,12 @@ import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
  * Routes commands: appends them if this member is the leader, forwards them if another member is,
- * and rejects them otherwise. Confined to the node's context.
+ * and rejects them otherwise. A leader's commands wait in {@link GroupCommit}, and are routed again
+ * before the {@link Appender} gets them. Confined to the node's context.
  */
 public final class ProposalRouter {
   /** Half of the messages that a transport queues by default. */
@@ -39,15 +36,12 @@ public final class ProposalRouter {
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final RaftCore core;
-  private final ConsensusHost host;
   private final GroupStorage storage;
   private final Probe probe;
   private final PendingProposals proposals;
   private final VersionGate versions;
-  private final AppendPolicy policy;
-  private final LogTime time;
   private final AppliedState applied;
-  private final Optional<TimedState> timed;
+  private final Appender appender;
   private final IntSupplier writesInFlight;
   private final GroupCommit waiting = new GroupCommit();
   private final EvaluationStage evaluation;
@@ -58,21 +52,18 @@ public final class ProposalRouter {
       MemberContext parts,
       PendingProposals proposals,
       VersionGate versions,
-      AppendPolicy policy,
-      LogTime time,
+      AppliedState applied,
+      Appender appender,
       EvaluationStage evaluation,
       AppendWindow window,
       IntSupplier writesInFlight) {
-    this.policy = policy;
-    this.applied = policy.applied();
-    this.timed = parts.features().timed();
-    this.time = time;
+    this.applied = applied;
+    this.appender = appender;
     this.versions = versions;
     this.parts = parts;
     this.options = parts.options();
     this.scheduler = parts.scheduler();
     this.core = parts.core();
-    this.host = parts.host();
     this.storage = parts.storage();
     this.probe = parts.probe();
     this.proposals = proposals;
@@ -83,13 +74,12 @@ public final class ProposalRouter {
 
   /** Returns whether this member may append entries that no caller has asked for. */
   boolean allowsBackgroundWork() {
-    return !stopped && time.serves() && policy.acceptsCommands();
+    return !stopped && appender.acceptsCommands();
   }
 
   /** Rejects all further commands, which would never be applied here. */
   void stop() {
     stopped = true;
-    time.stop();
     evaluation.abandon();
   }
 
@@ -118,12 +108,13 @@ public final class ProposalRouter {
     }
     while (core.isLeader() && !core.leadership().holdsProposals()) {
       evaluation.advance();
-      List<Proposal> due = waiting.takeDue(writesInFlight.getAsInt(), freeBytes(), this::mustWait);
+      List<Proposal> due =
+          waiting.takeDue(writesInFlight.getAsInt(), freeBytes(), appender::mustWait);
       if (due.isEmpty()) {
         return;
       }
       // The term or other conditions may have changed while they waited.
-      append(route(due));
+      appender.append(route(due));
     }
   }
 
@@ -183,7 +174,7 @@ public final class ProposalRouter {
   }
 
   private void takeOrReject(Proposal proposal, List<Proposal> own) {
-    int flagsBytes = isValidated(proposal) ? EntryCodec.FLAGS_BYTES : 0;
+    int flagsBytes = proposal.isValidated() ? EntryCodec.FLAGS_BYTES : 0;
     Rejected tooLarge =
         EntrySizeCheck.refusal(proposal.bytes + flagsBytes, parts.peers().endpoint());
     if (tooLarge != null) {
@@ -200,23 +191,11 @@ public final class ProposalRouter {
         && !core.leadership().holdsProposals()) {
       proposals.fail(proposal, Rejections.isolated(core));
     } else if (proposal.watched || proposals.admit(proposal, applied)) {
-      // Watch it before the core's step, so that it is failed with all others if the step fails.
+      // A watched one was admitted before it waited. Watch a new one before the core's step, so
+      // that it is failed with all others if the step fails.
       proposals.watch(proposal);
       own.add(proposal);
     }
-  }
-
-  private static boolean isValidated(Proposal proposal) {
-    return proposal.requiredVersion != CommandValidation.UNVALIDATED;
-  }
-
-  /** Returns whether this leader cannot yet decide on a command's version or on its policy. */
-  private boolean mustWait(Proposal proposal) {
-    int version = proposal.requiredVersion;
-    return policy.isUndecided(proposal.kind())
-        || evaluation.holds(proposal.kind())
-        || versions.awaitsFormat()
-        || (!versions.admits(version) && versions.isUndecided(version));
   }
 
   /** Appends the leader's own entries, and releases the commands that need not wait any longer. */
@@ -224,14 +203,7 @@ public final class ProposalRouter {
     window.freeUpTo(core.commitIndex());
     waiting.dropExpired(proposals.inFlight());
     if (!stopped) {
-      policy.turnEnded();
-      versions.raiseIfSupported();
-      time.turnEnded();
-      evaluation.turnEnded();
-      if (core.isLeader()) {
-        boolean fires = timed.isPresent() && !time.holdsTimers();
-        proposals.lead(fires ? timed.get().timers() : null, fires ? time.nowMs() : 0);
-      }
+      appender.turnEnded();
     }
     release();
   }
@@ -246,64 +218,6 @@ public final class ProposalRouter {
   /** Returns the status of the commands that are accepted but neither appended nor forwarded. */
   public StageStatus describe() {
     return proposals.describe(waiting.all());
-  }
-
-  /** Checks commands in log order, and appends those that the evaluation stage does not take. */
-  private void append(List<Proposal> batch) {
-    List<byte[]> commands = new ArrayList<>(batch.size());
-    List<Proposal> taken = new ArrayList<>(batch.size());
-    long timeMs = time.nowMs();
-    if (timed.isPresent()
-        && batch.stream().anyMatch(each -> each.kind() == Envelope.Kind.READ_ONLY)) {
-      time.beforeSwitch(timeMs);
-    }
-    int queued = 0;
-    for (Proposal proposal : batch) {
-      byte[] entry = proposal.takeEncoded();
-      Rejected refusal =
-          versions.admits(proposal.requiredVersion)
-              ? policy.refusal(entry, core.log().lastIndex() + taken.size() + queued + 1)
-              : versions.rejection(proposal.requiredVersion);
-      boolean isQueued = evaluation.takes(entry, versions.effective());
-      refusal = refusal == null && isQueued ? evaluation.refusal(entry) : refusal;
-      if (refusal != null) {
-        proposals.fail(proposal, refusal);
-        continue;
-      }
-      if (time.isStale(timeMs) && !isQueued && EntryCodec.typeOf(entry) == EntryType.COMMAND) {
-        if (time.isInUse() && fitsEnvelope(entry)) {
-          entry = Envelope.wrap(entry);
-        } else {
-          timeMs = time.rewind();
-        }
-      }
-      if (EntryCodec.typeOf(entry) == EntryType.ENVELOPE) {
-        if (!applied.admitsInOrder(entry, core.term())) {
-          proposals.fail(proposal, Rejections.outOfOrder());
-          continue;
-        }
-        time.stamp(entry, timeMs);
-      }
-      if (isQueued) {
-        evaluation.add(proposal, entry);
-        queued++;
-        continue;
-      }
-      commands.add(isValidated(proposal) ? EntryCodec.markValidated(entry) : entry);
-      taken.add(proposal);
-    }
-    if (taken.size() + queued < batch.size()) {
-      proposals.flush();
-    }
-    if (!taken.isEmpty()) {
-      host.step(raft -> proposals.appended(taken, raft.propose(commands), raft.term()));
-      window.appended(taken);
-    }
-  }
-
-  private boolean fitsEnvelope(byte[] plain) {
-    int entryBytes = plain.length + Envelope.HEADER_BYTES + EntryCodec.FLAGS_BYTES;
-    return EntrySizeCheck.refusal(entryBytes, parts.peers().endpoint()) == null;
   }
 
   /** See {@link ForwardRequest#callTimeoutMs}. */

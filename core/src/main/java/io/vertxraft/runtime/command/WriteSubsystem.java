@@ -40,9 +40,10 @@ public final class WriteSubsystem {
         evaluating.evaluatesAt(parts.stateMachine().applicationVersion())
             ? new Evaluations(parts, applied, proposals, time, links)
             : EvaluationStage.NONE;
+    Appender appender = new Appender(parts, proposals, versions, policy, time, evaluation, window);
     this.router =
         new ProposalRouter(
-            parts, proposals, versions, policy, time, evaluation, window, writesInFlight);
+            parts, proposals, versions, applied, appender, evaluation, window, writesInFlight);
     parts.alarms().watch(this::checkBacklog);
   }
 
@@ -92,6 +93,7 @@ public final class WriteSubsystem {
 
   /** Rejects all further commands, because the member or its state machine has ended. */
   public void stop() {
+    time.stop();
     router.stop();
     finalizer.stop();
   }

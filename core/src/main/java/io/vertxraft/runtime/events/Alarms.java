@@ -21,8 +21,8 @@ import java.util.function.Supplier;
  * raised and when it is cleared, and appears in the status in between.
  *
  * <p>Each component owns its alarms. It either reports a change when it happens, or registers a
- * source in its constructor, which is then checked about once per election timeout. Confined to the
- * node's context.
+ * source in its constructor, which is then checked at intervals of half an election timeout to two.
+ * Confined to the node's context.
  */
 public final class Alarms {
   private static final Logger LOG = Logs.of(Alarms.class);

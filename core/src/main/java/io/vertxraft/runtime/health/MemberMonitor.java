@@ -36,7 +36,8 @@ public final class MemberMonitor {
   private final MemberVitals vitals;
   private final LeaderLoss leaderLoss;
   private long checkedAt;
-  private boolean isRunning;
+  private boolean hasStarted;
+  private boolean hasStopped;
 
   /**
    * Creates a monitor that has not started.
@@ -67,13 +68,13 @@ public final class MemberMonitor {
 
   /** Starts the timers that detect pauses of the process and slow stages. */
   public void start() {
-    isRunning = true;
+    hasStarted = true;
     vitals.start();
   }
 
   /** Cancels the timers and drops all alarms. */
   public void stop() {
-    isRunning = false;
+    hasStopped = true;
     parts.alarms().stop();
     vitals.stop();
     leaderLoss.stop();
@@ -143,6 +144,7 @@ public final class MemberMonitor {
 
   /** Runs the checks that no timer runs, and adds the contacts and the process to a status. */
   public void describe(RaftStatus target, long now) {
+    boolean isRunning = hasStarted && !hasStopped;
     if (core.quiescence().isQuiescent()) {
       contacts.countPings(now);
       if (isRunning) {

@@ -19,7 +19,7 @@ import java.util.Set;
  * Raises the alarms of other groups that use this group's name, and of directories that the group
  * cannot rely on. Confined to the node's context.
  */
-public final class IdentityAlarms {
+final class IdentityAlarms {
   private static final int LOOKS_WHILE_EMPTY = 4;
 
   private final RaftOptions options;
@@ -31,7 +31,7 @@ public final class IdentityAlarms {
   private Set<String> reportedStrangers = Set.of();
   private int looksWhileForgotten;
 
-  public IdentityAlarms(MemberContext parts, StartupHandshake handshake) {
+  IdentityAlarms(MemberContext parts, StartupHandshake handshake) {
     this.options = parts.options();
     this.scheduler = parts.scheduler();
     this.core = parts.core();
@@ -40,7 +40,7 @@ public final class IdentityAlarms {
     this.handshake = handshake;
   }
 
-  public void check() {
+  void check() {
     checkStrangers();
     checkDirectory();
     checkBindings();

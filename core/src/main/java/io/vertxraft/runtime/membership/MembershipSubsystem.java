@@ -58,8 +58,12 @@ public final class MembershipSubsystem {
         : parts.addresses().located(listed);
   }
 
-  public void start() {
+  /** Starts answering the polls of clients, which also a member whose start fails does. */
+  public void prepare() {
     polls.attach(parts, this::located);
+  }
+
+  public void start() {
     removal.start();
   }
 

@@ -45,7 +45,7 @@ public final class RemovalWatch {
    * @param excluded receives the reason when the member has been removed and no leader replicates
    *     to it any more, and null when that ends
    */
-  public RemovalWatch(MemberContext parts, Consumer<Rejected> excluded) {
+  RemovalWatch(MemberContext parts, Consumer<Rejected> excluded) {
     this.excluded = excluded;
     this.parts = parts;
     this.core = parts.core();

@@ -61,7 +61,7 @@ public final class ReadRouter implements PendingReads.Sink {
   private long freshEpoch;
 
   /** Creates a router; the gate is null unless the state machine publishes its state. */
-  public ReadRouter(MemberContext parts, PendingReads reads, Applier applier, MemberGate gate) {
+  ReadRouter(MemberContext parts, PendingReads reads, Applier applier, MemberGate gate) {
     this.scheduler = parts.scheduler();
     this.parts = parts;
     this.options = parts.options();

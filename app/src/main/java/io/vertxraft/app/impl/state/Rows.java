@@ -25,7 +25,7 @@ public record Rows(ManagedState<?> state, int position) {
   }
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // by the container's type
-  public <K> K decodeKey(byte[] key) {
+  <K> K decodeKey(byte[] key) {
     state.budget().decode(key);
     try {
       return (K) container().keyType().decode(key);

@@ -41,7 +41,7 @@ class HoldBugsTest {
             CopyCause.RELOCATION),
         Arguments.of(
             "tasks and expiry run in a copy",
-            runtime("command.ProposalRouter", " && policy.acceptsCommands();", ";"),
+            runtime("command.Appender", " && policy.acceptsCommands();", ";"),
             CopyCause.RELOCATION));
   }
 
