@@ -159,7 +159,7 @@ class SimulatorMainTest {
   void theBankIsListed() throws InterruptedException {
     assertThat(run("--bugs")).isZero();
 
-    assertThat(output()).contains("commit-of-earlier-terms", "needs R-");
+    assertThat(output()).contains("commit-of-earlier-terms", "violates I5");
   }
 
   @Test
