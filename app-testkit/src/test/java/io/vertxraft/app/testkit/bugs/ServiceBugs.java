@@ -91,10 +91,7 @@ final class ServiceBugs {
         bug(
             "rows expire only while somebody writes",
             "overdue rows of",
-            runtime(
-                "command.Evaluations",
-                "state.nextDeadlineMs() <= links.clock().passedMs()",
-                "false")),
+            runtime("command.Evaluations", "state.nextDeadlineMs() <= clock.passedMs()", "false")),
         bug(
             "a result is applied, but its task stays",
             "without the end of its task",
