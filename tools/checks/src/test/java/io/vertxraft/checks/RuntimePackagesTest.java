@@ -54,7 +54,8 @@ class RuntimePackagesTest {
   }
 
   private static Set<String> allowed(String name) throws IOException {
-    Path runtime = SourceTree.ofRepository().root().resolve("core/src/main/java/io/vertxraft/runtime");
+    Path runtime =
+        SourceTree.ofRepository().root().resolve("core/src/main/java/io/vertxraft/runtime");
     Path file = (name.equals(ROOT) ? runtime : runtime.resolve(name)).resolve("package-info.java");
     Matcher rule = RULE.matcher(Files.readString(file));
     assertThat(rule.find()).as("%s has a paragraph that begins with 'May call'", file).isTrue();
