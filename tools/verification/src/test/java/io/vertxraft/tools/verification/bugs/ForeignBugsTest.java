@@ -24,7 +24,7 @@ class ForeignBugsTest {
     SourceEdit whileSilent =
         except(
             "given.stream().allMatch(a -> a.nodeId().equals(core.nodeId())"
-                + " || endpoint.trouble(a.nodeId()) != null)");
+                + " || peers.endpoint().trouble(a.nodeId()) != null)");
     return List.of(
         Arguments.of("a member with silent peers accepts any leader", whileSilent, Listed.PEERS),
         Arguments.of("so does a node that waits to be added", whileSilent, Listed.OTHERS),
