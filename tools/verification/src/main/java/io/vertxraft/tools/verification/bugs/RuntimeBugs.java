@@ -33,7 +33,7 @@ final class RuntimeBugs {
                   "      inFlight.add(persist);\n",
                   """
                           inFlight.add(persist);
-                          persist.messages().forEach(sender);
+                          persist.messages().forEach(each -> parts.peers().send(each.to(), each.message()));
                           persist.messages().clear();
                     """)),
           RuntimeBugs::followersDisksAreSlow,
