@@ -83,7 +83,8 @@ final class NodeRecorder implements Probe {
   /** Follows compaction and the installation of snapshots, which the trace does not show. */
   private void forgetBefore(long newFirstIndex) {
     if (newFirstIndex > firstIndex) {
-      known.subList(0, Math.min(known.size(), slot(newFirstIndex))).clear();
+      // An index gap exceeds the range of a slot.
+      known.subList(0, (int) Math.min(known.size(), newFirstIndex - firstIndex)).clear();
       firstIndex = newFirstIndex;
     }
   }

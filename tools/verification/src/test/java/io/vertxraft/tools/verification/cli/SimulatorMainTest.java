@@ -61,6 +61,13 @@ class SimulatorMainTest {
   }
 
   @Test
+  void aRunThatSkipsIndexesCanBeRecorded() throws InterruptedException {
+    assertThat(run("--hashes", "--profile", "operations", "--seed", "3", "--time", "20s")).isZero();
+
+    assertThat(output()).contains("seed 3: ok").containsPattern("\"commitIndex\":\\d{13}");
+  }
+
+  @Test
   void aSeedOfHostsPrintsItsOperationsAndItsVerdict() throws InterruptedException {
     assertThat(run("--hosts", "--groups", "3", "--seed", "1", "--time", "1s")).isZero();
 
