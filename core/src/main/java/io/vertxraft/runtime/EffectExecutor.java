@@ -45,14 +45,10 @@ final class EffectExecutor {
     this.feeds = feeds;
   }
 
-  private void send(Effects.Outbound outbound) {
-    parts.peers().send(outbound.to(), outbound.message());
-  }
-
   void execute(Effects effects) {
     // Publish the lease before sending any message that invalidates it.
     systems.reads().publishLease();
-    effects.sends().forEach(this::send);
+    effects.sends().forEach(parts.peers()::send);
     if (effects.discoveredGroup() != 0) {
       metadata.existingGroup(effects.discoveredGroup()).onFailure(parts::storageFailed);
     }

@@ -277,7 +277,7 @@ public final class GroupMember {
 
   /** Applies options that have changed at runtime. */
   public void optionsChanged() {
-    long nanos = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    long nanos = parts.electionTimeoutNanos();
     parts
         .host()
         .step(raft -> raft.leadership().changeElectionTimeout(nanos, parts.scheduler().nanoTime()));

@@ -1,7 +1,6 @@
 package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -184,7 +183,7 @@ public final class MessageReceiver {
       peers.send(from, new StatusReply(request.requestId(), status(request)));
     } else if (message instanceof StatusReply reply && reply.requestId() == FAREWELL) {
       contacts.stopped(from, true);
-      peers.peerCloses(from, MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs()));
+      peers.peerCloses(from, parts.electionTimeoutNanos());
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.leadership().leaves(from, now));
     } else if (message instanceof SnapshotRequest request) {

@@ -11,7 +11,6 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.MemberContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
@@ -114,7 +113,7 @@ public final class VersionGate {
   }
 
   private boolean isNew() {
-    return parts.scheduler().nanoTime() - leadingSince < electionTimeoutNanos();
+    return parts.scheduler().nanoTime() - leadingSince < parts.electionTimeoutNanos();
   }
 
   /** Appends a raise if this member leads and all members, learners included, support one. */
@@ -238,7 +237,8 @@ public final class VersionGate {
   }
 
   private boolean answers(Progress follower, long now) {
-    return follower.applicationVersion() >= 0 && now - follower.lastSeen() < electionTimeoutNanos();
+    return follower.applicationVersion() >= 0
+        && now - follower.lastSeen() < parts.electionTimeoutNanos();
   }
 
   /** Returns whether this leader may append a command now. */
@@ -332,9 +332,5 @@ public final class VersionGate {
       }
     }
     return null;
-  }
-
-  private long electionTimeoutNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
   }
 }

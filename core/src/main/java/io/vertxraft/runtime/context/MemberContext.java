@@ -11,6 +11,7 @@ import io.vertxraft.runtime.peers.MemberAddresses;
 import io.vertxraft.runtime.peers.PeerCalls;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -50,6 +51,11 @@ public record MemberContext(
     Consumer<Throwable> failed,
     Probe probe,
     HostServices shared) {
+
+  /** Returns the election timeout, which can change at runtime. */
+  public long electionTimeoutNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
+  }
 
   /** Ends the member because its storage has failed. */
   public void storageFailed(Throwable cause) {

@@ -2,8 +2,6 @@ package io.vertxraft.runtime.divergence;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaChecksum;
@@ -51,9 +49,7 @@ final class MemberReports {
 
   /** Asks another member for its status once. */
   Future<RaftStatus> of(String peer) {
-    return peerCalls
-        .status(peer, parts.options().getElectionTimeoutMs())
-        .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))));
+    return peerCalls.decodedStatus(peer, parts.options().getElectionTimeoutMs());
   }
 
   private Future<RaftStatus> checksumsOf(String peer) {

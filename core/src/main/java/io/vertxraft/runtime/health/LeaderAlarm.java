@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.StrictRestart;
@@ -41,7 +40,7 @@ final class LeaderAlarm {
   /** A vote needs a write on the candidate, and then one on the voter. */
   private static final int SLOW_WRITES_PER_TIMEOUT = 4;
 
-  private final RaftOptions options;
+  private final MemberContext parts;
   private final RaftCore core;
   private final Alarms alarms;
   private final MemberAddresses addresses;
@@ -57,7 +56,7 @@ final class LeaderAlarm {
 
   /** Creates the alarm of one member; {@code writeNanos} is the time of a write to its log. */
   LeaderAlarm(MemberContext parts, PeerContacts contacts, LongSupplier writeNanos) {
-    this.options = parts.options();
+    this.parts = parts;
     this.core = parts.core();
     this.alarms = parts.alarms();
     this.addresses = parts.addresses();
@@ -75,13 +74,14 @@ final class LeaderAlarm {
 
   /** Returns what an operator must do to create the group, or null unless it waits for that. */
   String bootstrapAdvice() {
-    boolean waits = awaitsBootstrap() && CurrentMembers.state(options, core) == NodeState.RUNNING;
+    boolean waits =
+        awaitsBootstrap() && CurrentMembers.state(parts.options(), core) == NodeState.RUNNING;
     return waits ? bootstrap.advice() : null;
   }
 
   void check(long now) {
     String leader = core.witnesses().servingLeader();
-    NodeState state = CurrentMembers.state(options, core);
+    NodeState state = CurrentMembers.state(parts.options(), core);
     String ignored = addresses.ignoredLeader();
     boolean isAlone = core.isLeader() && core.configuration().voters().size() == 1;
     alarms.report(
@@ -102,7 +102,7 @@ final class LeaderAlarm {
       ledAt = now;
       led = true;
       alarms.clear(RaftAlarm.NO_LEADER, null, () -> leader + " leads");
-    } else if (now - ledAt >= leaderlessTimeouts() * electionTimeoutNanos()
+    } else if (now - ledAt >= leaderlessTimeouts() * parts.electionTimeoutNanos()
         || alarms.isRaised(RaftAlarm.NO_LEADER)) {
       alarms.raise(
           RaftAlarm.NO_LEADER,
@@ -159,13 +159,14 @@ final class LeaderAlarm {
   private String whyElectionsFail() {
     List<Member> heard = new ArrayList<>();
     List<String> silent = new ArrayList<>();
-    boolean isDiskSlow = writeNanos.getAsLong() >= electionTimeoutNanos() / SLOW_WRITES_PER_TIMEOUT;
-    for (Member member : CurrentMembers.of(options, core)) {
+    boolean isDiskSlow =
+        writeNanos.getAsLong() >= parts.electionTimeoutNanos() / SLOW_WRITES_PER_TIMEOUT;
+    for (Member member : CurrentMembers.of(parts.options(), core)) {
       String id = member.getNodeId();
       // Elections on slow disks pause for long, so only the transport can show that a peer is gone.
       if (id.equals(core.nodeId())
           || (isDiskSlow && contacts.trouble(id) == null)
-          || contacts.hasHeard(id, HEARD_TIMEOUTS * electionTimeoutNanos())) {
+          || contacts.hasHeard(id, HEARD_TIMEOUTS * parts.electionTimeoutNanos())) {
         heard.add(member);
       } else if (core.configuration().isVoter(id)) {
         String trouble = contacts.trouble(id);
@@ -261,9 +262,5 @@ final class LeaderAlarm {
 
   private static boolean contains(List<Member> members, String id) {
     return members.stream().anyMatch(member -> member.getNodeId().equals(id));
-  }
-
-  private long electionTimeoutNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
   }
 }

@@ -1,8 +1,6 @@
 package io.vertxraft.runtime.health;
 
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RaftCore;
@@ -12,7 +10,6 @@ import io.vertxraft.runtime.meters.PauseMeter;
 import io.vertxraft.runtime.meters.StageMeter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -89,8 +86,7 @@ public final class MemberMonitor {
   /** On a leader, this is called with every heartbeat. */
   private void checkAlarmsIfDue() {
     long now = scheduler.nanoTime();
-    if (now - checkedAt
-        >= TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs()) / 2) {
+    if (now - checkedAt >= parts.electionTimeoutNanos() / 2) {
       checkAlarms(now);
     }
   }
@@ -137,8 +133,7 @@ public final class MemberMonitor {
   public Future<RaftStatus> askStatus(String peer) {
     return parts
         .peers()
-        .status(peer, parts.options().getElectionTimeoutMs())
-        .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))))
+        .decodedStatus(peer, parts.options().getElectionTimeoutMs())
         .onSuccess(told -> parts.events().history().heard(told.getRecentEvents()));
   }
 

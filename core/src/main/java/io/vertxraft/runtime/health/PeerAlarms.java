@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.Member;
 import io.vertxraft.RaftAlarm;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
@@ -13,7 +12,6 @@ import io.vertxraft.runtime.events.Alarms;
 import io.vertxraft.runtime.peers.CurrentMembers;
 import io.vertxraft.spi.Transport;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Raises the alarms of unreachable peers and of the transport. An ordinary restart of a peer raises
@@ -22,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class PeerAlarms {
   private static final int UNREACHABLE_TIMEOUTS = 20;
 
-  private final RaftOptions options;
+  private final MemberContext parts;
   private final RaftCore core;
   private final Alarms alarms;
   private final PeerContacts contacts;
@@ -31,7 +29,7 @@ final class PeerAlarms {
   private final NodeLiveness nodes;
 
   PeerAlarms(MemberContext parts, PeerContacts contacts) {
-    this.options = parts.options();
+    this.parts = parts;
     this.core = parts.core();
     this.alarms = parts.alarms();
     this.contacts = contacts;
@@ -56,7 +54,7 @@ final class PeerAlarms {
   }
 
   void check(long now) {
-    List<Member> members = CurrentMembers.of(options, core);
+    List<Member> members = CurrentMembers.of(parts.options(), core);
     for (String id : alarms.peers(RaftAlarm.PEER_UNREACHABLE)) {
       if (members.stream().noneMatch(member -> member.getNodeId().equals(id))) {
         alarms.clear(RaftAlarm.PEER_UNREACHABLE, id, () -> id + " is no longer a member");
@@ -74,7 +72,7 @@ final class PeerAlarms {
     }
     for (Progress follower : core.followers()) {
       long silence = now - follower.lastSeen();
-      boolean answers = follower.contacted() && silence < electionTimeoutNanos();
+      boolean answers = follower.contacted() && silence < parts.electionTimeoutNanos();
       for (Member member : members) {
         if (member.getNodeId().equals(follower.nodeId())) {
           peer(member, silence, answers, "contact is restored with", now);
@@ -94,7 +92,7 @@ final class PeerAlarms {
     String id = member.getNodeId();
     if (isWell) {
       alarms.clear(RaftAlarm.PEER_UNREACHABLE, id, () -> well + " " + id);
-    } else if (unreachableFor >= UNREACHABLE_TIMEOUTS * electionTimeoutNanos()
+    } else if (unreachableFor >= UNREACHABLE_TIMEOUTS * parts.electionTimeoutNanos()
         && (nodes == null || nodes.state(id) != NodeLiveness.State.DOWN)) {
       String trouble = contacts.trouble(id);
       alarms.raise(
@@ -108,9 +106,5 @@ final class PeerAlarms {
               member.getPort(),
               trouble == null ? "it does not respond; check that it is running" : trouble));
     }
-  }
-
-  private long electionTimeoutNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
   }
 }

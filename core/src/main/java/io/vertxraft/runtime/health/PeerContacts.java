@@ -78,7 +78,7 @@ public final class PeerContacts {
     if (contact != null) {
       contact.stopped = stopped;
       // A graceful shutdown takes at most three election timeouts; a later message is a start.
-      contact.stoppedBy = scheduler.nanoTime() + 4 * electionTimeoutNanos();
+      contact.stoppedBy = scheduler.nanoTime() + 4 * parts.electionTimeoutNanos();
     }
   }
 
@@ -93,7 +93,9 @@ public final class PeerContacts {
    * within the last election timeout.
    */
   public boolean isResponsive(String peer) {
-    return trouble(peer) == null && !isStopped(peer) && hasHeard(peer, electionTimeoutNanos());
+    return trouble(peer) == null
+        && !isStopped(peer)
+        && hasHeard(peer, parts.electionTimeoutNanos());
   }
 
   /** Counts the last ping of each member's host as a message. */
@@ -204,9 +206,5 @@ public final class PeerContacts {
       }
     }
     return described;
-  }
-
-  private long electionTimeoutNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
   }
 }

@@ -127,7 +127,7 @@ public final class ForeignGroups {
   }
 
   private boolean isActive(Foreigner foreigner) {
-    long timeout = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    long timeout = parts.electionTimeoutNanos();
     return parts.scheduler().nanoTime() - foreigner.heardAt <= ACTIVE_TIMEOUTS * timeout;
   }
 

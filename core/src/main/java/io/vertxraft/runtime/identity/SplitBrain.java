@@ -10,7 +10,6 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.peers.CurrentMembers;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -75,7 +74,7 @@ final class SplitBrain {
 
   /** Returns the text of the alarm, or null. */
   String alarm() {
-    long timeout = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    long timeout = parts.electionTimeoutNanos();
     if (other == null
         || parts.core().leaderId() == null
         || parts.scheduler().nanoTime() - heardAt > ACTIVE_TIMEOUTS * timeout) {

@@ -488,7 +488,7 @@ public final class StartupHandshake {
     }
     isEnding = true;
     // Long enough for a round trip, even on a busy machine.
-    long pause = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    long pause = parts.electionTimeoutNanos();
     endAfter(parts.scheduler().nanoTime() + pause, why, isSure);
   }
 
@@ -527,7 +527,7 @@ public final class StartupHandshake {
 
   private boolean isActive(String peer) {
     Long heardAt = conflictHeardAt.get(peer);
-    long timeout = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    long timeout = parts.electionTimeoutNanos();
     return heardAt != null && parts.scheduler().nanoTime() - heardAt < ACTIVE_TIMEOUTS * timeout;
   }
 

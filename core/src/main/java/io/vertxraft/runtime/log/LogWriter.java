@@ -109,7 +109,7 @@ public final class LogWriter {
     if (!stopped && !released.isEmpty()) {
       List<Effects.Outbound> leaving = List.copyOf(released);
       released.clear();
-      leaving.forEach(outbound -> parts.peers().send(outbound.to(), outbound.message()));
+      leaving.forEach(parts.peers()::send);
     }
   }
 

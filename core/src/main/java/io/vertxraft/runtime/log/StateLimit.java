@@ -1,7 +1,5 @@
 package io.vertxraft.runtime.log;
 
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftAlarm;
@@ -123,8 +121,7 @@ final class StateLimit {
     polledAt.put(peer, lookedAt);
     parts
         .peers()
-        .status(peer, parts.options().getElectionTimeoutMs())
-        .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))))
+        .decodedStatus(peer, parts.options().getElectionTimeoutMs())
         .onSuccess(status -> record(peer, status))
         .onFailure(silent -> polledAt.remove(peer));
   }

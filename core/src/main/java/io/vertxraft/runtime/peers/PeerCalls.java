@@ -4,7 +4,11 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.consensus.Effects;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
@@ -113,6 +117,11 @@ public final class PeerCalls {
     endpoint.send(to, message);
   }
 
+  /** Sends a message of the consensus core. */
+  public void send(Effects.Outbound outbound) {
+    send(outbound.to(), outbound.message());
+  }
+
   /** Sets a listener for the requests that are sent. */
   public void onRequest(Consumer<PeerRpc> listener) {
     requested = listener;
@@ -141,6 +150,12 @@ public final class PeerCalls {
    */
   public Future<StatusReply> status(String peer, long timeoutMs) {
     return status(peer, timeoutMs, StatusRequest::new);
+  }
+
+  /** Like {@link #status}, with the reply decoded. */
+  public Future<RaftStatus> decodedStatus(String peer, long timeoutMs) {
+    return status(peer, timeoutMs)
+        .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))));
   }
 
   /** Like {@link #status}, but requests only the results of the peer's replica checks. */

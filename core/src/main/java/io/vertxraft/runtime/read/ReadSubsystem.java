@@ -8,7 +8,6 @@ import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.recovery.MemberMetadata;
 import io.vertxraft.spi.RaftScheduler;
-import java.util.concurrent.TimeUnit;
 
 /** Routes a member's reads, and publishes its lease to the threads that read without a turn. */
 public final class ReadSubsystem {
@@ -54,7 +53,7 @@ public final class ReadSubsystem {
   /** Records a shorter election timeout once the promises made with the longer one have ended. */
   public void start() {
     long recorded = metadata.promiseNanos();
-    long promise = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    long promise = parts.electionTimeoutNanos();
     if (promise < recorded) {
       promiseTimer =
           scheduler.schedule(

@@ -20,8 +20,6 @@ import java.util.Optional;
  * on the state machine itself.
  */
 abstract class ModelEvaluation implements EvaluatingState, TimedState {
-  private static final Buffer NO_REPLY = Buffer.buffer(0);
-
   final Model<?> model;
   final StartCheck startCheck = new StartCheck();
   final TaskFeed tasks = new TaskFeed(this::evaluateRecord);
@@ -151,7 +149,7 @@ abstract class ModelEvaluation implements EvaluatingState, TimedState {
       }
     }
     if (command.isNotification()) {
-      return NO_REPLY;
+      return Fork.NO_REPLY;
     } else if (!Effects.isIn(command.payloadView())) {
       throw new ConversionFailure(
           "the log has the writes of a model that runs on every member, but this one is"

@@ -33,7 +33,7 @@ final class RuntimeBugs {
                   "      inFlight.add(persist);\n",
                   """
                           inFlight.add(persist);
-                          persist.messages().forEach(each -> parts.peers().send(each.to(), each.message()));
+                          persist.messages().forEach(parts.peers()::send);
                           persist.messages().clear();
                     """)),
           RuntimeBugs::followersDisksAreSlow,
