@@ -14,7 +14,6 @@ import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ClusterAction;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Removes idempotency keys, or erases their replies, from the console and {@code raftctl}. */
@@ -62,18 +61,8 @@ record KeyAction(AppMember member, boolean isErasure) implements ClusterAction {
 
   @Override
   public Future<ActionEffect> effect(ActionCall call) {
-    return inGroup(call, true)
-        .map(keys -> effect(call, effect("the group", keys)))
-        .recover(
-            cause ->
-                cause instanceof Rejected
-                    ? Future.succeededFuture(
-                        effect(call, description()).refused(cause.getMessage()))
-                    : Future.failedFuture(cause));
-  }
-
-  private static ActionEffect effect(ActionCall call, String text) {
-    return ActionEffect.of(call.view(), text, Set.of(), null);
+    Future<String> counted = inGroup(call, true).map(keys -> effect("the group", keys));
+    return MaintenanceAction.preview(call, counted, description());
   }
 
   private String effect(String subject, long keys) {

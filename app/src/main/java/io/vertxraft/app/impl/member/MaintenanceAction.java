@@ -44,15 +44,21 @@ record MaintenanceAction(AppMember member, MaintenanceStep step) implements Clus
 
   @Override
   public Future<ActionEffect> effect(ActionCall call) {
-    return member
-        .check(step, call.parameters().getBoolean(FORCE))
-        .compose(checked -> member.count(step, call.node()))
-        .map(count -> effect(call, step.effect("the group", count)))
+    Future<Long> counted =
+        member
+            .check(step, call.parameters().getBoolean(FORCE))
+            .compose(checked -> member.count(step, call.node()));
+    return preview(call, counted.map(count -> step.effect("the group", count)), description());
+  }
+
+  /** Returns the counted effect of an action, or its description as refused if the count is. */
+  static Future<ActionEffect> preview(ActionCall call, Future<String> counted, String description) {
+    return counted
+        .map(text -> effect(call, text))
         .recover(
             cause ->
                 cause instanceof Rejected
-                    ? Future.succeededFuture(
-                        effect(call, description()).refused(cause.getMessage()))
+                    ? Future.succeededFuture(effect(call, description).refused(cause.getMessage()))
                     : Future.failedFuture(cause));
   }
 
