@@ -174,8 +174,7 @@ public final class Applier {
   /** Whether applying entries is suspended; snapshots are still loaded. */
   private boolean paused;
 
-  /** The conversions to rehearse after the replay; null if there are none, and afterwards. */
-  private ConvertingState unrehearsed;
+  private final Rehearsal rehearsal;
 
   /** Creates the applier of one member. */
   Applier(MemberContext parts, StateAtStart start, Loader loader) {
@@ -186,7 +185,7 @@ public final class Applier {
     this.core = parts.core();
     this.requestTurn = () -> parts.host().step(unchanged -> {});
     this.log = core.log();
-    setUnrehearsed(parts.features().converting().orElse(null));
+    this.rehearsal = new Rehearsal(core, parts.features().converting().orElse(null));
     this.options = parts.options();
     this.probe = parts.probe();
     this.loader = loader;
@@ -305,7 +304,7 @@ public final class Applier {
   /** Runs the due queries between batches, so that none sees a partly applied batch. */
   private void runQueries() {
     queriesScheduled = false;
-    if (activity == Activity.IDLE && !owesRehearsal()) {
+    if (activity == Activity.IDLE && !rehearsal.isOwed(appliedIndex)) {
       queries.run(appliedIndex, Math.max(appliedIndex, stateIndex));
     }
   }
@@ -375,7 +374,7 @@ public final class Applier {
 
   /** Continues applying, because more of the log may be durable, or the replay may have ended. */
   public void turnEnded() {
-    if (keepsState || owesRehearsal()) {
+    if (keepsState || rehearsal.isOwed(appliedIndex)) {
       next();
     }
   }
@@ -430,7 +429,7 @@ public final class Applier {
 
   /** Returns whether the state is loaded, the log is replayed, and the rehearsal has passed. */
   public boolean isRecovered() {
-    return core.isRecovered() && !isLoading() && !owesRehearsal();
+    return core.isRecovered() && !isLoading() && !rehearsal.isOwed(appliedIndex);
   }
 
   /** Returns whether the state machine and the session table are both at the applied index. */
@@ -479,7 +478,7 @@ public final class Applier {
     }
     if (isLoading()) {
       load(restoreIndex);
-    } else if (owesRehearsal()) {
+    } else if (rehearsal.isOwed(appliedIndex)) {
       rehearse();
     } else if (waitingCall != null
         && appliedIndex >= stateIndex
@@ -635,7 +634,7 @@ public final class Applier {
     meter.batch((int) (givenIndex - appliedIndex));
     batchBytes = batch.bytes();
     batchSince = scheduler.nanoTime();
-    ConvertingState conversions = takeDueRehearsal();
+    ConvertingState conversions = rehearsal.takeIfDue(givenIndex);
     if (batch.commands().isEmpty() && conversions == null) {
       // Complete asynchronously even so, because a turn is not reentrant.
       scheduler.execute(() -> guarded(() -> applied(batch, List.of())));
@@ -655,39 +654,13 @@ public final class Applier {
     }
   }
 
-  /**
-   * Returns the conversions once, for the batch that ends the replay; otherwise null. They cannot
-   * follow that batch: once it is applied, the leader counts this member for a version switch.
-   */
-  private ConvertingState takeDueRehearsal() {
-    ConvertingState due = unrehearsed;
-    if (due == null || !core.isReplayedAt(givenIndex)) {
-      return null;
-    }
-    setUnrehearsed(null);
-    return due;
-  }
-
-  /**
-   * Returns whether the replay has ended without a batch that could carry the rehearsal: with a
-   * snapshot, or before a leader confirmed the commit index. An idle group has no further batch.
-   */
-  private boolean owesRehearsal() {
-    return unrehearsed != null && core.isReplayedAt(appliedIndex) && !core.witnesses().isLocal();
-  }
-
-  private void setUnrehearsed(ConvertingState conversions) {
-    unrehearsed = conversions;
-    core.rehearsalPending(conversions != null);
-  }
-
   private void rehearse() {
     enter(Activity.REHEARSING);
-    callStateMachine(List.of(), unrehearsed, none -> rehearsed());
+    callStateMachine(List.of(), rehearsal.conversions(), none -> rehearsed());
   }
 
   private void rehearsed() {
-    setUnrehearsed(null);
+    rehearsal.end();
     enter(Activity.IDLE);
     requestTurn.run();
     runQueries();
