@@ -7,6 +7,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.impl.text.Words;
+import io.vertxraft.runtime.command.Proposal.Claim;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -195,13 +196,19 @@ final class Backlog {
         : null;
   }
 
+  /** Counts a proposal that was not rejected for the share of its source. Thread-safe. */
+  void count(Proposal proposal) {
+    proposal.claim = Claim.SHARE;
+    shares.enter(proposal);
+  }
+
   /** Records that this member has taken a counted proposal for its own log. */
   void take(Proposal proposal, long now) {
     if (takenCommands == 0) {
       commandPace.begin(now);
       oldest = proposal;
     }
-    proposal.isTaken = true;
+    proposal.claim = Claim.BACKLOG;
     takenCommands += proposal.commands;
     taken.add(proposal);
     if (proposal.isResumable()) {
@@ -216,25 +223,27 @@ final class Backlog {
 
   /** Records that a proposal is applied, or never will be by this leader. */
   void left(Proposal proposal) {
-    shares.left(proposal);
-    if (proposal.isTaken) {
-      proposal.isTaken = false;
+    if (proposal.isInBacklog()) {
       takenCommands -= proposal.commands;
       appliedSinceFlush += proposal.index > 0 ? proposal.commands : 0;
       if (proposal.isResumable()) {
         attempts.remove(proposal.id, proposal);
       }
     }
+    if (proposal.isInBacklog() || proposal.claim == Claim.SHARE) {
+      shares.left(proposal);
+      proposal.claim = Claim.BUDGET;
+    }
   }
 
   /** Ends a batch of calls of {@link #left}. */
   void flush(long now) {
-    while (!taken.isEmpty() && !taken.peek().isTaken) {
+    while (!taken.isEmpty() && !taken.peek().isInBacklog()) {
       taken.remove();
     }
     if (taken.size() > 2 * takenCommands + 1_024) {
       // One stuck proposal must not retain all that were rejected behind it.
-      taken.removeIf(proposal -> !proposal.isTaken);
+      taken.removeIf(proposal -> !proposal.isInBacklog());
     }
     oldest = taken.peek();
     commandPace.completed(appliedSinceFlush, takenCommands, now);

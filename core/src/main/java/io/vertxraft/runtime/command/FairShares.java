@@ -80,7 +80,6 @@ final class FairShares {
 
   /** Counts a proposal until it has {@link #left}. Thread-safe. */
   void enter(Proposal proposal) {
-    proposal.isCounted = true;
     proposal.conditions.source().entered.addAndGet(proposal.commands);
     if (proposal.session != null) {
       proposal.conditions.source().activeSessions += proposal.session.pending() == 0 ? 1 : 0;
@@ -89,14 +88,11 @@ final class FairShares {
   }
 
   void left(Proposal proposal) {
-    if (proposal.isCounted) {
-      proposal.isCounted = false;
-      AtomicLong left = proposal.conditions.source().left;
-      left.lazySet(left.get() + proposal.commands);
-      if (proposal.session != null) {
-        proposal.session.left.addAndGet(proposal.commands);
-        proposal.conditions.source().activeSessions -= proposal.session.pending() == 0 ? 1 : 0;
-      }
+    AtomicLong left = proposal.conditions.source().left;
+    left.lazySet(left.get() + proposal.commands);
+    if (proposal.session != null) {
+      proposal.session.left.addAndGet(proposal.commands);
+      proposal.conditions.source().activeSessions -= proposal.session.pending() == 0 ? 1 : 0;
     }
   }
 

@@ -23,6 +23,7 @@ import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.runtime.calls.CallQueue;
 import io.vertxraft.runtime.calls.Completions;
 import io.vertxraft.runtime.calls.Deadlines;
+import io.vertxraft.runtime.command.Proposal.Claim;
 import io.vertxraft.runtime.hosting.HostServices;
 import io.vertxraft.runtime.hosting.HostTraffic;
 import io.vertxraft.runtime.meters.StageMeter;
@@ -201,7 +202,7 @@ public final class PendingProposals {
       return CallerFutures.failed(scheduler, overloaded);
     }
     if (isDecidedNow) {
-      backlog.shares().enter(proposal);
+      backlog.count(proposal);
     }
     if (queue.add(proposal)) {
       intakeSince = now;
@@ -260,7 +261,7 @@ public final class PendingProposals {
         fail(proposal, late);
         return false;
       }
-      backlog.shares().enter(proposal);
+      backlog.count(proposal);
     }
     backlog.take(proposal, now);
     return true;
@@ -287,9 +288,9 @@ public final class PendingProposals {
   /** Records that a proposal is forwarded, so that it is no part of this member's backlog. */
   void forwarded(Proposal proposal) {
     watch(proposal);
-    boolean wasTaken = proposal.isTaken;
+    boolean wasInBacklog = proposal.isInBacklog();
     backlog.left(proposal);
-    if (wasTaken) {
+    if (wasInBacklog) {
       backlog.flush(scheduler.nanoTime());
     }
   }
@@ -481,25 +482,21 @@ public final class PendingProposals {
   /** Ends a proposal whose outcome is reported, and returns the retry that shares it, or null. */
   private Proposal end(Proposal proposal) {
     proposal.lingers = false;
-    releaseUnlessAppended(proposal);
+    // An appended proposal uses capacity until it is applied or lost, even after a timeout.
+    if (proposal.index == 0) {
+      release(proposal);
+    }
     Proposal retry = proposal.retry;
     proposal.retry = null;
     return retry;
   }
 
-  /** An appended proposal uses capacity until it is applied or lost, even after a timeout. */
-  private void releaseUnlessAppended(Proposal proposal) {
-    if (proposal.index == 0) {
-      release(proposal);
-    }
-  }
-
   /** Frees capacity at the next {@link #flush()}. */
   private void release(Proposal proposal) {
-    if (!proposal.released) {
-      proposal.released = true;
+    if (proposal.claim != Claim.RELEASED) {
       backlog.left(proposal);
       limits.release(proposal);
+      proposal.claim = Claim.RELEASED;
     }
   }
 
@@ -533,7 +530,7 @@ public final class PendingProposals {
     long now = scheduler.nanoTime();
     boolean awaitsRetry =
         proposal.isResumable() && proposal.leftNanos(now) > 0 && backlog.isLate(now);
-    if (proposal.isTaken && (proposal.isHandedOn() || awaitsRetry)) {
+    if (proposal.isInBacklog() && (proposal.isHandedOn() || awaitsRetry)) {
       proposal.lingers = true;
       report(proposal, timeout);
     } else {

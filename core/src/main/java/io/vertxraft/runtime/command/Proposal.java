@@ -35,6 +35,26 @@ public final class Proposal extends PendingCall {
     }
   }
 
+  /**
+   * What a proposal counts against. It starts at {@link #BUDGET}, and ends at {@link #RELEASED}.
+   *
+   * <pre>
+   * BUDGET        -> SHARE     it has commands, and the backlog does not reject it
+   * SHARE         -> BACKLOG   this member takes it as leader
+   * SHARE/BACKLOG -> BUDGET    it is forwarded
+   * any           -> RELEASED  its entry is applied or lost, or it ends without an entry
+   * </pre>
+   */
+  enum Claim {
+    /** Only the {@link PendingLimits}. */
+    BUDGET,
+    /** Also the share of its source; see {@link FairShares}. */
+    SHARE,
+    /** Also this leader's {@link Backlog}. */
+    BACKLOG,
+    RELEASED
+  }
+
   public final int bytes;
   final Conditions conditions;
 
@@ -60,15 +80,12 @@ public final class Proposal extends PendingCall {
 
   private byte[] encoded;
 
-  /** Whether the {@link Backlog} counts it, and whether this member has taken it as leader. */
-  boolean isCounted;
-
-  boolean isTaken;
+  Claim claim = Claim.BUDGET;
 
   /** The share of its session, if it has arrived during a backlog; otherwise null. */
   FairShares.Source session;
 
-  /** Whether it has timed out, but keeps its place and its share of the budget. */
+  /** Whether it has timed out in the backlog, and still waits for its real outcome. */
   boolean lingers;
 
   /** The latest retry that waits for its outcome, or null. */
@@ -76,9 +93,6 @@ public final class Proposal extends PendingCall {
 
   /** Whether its deadline is being enforced. */
   boolean watched;
-
-  /** Whether it has returned its share of the budget. */
-  boolean released;
 
   long index;
   long term;
@@ -111,6 +125,11 @@ public final class Proposal extends PendingCall {
   /** Returns whether it has ended, and must not be appended any more. */
   boolean isDropped() {
     return isDone() && !lingers;
+  }
+
+  /** Returns whether this member has taken it as leader, and it is still pending there. */
+  boolean isInBacklog() {
+    return claim == Claim.BACKLOG;
   }
 
   /** Returns whether its entry has been taken, for example for the log or for an evaluation. */
