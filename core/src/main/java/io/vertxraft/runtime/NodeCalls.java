@@ -62,8 +62,8 @@ public final class NodeCalls {
       Consumer<List<Proposal>> commands,
       Consumer<List<Read>> queries) {
     this.shared = shared;
-    this.proposals = new PendingProposals(scheduler, options, probe, commands::accept, shared);
-    this.reads = new PendingReads(scheduler, options, queries::accept, shared.traffic());
+    this.proposals = new PendingProposals(scheduler, options, probe, commands, shared);
+    this.reads = new PendingReads(scheduler, options, queries, shared.traffic());
     this.feeds = new ChangeFeeds(scheduler, reads);
     this.memberPolls = new MemberPolls(scheduler, options);
   }

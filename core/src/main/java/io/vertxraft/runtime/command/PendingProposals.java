@@ -32,27 +32,22 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Tracks commands from {@code apply} to their outcome. They are queued on any thread, appended in
  * one batch per turn, and completed exactly once.
  *
- * <p>The methods follow a command's life: it is offered, passed to the {@link Sink}, admitted by
- * the leader or forwarded, appended, and ended. Appended proposals wait in log order. Outcomes are
- * collected, and reach the callers at the next {@link #flush}.
+ * <p>The methods follow a command's life: it is offered, passed to the sink, admitted by the leader
+ * or forwarded, appended, and ended. Appended proposals wait in log order. Outcomes are collected,
+ * and reach the callers at the next {@link #flush}.
  */
 public final class PendingProposals {
-  /** Receives proposals on the node's context. */
-  public interface Sink {
-    /** Appends, forwards or rejects each proposal of a batch. */
-    void propose(List<Proposal> batch);
-  }
-
   private final RaftScheduler scheduler;
   private final RaftOptions options;
   private final Probe probe;
-  private final Sink sink;
+  private final Consumer<List<Proposal>> sink;
   private final PendingLimits limits;
   private final HostTraffic traffic;
   private final Backlog backlog;
@@ -81,13 +76,13 @@ public final class PendingProposals {
   /** Null unless the writes are counted that wait or fail for lack of a leader. */
   private DelayedWrites delayed;
 
-  public PendingProposals(RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink) {
-    this(scheduler, options, probe, sink, HostServices.NONE);
-  }
-
-  /** Creates the proposals of a replica that shares its host's memory. */
+  /** Creates the proposals; {@code sink} appends, forwards or rejects each one of a batch. */
   public PendingProposals(
-      RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink, HostServices host) {
+      RaftScheduler scheduler,
+      RaftOptions options,
+      Probe probe,
+      Consumer<List<Proposal>> sink,
+      HostServices host) {
     this.scheduler = scheduler;
     this.options = options;
     this.probe = probe;
@@ -235,7 +230,7 @@ public final class PendingProposals {
 
   private void propose(List<Proposal> batch) {
     meter.batch(batch.size());
-    sink.propose(batch);
+    sink.accept(batch);
   }
 
   /**

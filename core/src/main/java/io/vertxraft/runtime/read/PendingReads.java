@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Tracks reads from submission to completion. They are queued on any thread, routed in one batch
@@ -30,15 +31,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * submission order.
  */
 public final class PendingReads {
-  /** Receives reads on the node's context. */
-  public interface Sink {
-    /** Determines the index that each read has to wait for. */
-    void route(List<Read> batch);
-  }
-
   private final RaftScheduler scheduler;
   private final RaftOptions options;
-  private final Sink sink;
+  private final Consumer<List<Read>> sink;
   private final long timeoutNanos;
   private final AtomicInteger inFlight = new AtomicInteger();
   private final CallQueue<Read> queue = new CallQueue<>();
@@ -51,8 +46,12 @@ public final class PendingReads {
   /** The successful queries since the previous flush. */
   private int answered;
 
+  /** Creates the reads; {@code sink} determines the index that each one of a batch waits for. */
   public PendingReads(
-      RaftScheduler scheduler, RaftOptions options, Sink sink, HostTraffic traffic) {
+      RaftScheduler scheduler,
+      RaftOptions options,
+      Consumer<List<Read>> sink,
+      HostTraffic traffic) {
     this.traffic = traffic;
     this.scheduler = scheduler;
     this.options = options;
@@ -159,7 +158,7 @@ public final class PendingReads {
       }
     }
     if (!batch.isEmpty()) {
-      sink.route(batch);
+      sink.accept(batch);
     }
     flush();
   }

@@ -33,7 +33,7 @@ import java.util.function.LongConsumer;
  * and a follower requests one from the leader. Local reads, and bounded reads for which a recent
  * enough index is known, need neither. Confined to the node's context.
  */
-public final class ReadRouter implements PendingReads.Sink {
+public final class ReadRouter {
   private final RaftScheduler scheduler;
   private final MemberContext parts;
   private final RaftOptions options;
@@ -128,7 +128,7 @@ public final class ReadRouter implements PendingReads.Sink {
     }
   }
 
-  @Override
+  /** Determines the index that each read has to wait for. */
   public void route(List<Read> batch) {
     if (CurrentMembers.isRemoved(options, core) || core.witnesses().isLocal()) {
       // Local reads too: there is no state, or it will never be updated again.

@@ -8,6 +8,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.runtime.ManualScheduler;
+import io.vertxraft.runtime.hosting.HostServices;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ class PendingProposalsTest {
           batch -> {
             batch.forEach(Proposal::takeEncoded);
             taken.addAll(batch);
-          });
+          },
+          HostServices.NONE);
 
   private Future<Buffer> append(String command, long index) {
     Future<Buffer> outcome =

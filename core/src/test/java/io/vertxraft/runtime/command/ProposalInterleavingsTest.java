@@ -11,6 +11,7 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.runtime.ManualScheduler;
 import io.vertxraft.runtime.calls.Completions;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.hosting.HostServices;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ class ProposalInterleavingsTest {
     private final ArrayDeque<Proposal> inLog = new ArrayDeque<>();
     private final List<Integer> answers = new ArrayList<>();
     private final PendingProposals proposals =
-        new PendingProposals(scheduler, OPTIONS, Probe.NONE, taken::add);
+        new PendingProposals(scheduler, OPTIONS, Probe.NONE, taken::add, HostServices.NONE);
     private long term = 1;
     private long lastIndex;
     private long applied;

@@ -34,7 +34,6 @@ public final class GroupLifecycle {
   public record Servers(
       Inventory inventory,
       Founders founders,
-      GroupCreation creation,
       ReplicaJoins joins,
       ReplicaMoves moves,
       ReplicaAudit audit,
@@ -78,7 +77,6 @@ public final class GroupLifecycle {
         new Servers(
             inventory,
             new Founders(parts, calls, replicas, registry),
-            creation,
             joins,
             moves,
             audit,

@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import java.util.Collection;
-import java.util.List;
 
 /** The failures of creating, moving and destroying groups. */
 public final class LifecycleErrors {
@@ -25,15 +24,6 @@ public final class LifecycleErrors {
 
   public static Rejected occupied(String nodeId, String groupId) {
     return busy(format("%s is creating or deleting a replica of '%s'", nodeId, groupId));
-  }
-
-  public static Rejected unfinished(String nodeId, String groupId, List<String> founders) {
-    return rejected(
-        Rejected.Reason.MEMBERSHIP_BUSY,
-        format(
-            "%s holds an unfinished creation of group '%s': start its initial members %s, or destroy the"
-                + " group",
-            nodeId, groupId, founders));
   }
 
   public static Rejected leftBehind(String nodeId, String groupId) {

@@ -61,10 +61,6 @@ public record Holdings(Map<String, Holding> byNode, List<String> unreachable) {
         .anyMatch(identity -> identities.test(identity) && !isDestroyed(identity));
   }
 
-  public int tombstones() {
-    return byNode.values().stream().mapToInt(Holding::tombstones).sum();
-  }
-
   /** Returns the replicas that pass a test, by node id. */
   public Map<String, Holding.Held> replicas(Predicate<Holding.Held> test) {
     Map<String, Holding.Held> found = new TreeMap<>();
