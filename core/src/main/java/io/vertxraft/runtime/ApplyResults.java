@@ -7,32 +7,21 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.apply.ReplyChecksum;
 import io.vertxraft.runtime.apply.StuckEntry;
-import io.vertxraft.runtime.command.EvaluationStage;
-import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
-import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.divergence.ReplicaChecks;
-import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * Delivers the applier's results to the pending proposals, the consensus core, the snapshots and
  * the replica checks. Confined to the node's context.
  */
 final class ApplyResults implements Applier.Listener {
+  private final MemberContext parts;
+  private final Subsystems systems;
   private final RaftCore core;
-  private final ConsensusHost host;
   private final PendingProposals proposals;
-  private final Applier applier;
-  private final SnapshotExecutor snapshots;
-  private final ReplicaChecks replicas;
-  private final EvaluationStage evaluation;
-  private final LogTime logTime;
   private final BiConsumer<StuckEntry, Throwable> onStuck;
   private final Runnable onDestroyed;
-  private final Consumer<Throwable> onFailure;
 
   ApplyResults(
       MemberContext parts,
@@ -40,17 +29,12 @@ final class ApplyResults implements Applier.Listener {
       PendingProposals proposals,
       BiConsumer<StuckEntry, Throwable> onStuck,
       Runnable onDestroyed) {
+    this.parts = parts;
+    this.systems = systems;
     this.core = parts.core();
-    this.host = parts.host();
     this.proposals = proposals;
-    this.applier = systems.applier();
-    this.snapshots = systems.snapshots();
-    this.replicas = systems.replicas();
-    this.evaluation = systems.writes().evaluation();
-    this.logTime = systems.writes().time();
     this.onStuck = onStuck;
     this.onDestroyed = onDestroyed;
-    this.onFailure = parts.failed();
   }
 
   @Override
@@ -70,28 +54,29 @@ final class ApplyResults implements Applier.Listener {
   @Override
   public void applied(long index) {
     // Reading the leader's log clock brings it up to the applied log time.
-    long unused = logTime.nowMs();
-    evaluation.applied(index);
+    long unused = systems.writes().time().nowMs();
+    systems.writes().evaluation().applied(index);
     proposals.appliedUpTo(index);
     proposals.flush();
-    host.step(raft -> raft.applied(index));
-    snapshots.saveIfDue();
+    parts.host().step(raft -> raft.applied(index));
+    systems.snapshots().saveIfDue();
   }
 
   @Override
   public void reachedCheck(LogEntry check, ReplyChecksum replies) {
-    replicas.reached(check, replies);
+    systems.replicas().reached(check, replies);
   }
 
   @Override
   public void restored(long index) {
-    evaluation.restored();
+    systems.writes().evaluation().restored();
     proposals.appliedUpTo(index);
     proposals.flush();
     // The state may be ahead of a corrupt log.
-    host.step(raft -> raft.applied(Math.min(applier.appliedIndex(), raft.commitIndex())));
-    snapshots.restored(index);
-    replicas.loaded(index);
+    Applier applier = systems.applier();
+    parts.host().step(raft -> raft.applied(Math.min(applier.appliedIndex(), raft.commitIndex())));
+    systems.snapshots().restored(index);
+    systems.replicas().loaded(index);
   }
 
   @Override
@@ -106,6 +91,6 @@ final class ApplyResults implements Applier.Listener {
 
   @Override
   public void failed(Throwable cause) {
-    onFailure.accept(cause);
+    parts.failed().accept(cause);
   }
 }

@@ -2,12 +2,9 @@ package io.vertxraft.runtime;
 
 import io.vertxraft.consensus.Effects;
 import io.vertxraft.runtime.apply.Applier;
-import io.vertxraft.runtime.apply.EntrySkips;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.feed.ChangeFeeds;
-import io.vertxraft.runtime.log.LogReader;
-import io.vertxraft.runtime.log.LogWriter;
-import io.vertxraft.runtime.recovery.MemberMetadata;
+import io.vertxraft.runtime.log.LogSubsystem;
 import io.vertxraft.runtime.recovery.MemberRecovery;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 
@@ -15,52 +12,32 @@ import io.vertxraft.runtime.snapshot.SnapshotExecutor;
  * Executes the effects that the consensus core has produced in a turn, in one place and in a fixed
  * order. Confined to the node's context.
  */
-final class EffectExecutor {
-  private final MemberContext parts;
-  private final Subsystems systems;
-  private final LogWriter logWriter;
-  private final LogReader logReader;
-  private final Applier applier;
-  private final SnapshotExecutor snapshots;
-  private final EntrySkips skips;
-  private final MemberMetadata metadata;
-  private final MemberNotices notices;
-  private final ChangeFeeds feeds;
-
-  EffectExecutor(
-      MemberContext parts,
-      Subsystems systems,
-      MemberRecovery.Opened opened,
-      MemberNotices notices,
-      ChangeFeeds feeds) {
-    this.parts = parts;
-    this.systems = systems;
-    this.logWriter = systems.log().writer();
-    this.logReader = systems.log().reader();
-    this.applier = systems.applier();
-    this.snapshots = systems.snapshots();
-    this.skips = opened.state().skips();
-    this.metadata = opened.metadata();
-    this.notices = notices;
-    this.feeds = feeds;
-  }
+record EffectExecutor(
+    MemberContext parts,
+    Subsystems systems,
+    MemberRecovery.Opened opened,
+    MemberNotices notices,
+    ChangeFeeds feeds) {
 
   void execute(Effects effects) {
+    LogSubsystem log = systems.log();
+    Applier applier = systems.applier();
+    SnapshotExecutor snapshots = systems.snapshots();
     // Publish the lease before sending any message that invalidates it.
     systems.reads().publishLease();
     effects.sends().forEach(parts.peers()::send);
     if (effects.discoveredGroup() != 0) {
-      metadata.existingGroup(effects.discoveredGroup()).onFailure(parts::storageFailed);
+      opened.metadata().existingGroup(effects.discoveredGroup()).onFailure(parts::storageFailed);
     }
     if (effects.persist() != null) {
-      skips.persisted(effects.persist(), parts.core().log());
-      logWriter.persist(effects.persist());
+      opened.state().skips().persisted(effects.persist(), parts.core().log());
+      log.writer().persist(effects.persist());
     }
-    logWriter.turnEnded();
+    log.writer().turnEnded();
     if (effects.compactTo() > 0) {
-      logReader.compact(effects.compactTo());
+      log.reader().compact(effects.compactTo());
     }
-    effects.loads().forEach(logReader::load);
+    effects.loads().forEach(log.reader()::load);
     if (effects.restoreIndex() > 0) {
       applier.restore(effects.restoreIndex());
     }

@@ -9,10 +9,7 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.ReadIndexRequest;
 import io.vertxraft.runtime.admin.AdminRequests;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.divergence.ReplicaChecks;
-import io.vertxraft.runtime.health.MemberMonitor;
 import io.vertxraft.runtime.hosting.Supervision;
-import io.vertxraft.runtime.membership.RemovalWatch;
 import io.vertxraft.runtime.meters.PauseMeter;
 import java.util.function.BooleanSupplier;
 
@@ -23,14 +20,11 @@ import java.util.function.BooleanSupplier;
  */
 final class HostedMember implements Supervision.Supervised {
   private final MemberContext parts;
+  private final Subsystems systems;
   private final RaftCore core;
   private final Supervision supervision;
-  private final MemberMonitor health;
-  private final ReplicaChecks checks;
   private final ViewPublisher views;
   private final CampaignGate gate;
-
-  private final RemovalWatch removal;
 
   /** False until the member starts, and without a host. */
   private boolean isAttached;
@@ -38,12 +32,10 @@ final class HostedMember implements Supervision.Supervised {
   private boolean isQuiescent;
 
   HostedMember(MemberContext parts, Subsystems systems, ViewPublisher views) {
-    this.removal = systems.membership().removal();
-    this.checks = systems.replicas();
     this.parts = parts;
+    this.systems = systems;
     this.core = parts.core();
     this.supervision = parts.shared().supervision();
-    this.health = systems.health();
     this.views = views;
     this.gate = new CampaignGate(parts);
   }
@@ -79,10 +71,10 @@ final class HostedMember implements Supervision.Supervised {
     gate.turnEnded(parts.scheduler().nanoTime());
     if (core.quiescence().isQuiescent() != isQuiescent) {
       isQuiescent = !isQuiescent;
-      health.quiescent(isQuiescent);
-      removal.quiescent(isQuiescent);
+      systems.health().quiescent(isQuiescent);
+      systems.membership().removal().quiescent(isQuiescent);
       if (!isQuiescent) {
-        checks.woke();
+        systems.replicas().woke();
         supervision.woke(core.quiescence().lastCause());
       }
     }
@@ -144,7 +136,7 @@ final class HostedMember implements Supervision.Supervised {
 
   @Override
   public void paused(PauseMeter.Pause pause) {
-    health.paused(pause);
+    systems.health().paused(pause);
   }
 
   @Override

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.Effects;
 import io.vertxraft.consensus.RaftCore;
@@ -13,18 +12,11 @@ import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.admin.TransferCalls;
-import io.vertxraft.runtime.apply.Applier;
-import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.events.MemberEvents;
 import io.vertxraft.runtime.events.StatusBuilder;
-import io.vertxraft.runtime.health.MemberMonitor;
-import io.vertxraft.runtime.hosting.ReplicaFate;
-import io.vertxraft.runtime.identity.CopyHold;
 import io.vertxraft.runtime.peers.CurrentMembers;
-import io.vertxraft.runtime.peers.PeerCalls;
-import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.Set;
@@ -40,20 +32,12 @@ final class MemberNotices {
 
   private final MemberContext parts;
   private final Subsystems systems;
-  private final RaftOptions options;
   private final RaftCore core;
   private final RaftScheduler scheduler;
   private final MemberEvents events;
-  private final Applier applier;
-  private final LogTime logTime;
-  private final CopyHold copy;
   private final ProposalRouter router;
   private final TransferCalls transfers;
   private final Readiness readiness;
-  private final ReplicaFate fate;
-  private final GroupStorage storage;
-  private final MemberMonitor health;
-  private final PeerCalls peerCalls;
 
   /** The other members whose votes this member has received as a candidate in one term. */
   private final Set<String> votes = new TreeSet<>();
@@ -69,24 +53,16 @@ final class MemberNotices {
   private volatile String leaderId;
 
   MemberNotices(MemberContext parts, Subsystems systems, Readiness readiness) {
-    this.systems = systems;
     this.parts = parts;
-    this.options = parts.options();
+    this.systems = systems;
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.events = parts.events();
-    this.peerCalls = parts.peers();
-    this.applier = systems.applier();
-    this.logTime = systems.writes().time();
-    this.copy = systems.identity().copy();
     this.router = systems.writes().router();
     this.transfers = systems.admin().transfers();
     this.readiness = readiness;
-    this.fate = parts.shared().fate();
-    this.health = systems.health();
     this.votedTerm = core.term();
     this.votedFor = core.votedFor();
-    this.storage = parts.storage();
     this.roleSince = scheduler.nanoTime();
   }
 
@@ -103,7 +79,8 @@ final class MemberNotices {
 
   /** See {@link io.vertxraft.RaftStatus#isLeaderChanging()}. */
   private boolean isLeaderChanging(long now) {
-    long changeNanosMax = MILLISECONDS.toNanos(CHANGE_TIMEOUTS * options.getElectionTimeoutMs());
+    long changeNanosMax =
+        MILLISECONDS.toNanos(CHANGE_TIMEOUTS * parts.options().getElectionTimeoutMs());
     // The core may have lost its leader in this turn, before the notice.
     return (leaderId != null && !leaderId.equals(core.leaderId()))
         || (hasLostLeader && now - leaderLostAt < changeNanosMax);
@@ -127,7 +104,7 @@ final class MemberNotices {
   void note(Effects.Notice notice) {
     if (notice instanceof Effects.RoleChanged changed) {
       roleSince = scheduler.nanoTime();
-      logTime.roleChanged();
+      systems.writes().time().roleChanged();
       roleCause = changed.cause();
       RaftEvent event = events.event(RaftEventType.ROLE_CHANGED, null, changed.cause());
       if (changed.role() == RoleKind.CANDIDATE) {
@@ -140,7 +117,7 @@ final class MemberNotices {
       events.publish(event.setTerm(changed.term()).setRole(StatusBuilder.role(changed.role())));
     } else if (notice instanceof Effects.LeadershipLost) {
       // Fail the affected commands before any subscriber learns that leadership is lost.
-      health.leadershipLost();
+      systems.health().leadershipLost();
       router.leadershipLost();
     } else if (notice instanceof Effects.LeaderChanged changed) {
       leaderChanged(changed.leaderId());
@@ -162,7 +139,7 @@ final class MemberNotices {
           RaftEventType.DAMAGE_HEALED,
           null,
           "the lost entries are restored, up to index " + healed.index());
-      storage.healed().onFailure(parts::storageFailed);
+      parts.storage().healed().onFailure(parts::storageFailed);
     } else if (notice instanceof Effects.StateAhead ahead) {
       // Deferred, because a turn is not reentrant.
       scheduler.execute(() -> parts.storageFailed(foreignState(ahead)));
@@ -185,12 +162,12 @@ final class MemberNotices {
       hasLostLeader = true;
       leaderLostAt = scheduler.nanoTime();
     }
-    peerCalls.leaderChanged(newLeaderId);
+    parts.peers().leaderChanged(newLeaderId);
     if (newLeaderId == null) {
-      events.publish(health.leaderLost(before));
+      events.publish(systems.health().leaderLost(before));
     } else {
       events.publish(RaftEventType.LEADER_CHANGED, null, newLeaderId + " leads");
-      health.leaderKnown();
+      systems.health().leaderKnown();
     }
     transfers.leaderChanged(newLeaderId);
     if (newLeaderId != null) {
@@ -210,15 +187,16 @@ final class MemberNotices {
       events.publish(RaftEventType.LEADER_READY, null, "first entry of the term is applied");
     }
     boolean isUsable =
-        applier.isRecovered()
+        systems.applier().isRecovered()
             && systems.serves()
             && (core.isLeader() ? core.isReady() : core.witnesses().servingLeader() != null)
-            && !CurrentMembers.isRemoved(options, core);
-    readiness.leads(isUsable && core.isLeader() && !copy.awaitsOperator() ? core.term() : 0);
+            && !CurrentMembers.isRemoved(parts.options(), core);
+    boolean leads = isUsable && core.isLeader() && !systems.identity().copy().awaitsOperator();
+    readiness.leads(leads ? core.term() : 0);
     if (readiness.becomes(isUsable)) {
       events.publish(
           RaftEventType.READY, null, "the state is loaded, and " + core.leaderId() + " leads");
-      fate.becameReady();
+      parts.shared().fate().becameReady();
       readiness.tell();
     }
   }

@@ -4,12 +4,9 @@ import io.vertxraft.NodeState;
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.hosting.ReplicaFate;
 import io.vertxraft.runtime.hosting.ReplicaView;
 import io.vertxraft.runtime.hosting.Supervision;
 import io.vertxraft.runtime.identity.MemberIdentity;
-import io.vertxraft.spi.GroupStorage;
-import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import java.util.List;
 import java.util.Objects;
@@ -17,13 +14,11 @@ import java.util.stream.Stream;
 
 /** Publishes a hosted replica's {@link ReplicaView} when it changes. Confined to its context. */
 final class ViewPublisher {
+  private final MemberContext parts;
   private final RaftCore core;
-  private final RaftScheduler scheduler;
-  private final GroupStorage storage;
   private final Supervision supervision;
   private final MemberIdentity identity;
   private final Subsystems systems;
-  private final ReplicaFate fate;
   private boolean hasReportedTimers;
   private ReplicaView view = ReplicaView.STARTING;
   private String failure;
@@ -31,11 +26,9 @@ final class ViewPublisher {
   private boolean hasEnded;
 
   ViewPublisher(MemberContext parts, Subsystems systems) {
+    this.parts = parts;
     this.systems = systems;
-    this.fate = parts.shared().fate();
     this.core = parts.core();
-    this.scheduler = parts.scheduler();
-    this.storage = parts.storage();
     this.supervision = parts.shared().supervision();
     this.identity = systems.identity().own();
     this.hasEnded = !parts.shared().isHosted();
@@ -56,7 +49,7 @@ final class ViewPublisher {
         || view.quiescent() != core.quiescence().isQuiescent()
         || view.configuration() != memberships.inForce()
         || view.committed() != memberships.at(core.commitIndex())
-        || (view.shortage() != null) != storage.room().low()
+        || (view.shortage() != null) != parts.storage().room().low()
         || view.hasOlderFormat() != systems.writes().versions().hasOlderFormat()
         || view.readOnly() != systems.identity().copy().isReadOnly()
         || view.isolated() != core.eligibility().isIsolated()
@@ -90,10 +83,10 @@ final class ViewPublisher {
     }
     if (!hasReportedTimers && systems.writes().time().isAwaited()) {
       hasReportedTimers = true;
-      fate.hasTimers();
+      parts.shared().fate().hasTimers();
     }
     MembershipLog memberships = core.log().memberships();
-    Room room = storage.room();
+    Room room = parts.storage().room();
     ReplicaView next =
         new ReplicaView(
             failure == null ? NodeState.RUNNING : NodeState.FAILED,
@@ -108,7 +101,7 @@ final class ViewPublisher {
             memberships.at(core.commitIndex()),
             memberships.committedIndex(core.commitIndex()),
             core.commitIndex(),
-            core.leadership().laggingFollowers(scheduler.nanoTime()),
+            core.leadership().laggingFollowers(parts.scheduler().nanoTime()),
             replaying(),
             failure,
             room.low() ? room.reason() : null,

@@ -17,7 +17,6 @@ import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.peers.CurrentMembers;
-import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,6 @@ public final class ProposalRouter {
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final RaftCore core;
-  private final GroupStorage storage;
   private final Probe probe;
   private final PendingProposals proposals;
   private final VersionGate versions;
@@ -64,7 +62,6 @@ public final class ProposalRouter {
     this.options = parts.options();
     this.scheduler = parts.scheduler();
     this.core = parts.core();
-    this.storage = parts.storage();
     this.probe = parts.probe();
     this.proposals = proposals;
     this.writesInFlight = writesInFlight;
@@ -184,7 +181,7 @@ public final class ProposalRouter {
           proposal,
           new Rejected(
               Rejected.Reason.STORAGE_FULL,
-              Rejections.shortage(storage.room(), core.nodeId()),
+              Rejections.shortage(parts.storage().room(), core.nodeId()),
               null));
     } else if (core.eligibility().isIsolated()
         && !proposal.isCheck

@@ -33,7 +33,6 @@ final class ReplicaRepair {
 
   private final MemberContext parts;
   private final RaftCore core;
-  private final RaftScheduler scheduler;
   private final Applier applier;
   private final SnapshotExecutor snapshots;
   private final MemberReports reports;
@@ -57,7 +56,6 @@ final class ReplicaRepair {
       Function<ReplicaCheckEntry, Future<Long>> append) {
     this.parts = parts;
     this.core = parts.core();
-    this.scheduler = parts.scheduler();
     this.applier = applier;
     this.snapshots = snapshots;
     this.reports = reports;
@@ -149,15 +147,15 @@ final class ReplicaRepair {
     private void enter(Step next, String stalled) {
       step = next;
       waitsFor = stalled;
-      progressAt = scheduler.nanoTime();
+      progressAt = parts.scheduler().nanoTime();
     }
 
     private void poll() {
       long pauseMs = parts.options().getHeartbeatIntervalMs();
-      timer = scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(pauseMs), this::poll);
+      timer = parts.scheduler().schedule(TimeUnit.MILLISECONDS.toNanos(pauseMs), this::poll);
       long patienceMs = PATIENCE_TIMEOUTS * parts.options().getElectionTimeoutMs();
       boolean stalled =
-          scheduler.nanoTime() - progressAt > TimeUnit.MILLISECONDS.toNanos(patienceMs);
+          parts.scheduler().nanoTime() - progressAt > TimeUnit.MILLISECONDS.toNanos(patienceMs);
       if (waitsFor != null && stalled) {
         abort(waitsFor);
       } else if (step == Step.AWAITING_LEADER) {
@@ -205,7 +203,7 @@ final class ReplicaRepair {
         snapshots.borrow(source, snapshotIndex).onSuccess(this::fetched).onFailure(this::abort);
       } else if (saved.getActivity() == SnapshotActivity.SAVING) {
         // The source's own timeout bounds this.
-        progressAt = scheduler.nanoTime();
+        progressAt = parts.scheduler().nanoTime();
       } else if (status.getAppliedIndex() < snapshotIndex) {
         waitsFor = format("%s has not applied the log up to index %d", source, snapshotIndex);
       } else if (saved.getLastFailure() != null) {

@@ -11,11 +11,9 @@ import io.vertxraft.consensus.StrictRestart;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.events.Alarms;
 import io.vertxraft.runtime.peers.CurrentMembers;
-import io.vertxraft.runtime.peers.MemberAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -43,11 +41,8 @@ final class LeaderAlarm {
   private final MemberContext parts;
   private final RaftCore core;
   private final Alarms alarms;
-  private final MemberAddresses addresses;
-  private final BootstrapRequest bootstrap;
   private final PeerContacts contacts;
   private final LongSupplier writeNanos;
-  private final boolean isHosted;
 
   /** When a leader was last known; initially the member's start time. */
   private long ledAt;
@@ -59,11 +54,8 @@ final class LeaderAlarm {
     this.parts = parts;
     this.core = parts.core();
     this.alarms = parts.alarms();
-    this.addresses = parts.addresses();
-    this.bootstrap = parts.bootstrap();
     this.contacts = contacts;
     this.writeNanos = writeNanos;
-    this.isHosted = parts.shared().isHosted();
     this.ledAt = parts.scheduler().nanoTime();
   }
 
@@ -76,13 +68,13 @@ final class LeaderAlarm {
   String bootstrapAdvice() {
     boolean waits =
         awaitsBootstrap() && CurrentMembers.state(parts.options(), core) == NodeState.RUNNING;
-    return waits ? bootstrap.advice() : null;
+    return waits ? parts.bootstrap().advice() : null;
   }
 
   void check(long now) {
     String leader = core.witnesses().servingLeader();
     NodeState state = CurrentMembers.state(parts.options(), core);
-    String ignored = addresses.ignoredLeader();
+    String ignored = parts.addresses().ignoredLeader();
     boolean isAlone = core.isLeader() && core.configuration().voters().size() == 1;
     alarms.report(
         RaftAlarm.OTHER_GROUP,
@@ -122,14 +114,14 @@ final class LeaderAlarm {
   }
 
   private int leaderlessTimeouts() {
-    if (awaitsBootstrap() && !bootstrap.isPending()) {
+    if (awaitsBootstrap() && !parts.bootstrap().isPending()) {
       return LEADERLESS_TIMEOUTS_WITHOUT_GROUP;
     }
     return led ? LEADERLESS_TIMEOUTS : LEADERLESS_TIMEOUTS_AT_START;
   }
 
   private boolean awaitsBootstrap() {
-    return !isHosted && core.bootstrap().awaitsPermit();
+    return !parts.shared().isHosted() && core.bootstrap().awaitsPermit();
   }
 
   private String whyNobodyLeads() {
@@ -142,7 +134,7 @@ final class LeaderAlarm {
           core.nodeId());
     }
     if (awaitsBootstrap()) {
-      return bootstrap.advice();
+      return parts.bootstrap().advice();
     }
     StrictRestart strict = core.handshake().strict();
     if (strict.isWaiting()) {

@@ -8,7 +8,6 @@ import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.meters.PauseMeter;
 import io.vertxraft.runtime.meters.StageMeter;
-import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -25,7 +24,6 @@ public final class MemberMonitor {
   }
 
   private final MemberContext parts;
-  private final RaftScheduler scheduler;
   private final RaftCore core;
   private final PeerContacts contacts;
   private final LeaderAlarm leader;
@@ -49,14 +47,13 @@ public final class MemberMonitor {
       LongSupplier writeNanos,
       List<Stage> stages) {
     this.parts = parts;
-    this.scheduler = parts.scheduler();
     this.core = parts.core();
     this.contacts = new PeerContacts(parts, dropped);
     this.leader = new LeaderAlarm(parts, contacts, writeNanos);
     this.peers = new PeerAlarms(parts, contacts);
     this.vitals = new MemberVitals(parts, stages);
     this.leaderLoss = new LeaderLoss(parts, proposals, contacts);
-    this.checkedAt = scheduler.nanoTime();
+    this.checkedAt = parts.scheduler().nanoTime();
   }
 
   public PeerContacts contacts() {
@@ -85,7 +82,7 @@ public final class MemberMonitor {
 
   /** On a leader, this is called with every heartbeat. */
   private void checkAlarmsIfDue() {
-    long now = scheduler.nanoTime();
+    long now = parts.scheduler().nanoTime();
     if (now - checkedAt >= parts.electionTimeoutNanos() / 2) {
       checkAlarms(now);
     }
@@ -100,7 +97,7 @@ public final class MemberMonitor {
 
   /** Checks once more before the timers stop, or accounts for the time without messages. */
   public void quiescent(boolean isQuiescent) {
-    long now = scheduler.nanoTime();
+    long now = parts.scheduler().nanoTime();
     leader.led(now);
     if (isQuiescent) {
       checkAlarms(now);

@@ -4,13 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.events.Alarms;
 import io.vertxraft.runtime.peers.CurrentMembers;
-import io.vertxraft.runtime.peers.MemberAddresses;
-import io.vertxraft.spi.RaftScheduler;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -22,21 +19,17 @@ import java.util.Set;
 final class IdentityAlarms {
   private static final int LOOKS_WHILE_EMPTY = 4;
 
-  private final RaftOptions options;
-  private final RaftScheduler scheduler;
+  private final MemberContext parts;
   private final RaftCore core;
   private final Alarms alarms;
-  private final MemberAddresses addresses;
   private final StartupHandshake handshake;
   private Set<String> reportedStrangers = Set.of();
   private int looksWhileForgotten;
 
   IdentityAlarms(MemberContext parts, StartupHandshake handshake) {
-    this.options = parts.options();
-    this.scheduler = parts.scheduler();
+    this.parts = parts;
     this.core = parts.core();
     this.alarms = parts.alarms();
-    this.addresses = parts.addresses();
     this.handshake = handshake;
   }
 
@@ -47,7 +40,7 @@ final class IdentityAlarms {
   }
 
   private void checkStrangers() {
-    long now = scheduler.nanoTime();
+    long now = parts.scheduler().nanoTime();
     Map<String, String> texts = handshake.alarms();
     for (String id : reportedStrangers) {
       if (!texts.containsKey(id)) {
@@ -65,7 +58,8 @@ final class IdentityAlarms {
 
   private void checkDirectory() {
     boolean hasForgotten =
-        core.handshake().hasForgotten() && CurrentMembers.state(options, core) != NodeState.WAITING;
+        core.handshake().hasForgotten()
+            && CurrentMembers.state(parts.options(), core) != NodeState.WAITING;
     // On its first start, a member may learn of its group just before it receives an entry.
     looksWhileForgotten = hasForgotten ? Math.min(looksWhileForgotten + 1, LOOKS_WHILE_EMPTY) : 0;
     boolean isSure =
@@ -78,7 +72,7 @@ final class IdentityAlarms {
                   + " does not vote until the leader has caught it up; %s",
               core.nodeId(),
               Objects.requireNonNullElse(
-                  addresses.ignoredLeader(),
+                  parts.addresses().ignoredLeader(),
                   "no action is needed while a quorum of the other members is running")));
     } else if (!hasForgotten) {
       alarms.clear(RaftAlarm.DISK_FORGOT, null, () -> core.nodeId() + " has caught up");

@@ -17,7 +17,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.format.EarlierMembers;
 import io.vertxraft.runtime.membership.AddressWatch;
 import io.vertxraft.runtime.membership.MembershipEvents;
-import io.vertxraft.spi.GroupStorage;
 import java.util.List;
 
 /**
@@ -27,7 +26,6 @@ import java.util.List;
 public final class MemberIdentity {
   private final MemberContext parts;
   private final RaftCore core;
-  private final GroupStorage storage;
   private volatile Origin origin;
   private MembershipEntry told;
 
@@ -43,8 +41,7 @@ public final class MemberIdentity {
   public MemberIdentity(MemberContext parts) {
     this.parts = parts;
     this.core = parts.core();
-    this.storage = parts.storage();
-    this.origin = new Origin(core.groupId(), storage.incarnation());
+    this.origin = new Origin(core.groupId(), parts.storage().incarnation());
     this.told = committed();
     this.addresses = new AddressWatch(parts);
   }
@@ -60,14 +57,14 @@ public final class MemberIdentity {
     if (!parts.peers().endpoint().announce(origin)) {
       core.handshake().doWithoutIncarnations();
     }
-    if (origin.groupId() != 0 && origin.groupId() != storage.groupIdentity()) {
+    if (origin.groupId() != 0 && origin.groupId() != parts.storage().groupIdentity()) {
       remember(origin.groupId());
     }
   }
 
   /** Stores the group identity. A failure is harmless: the next start reads it from the log. */
   private void remember(long groupId) {
-    Future<Void> unused = storage.rememberGroup(groupId);
+    Future<Void> unused = parts.storage().rememberGroup(groupId);
   }
 
   /** Records an admitted message. */

@@ -2,9 +2,9 @@ package io.vertxraft.runtime.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.runtime.GroupMember;
 import io.vertxraft.runtime.admin.ForwardDrain;
+import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.peers.CurrentMembers;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.TimeUnit;
@@ -37,15 +37,14 @@ final class GracefulShutdown {
    *
    * @param refuseAll makes the node reject all new requests
    */
-  GracefulShutdown(
-      RaftOptions options, RaftScheduler scheduler, GroupMember member, Runnable refuseAll) {
-    this.scheduler = scheduler;
+  GracefulShutdown(GroupMember member, Runnable refuseAll) {
+    MemberContext parts = member.parts();
+    this.scheduler = parts.scheduler();
     this.member = member;
-    this.forwards =
-        new ForwardDrain(member.parts(), member.systems().health().contacts()::isResponsive);
+    this.forwards = new ForwardDrain(parts, member.systems().health().contacts()::isResponsive);
     this.refuseAll = refuseAll;
-    this.electionTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
-    this.successors = CurrentMembers.of(options, member.core()).size() - 1;
+    this.electionTimeoutNanos = parts.electionTimeoutNanos();
+    this.successors = CurrentMembers.of(parts.options(), parts.core()).size() - 1;
   }
 
   /** Begins the shutdown. The future completes when the member may stop, and never fails. */

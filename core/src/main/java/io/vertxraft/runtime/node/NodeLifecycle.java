@@ -240,9 +240,7 @@ final class NodeLifecycle {
             CurrentMembers.resolver(options),
             scheduler,
             new Inbound(
-                member.receiver()::receive,
-                member.receiver()::gone,
-                member.parts().addresses()::mayDial,
+                member,
                 calls.shared().fate().servesClients()
                     ? clients
                     : request ->
@@ -451,7 +449,7 @@ final class NodeLifecycle {
   /** Transfers leadership and waits for the calls in flight. Never fails. */
   private Future<Void> leave() {
     return stage == Stage.RUNNING && !destroyed.future().isComplete()
-        ? new GracefulShutdown(options, scheduler, member, this::refuse).begin()
+        ? new GracefulShutdown(member, this::refuse).begin()
         : Future.succeededFuture();
   }
 
