@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Ended;
 import io.vertxraft.protocol.MembershipEntry.Outcome;
 import io.vertxraft.protocol.StatusReply;
+import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.peers.CurrentMembers;
 import io.vertxraft.runtime.peers.PeerCalls;
 
@@ -21,16 +21,14 @@ import io.vertxraft.runtime.peers.PeerCalls;
 public final class ChangeOutcomes {
   private static final String KEY = "membersChange";
 
-  private final RaftOptions options;
+  private final MemberContext parts;
   private final RaftCore core;
-  private final PeerCalls peerCalls;
   private Ended reported = Ended.NONE;
   private MembershipEntry.Change reportedChange = MembershipEntry.Change.NONE;
 
-  ChangeOutcomes(RaftOptions options, RaftCore core, PeerCalls peerCalls) {
-    this.options = options;
-    this.core = core;
-    this.peerCalls = peerCalls;
+  ChangeOutcomes(MemberContext parts) {
+    this.parts = parts;
+    this.core = parts.core();
   }
 
   /** Adds this node's committed state to its reply to {@link PeerCalls#members}. */
@@ -73,15 +71,16 @@ public final class ChangeOutcomes {
       ask(leader, then);
       return;
     }
-    for (Member member : CurrentMembers.of(options, core)) {
+    for (Member member : CurrentMembers.of(parts.options(), core)) {
       ask(member.getNodeId(), then);
     }
   }
 
   private void ask(String peer, Runnable then) {
     if (!peer.equals(core.nodeId())) {
-      peerCalls
-          .members(peer, options.getElectionTimeoutMs())
+      parts
+          .peers()
+          .members(peer, parts.options().getElectionTimeoutMs())
           .onSuccess(
               reply -> {
                 heard(reply);

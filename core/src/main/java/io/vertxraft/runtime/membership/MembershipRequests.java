@@ -106,7 +106,7 @@ public final class MembershipRequests {
     this.core = parts.core();
     this.peerCalls = parts.peers();
     this.answers = new MembershipAnswers(parts, candidates, reachesOthers);
-    this.outcomes = new ChangeOutcomes(parts.options(), core, peerCalls);
+    this.outcomes = new ChangeOutcomes(parts);
   }
 
   /** Fails the pending calls with an unknown outcome, because the member has stopped. */

@@ -185,8 +185,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   /** Returns the gate for reads on their callers' threads, or null; thread-safe. */
   public ReadGate gate() {
-    GroupMember running = member();
-    return running == null ? null : running.systems().reads().gate();
+    return sender.gate();
   }
 
   /** Returns the state machine, for a host that reads an internal group. */
@@ -504,7 +503,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   @Override
   public Future<Void> triggerElection() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().admin().triggerElection());
+    return whileRunning(() -> systems().admin().triggerElection());
   }
 
   @Override
@@ -518,7 +517,6 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
   public Future<Void> reconfigure(JsonObject changes) {
     JsonObject copy = changes.copy();
     return whileRunning(
-        Rejected.Reason.SHUTTING_DOWN,
         () -> {
           synchronized (options) {
             RuntimeOptions.change(options, copy, calls.shared().isHosted());
@@ -531,7 +529,6 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
   /** Fails as {@link #reconfigure} would, but changes only a copy of the options. */
   private Future<Void> checkSettings(JsonObject changes) {
     return whileRunning(
-        Rejected.Reason.SHUTTING_DOWN,
         () -> {
           RuntimeOptions.change(options(), changes, calls.shared().isHosted());
           return Future.succeededFuture();
@@ -563,12 +560,12 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
 
   @Override
   public Future<Integer> finalizeUpgrade() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().finalizeUpgrade());
+    return whileRunning(() -> member().finalizeUpgrade());
   }
 
   @Override
   public Future<SnapshotResult> snapshot() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().snapshots().save());
+    return whileRunning(() -> systems().snapshots().save());
   }
 
   @Override
@@ -579,26 +576,23 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
         consistency.getLevel() == Consistency.Level.LOCAL
             ? CallerFutures.bind(scheduler, Future.succeededFuture())
             : calls.reads().offer(new Read.Place(1, 1));
-    return current.compose(
-        applied ->
-            whileRunning(
-                Rejected.Reason.SHUTTING_DOWN, () -> systems().snapshots().backup(reader)));
+    return current.compose(applied -> whileRunning(() -> systems().snapshots().backup(reader)));
   }
 
   @Override
   public Future<List<ReplicaResult>> checkReplicas() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().replicas().check());
+    return whileRunning(() -> systems().replicas().check());
   }
 
   @Override
   public Future<String> repairReplica() {
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().replicas().repair(null));
+    return whileRunning(() -> systems().replicas().repair(null));
   }
 
   @Override
   public Future<String> repairReplica(String sourceId) {
     Objects.requireNonNull(sourceId, "sourceId");
-    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> systems().replicas().repair(sourceId));
+    return whileRunning(() -> systems().replicas().repair(sourceId));
   }
 
   @Override
@@ -622,6 +616,10 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
                 : Future.failedFuture(
                     new Rejected(
                         Rejected.Reason.SHUTTING_DOWN, nodeId() + " is " + life.state(), null)));
+  }
+
+  private <T> Future<T> whileRunning(Supplier<Future<T>> call) {
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, call);
   }
 
   private <T> Future<T> whileRunning(Rejected.Reason otherwise, Supplier<Future<T>> call) {
