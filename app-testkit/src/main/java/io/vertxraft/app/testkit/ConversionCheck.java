@@ -93,10 +93,10 @@ record ConversionCheck<S>(
 
   /** Finds a container that the conversion has forgotten. */
   private void requireFilled(ModelStateMachine<S> converted, ModelStateMachine<S> replayed) {
-    List<Container> expected = replayed.containers();
+    List<Container> expected = replayed.reports().containers();
     for (int i = 0; i < expected.size(); i++) {
       String name = expected.get(i).name();
-      if (expected.get(i).rows() > 0 && converted.containers().get(i).rows() == 0) {
+      if (expected.get(i).rows() > 0 && converted.reports().containers().get(i).rows() == 0) {
         problems.accept(
             "conversion of " + name,
             format(

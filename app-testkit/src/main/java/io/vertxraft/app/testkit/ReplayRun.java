@@ -133,7 +133,12 @@ final class ReplayRun {
       machine.pendingTimers().keySet().stream()
           .filter(write -> !timersBefore.containsKey(write))
           .forEach(scheduled::add);
-      machine.tasks().view().waitingTags().forEach(tag -> scheduled.add(ServiceCheck.nameOf(tag)));
+      machine
+          .evaluation()
+          .tasks()
+          .view()
+          .waitingTags()
+          .forEach(tag -> scheduled.add(ServiceCheck.nameOf(tag)));
     }
   }
 

@@ -41,7 +41,7 @@ record ServiceCheck(
 
   /** Runs the checks, given the next release with the recorded snapshot. */
   void run(ModelStateMachine<?> loaded) {
-    checkTasks(loaded.tasks().view());
+    checkTasks(loaded.evaluation().tasks().view());
     checkExpiry(loaded.rows());
   }
 

@@ -120,7 +120,7 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
       TaskRunner runner = new TaskRunner(new Loop(node.machine().life().scheduler()));
       handlers.forEach(runner::add);
       RaftNode member = node.runtime();
-      runner.attach(TestModel.GROUP_ID, starting.machine().tasks(), member::apply);
+      runner.attach(TestModel.GROUP_ID, starting.machine().evaluation().tasks(), member::apply);
     }
   }
 

@@ -138,9 +138,9 @@ public final class TestModel<S> {
 
     boolean canChange = !stateMachine.running().hasRows();
     long before = canChange ? stateMachine.fullHash() : 0;
-    Failure known = stateMachine.queryFailure();
+    Failure known = stateMachine.reports().queryFailure();
     Buffer reply = stateMachine.query(request.toBuffer()).result();
-    Failure failure = stateMachine.queryFailure();
+    Failure failure = stateMachine.reports().queryFailure();
     if (canChange && before != stateMachine.fullHash()) {
       throw new AssertionError(
           format(
@@ -193,7 +193,7 @@ public final class TestModel<S> {
     }
     long endMs = timeMs + duration.toMillis();
     // A transactional timer sees the leader's time, which would be close to its due time.
-    while (stateMachine.evaluatesAt(version) && stateMachine.wakeAtMs() < endMs) {
+    while (stateMachine.evaluation().evaluatesAt(version) && stateMachine.wakeAtMs() < endMs) {
       timeMs = Math.max(timeMs, stateMachine.wakeAtMs());
       execute(null, 0);
     }
@@ -218,7 +218,7 @@ public final class TestModel<S> {
 
   private <T> List<Task<T>> tasksIn(Class<T> type, Function<TaskView, Stream<StoredTask>> part) {
     TaskHandler<T> decoder = new TaskHandler<>(model, type, new WorkerOptions(), task -> null);
-    return part.apply(stateMachine.tasks().view())
+    return part.apply(stateMachine.evaluation().tasks().view())
         .filter(task -> task.tag().equals(decoder.tag()))
         .map(task -> decoder.decode(task, GROUP_ID, Promise.<Void>promise().future()))
         .toList();
@@ -242,12 +242,12 @@ public final class TestModel<S> {
    */
   public <T> int runTasks(Class<T> type, WorkerOptions options, TaskWorker<T> worker) {
     TaskHandler<T> handler = new TaskHandler<>(model, type, options, worker);
-    TaskView before = stateMachine.tasks().view().at(timeMs);
+    TaskView before = stateMachine.evaluation().tasks().view().at(timeMs);
     int attempts = 0;
     for (Map.Entry<byte[], byte[]> queued : before.due(handler.tag())) {
       StoredTask task = before.readerOf(queued).get();
       // The result of an earlier one may have cancelled it.
-      boolean exists = stateMachine.tasks().view().find(task.name()).isPresent();
+      boolean exists = stateMachine.evaluation().tasks().view().find(task.name()).isPresent();
       if (exists && task.state() == TaskState.APPLYING) {
         Frame stored = Frame.parse(task.mark().result());
         execute(new AttemptEnd(task.name(), task.attempt(), 0, null, stored).toFrame(), 0);
@@ -452,7 +452,7 @@ public final class TestModel<S> {
             write,
             null,
             List.of());
-    Failure before = stateMachine.handlerFailure();
+    Failure before = stateMachine.reports().handlerFailure();
     Buffer reply = record(next).reply();
     requireNoFailure(stateMachine, before);
     return reply;
@@ -460,7 +460,7 @@ public final class TestModel<S> {
 
   /** Fails for a handler's exception that a group would undo and report as an alarm. */
   static void requireNoFailure(ModelStateMachine<?> machine, Failure known) {
-    Failure failure = machine.handlerFailure();
+    Failure failure = machine.reports().handlerFailure();
     if (failure != null && !failure.equals(known)) {
       throw new AssertionError(withMessage(failure), failure.cause());
     }

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.context;
 
+import static io.vertxraft.runtime.context.Wrapped.find;
+
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.state.ConvertingState;
@@ -51,10 +53,6 @@ public record StateFeatures(
         published,
         find(stateMachine, WitnessState.class).isPresent(),
         Wrapped.behindLibrary(stateMachine) != published.orElse(null));
-  }
-
-  private static <T> Optional<T> find(StateMachine stateMachine, Class<T> feature) {
-    return Optional.ofNullable(Wrapped.find(stateMachine, feature));
   }
 
   /** Evaluates under no version, so its other methods are never called. */

@@ -16,12 +16,14 @@ import java.util.Optional;
 public final class ObservedMember<S> extends DelegatingStateMachine
     implements EvaluatingState, LibraryWrapper {
   private final ModelStateMachine<S> machine;
+  private final EvaluatingState evaluation;
   private final ServiceOracles oracles;
   private SimNode node;
 
   public ObservedMember(ModelStateMachine<S> machine, ServiceOracles oracles) {
     super(machine);
     this.machine = machine;
+    this.evaluation = machine.evaluation();
     this.oracles = oracles;
   }
 
@@ -42,22 +44,22 @@ public final class ObservedMember<S> extends DelegatingStateMachine
   @Override
   public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
     return oracles.evaluate(
-        node, at, command, () -> machine.evaluate(at, sessionId, command, bytesMax));
+        node, at, command, () -> evaluation.evaluate(at, sessionId, command, bytesMax));
   }
 
   @Override
   public Buffer evaluateDue(Moment at) {
-    return oracles.evaluate(node, at, null, () -> machine.evaluateDue(at));
+    return oracles.evaluate(node, at, null, () -> evaluation.evaluateDue(at));
   }
 
   @Override
   public Buffer evaluateBackground(Moment at) {
-    return oracles.evaluate(node, at, null, () -> machine.evaluateBackground(at));
+    return oracles.evaluate(node, at, null, () -> evaluation.evaluateBackground(at));
   }
 
   @Override
   public Optional<WorkerRecords> workerRecords() {
-    return machine.workerRecords().map(ObservedRecords::new);
+    return evaluation.workerRecords().map(ObservedRecords::new);
   }
 
   private final class ObservedRecords implements WorkerRecords {
@@ -90,36 +92,36 @@ public final class ObservedMember<S> extends DelegatingStateMachine
 
   @Override
   public boolean evaluatesAt(int applicationVersion) {
-    return machine.evaluatesAt(applicationVersion);
+    return evaluation.evaluatesAt(applicationVersion);
   }
 
   @Override
   public boolean usesTimeOfDay() {
-    return machine.usesTimeOfDay();
+    return evaluation.usesTimeOfDay();
   }
 
   @Override
   public void restart() {
-    machine.restart();
+    evaluation.restart();
   }
 
   @Override
   public boolean hasBackgroundWork() {
-    return machine.hasBackgroundWork();
+    return evaluation.hasBackgroundWork();
   }
 
   @Override
   public long nextDeadlineMs() {
-    return machine.nextDeadlineMs();
+    return evaluation.nextDeadlineMs();
   }
 
   @Override
   public void servesAsLeader(boolean serves) {
-    machine.servesAsLeader(serves);
+    evaluation.servesAsLeader(serves);
   }
 
   @Override
   public String evaluating() {
-    return machine.evaluating();
+    return evaluation.evaluating();
   }
 }

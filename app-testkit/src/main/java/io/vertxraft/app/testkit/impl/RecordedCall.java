@@ -89,7 +89,7 @@ public record RecordedCall(
    */
   public RecordedCall applyTo(Model<?> model, ModelStateMachine<?> stateMachine) {
     Buffer result =
-        stateMachine.evaluatesAt(version)
+        stateMachine.evaluation().evaluatesAt(version)
             ? evaluate(stateMachine)
             : apply(stateMachine, command(write == null ? null : write.toBuffer()));
     List<Frame> emitted = new ArrayList<>();
@@ -108,9 +108,9 @@ public record RecordedCall(
 
   /** Does what a new leader does before any call: it declares the types of its release. */
   public void beginTerm(ModelStateMachine<?> machine) {
-    while (machine.hasBackgroundWork()) {
-      machine.restart();
-      apply(machine, command(machine.evaluateBackground(moment())));
+    while (machine.evaluation().hasBackgroundWork()) {
+      machine.evaluation().restart();
+      apply(machine, command(machine.evaluation().evaluateBackground(moment())));
     }
   }
 
@@ -134,25 +134,27 @@ public record RecordedCall(
     Moment at = moment();
     // A notification, which also makes a pending switch.
     Buffer reply = apply(machine, write == null ? command(null) : Command.wakeUp(index, 0));
-    machine.restart();
+    machine.evaluation().restart();
     List<Buffer> effects = new ArrayList<>();
     // One moment removes only some of the due rows and keys.
-    for (Buffer due; (due = machine.evaluateDue(moment())) != null; ) {
+    for (Buffer due; (due = machine.evaluation().evaluateDue(moment())) != null; ) {
       effects.add(due);
     }
     if (write != null) {
-      effects.add(machine.evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
+      effects.add(
+          machine.evaluation().evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
     }
     int calls = effects.size();
-    for (Buffer piece; (piece = machine.evaluateBackground(at)) != null; ) {
+    for (Buffer piece; (piece = machine.evaluation().evaluateBackground(at)) != null; ) {
       effects.add(piece);
     }
     if (write != null && OperatorCalls.isRepeated(write.tag())) {
       // Only the repeated request learns the result.
-      effects.add(machine.evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
+      effects.add(
+          machine.evaluation().evaluate(at, sessionId, write.toBuffer(), at.entryBytesMax()));
       calls = effects.size();
     }
-    machine.restart();
+    machine.evaluation().restart();
     for (int i = 0; i < effects.size(); i++) {
       Buffer result = apply(machine, command(effects.get(i)));
       reply = i < calls ? result : reply;

@@ -69,8 +69,8 @@ class IndexReplayTest {
   @BeforeEach
   void writeBeforeAndAfterASnapshot() {
     leader.rehearse(FORMAT).await();
-    leader.restart();
-    commit(leader.evaluateBackground(moment()));
+    leader.evaluation().restart();
+    commit(leader.evaluation().evaluateBackground(moment()));
     commit(evaluate(leader, new Issue(1, "ada", 9_000)));
     leader.saveSnapshot(snapshot.writer()).await();
     commit(evaluate(leader, new Issue(1, "bob", 8_000)));
@@ -83,8 +83,10 @@ class IndexReplayTest {
   }
 
   private Buffer evaluate(ModelStateMachine<Passes> machine, Issue write) {
-    machine.restart();
-    return machine.evaluate(moment(), 1, Frame.of(MODEL.writeOf(write), write).toBuffer(), 1 << 20);
+    machine.evaluation().restart();
+    return machine
+        .evaluation()
+        .evaluate(moment(), 1, Frame.of(MODEL.writeOf(write), write).toBuffer(), 1 << 20);
   }
 
   private void commit(Buffer effects) {
@@ -110,14 +112,14 @@ class IndexReplayTest {
     Future<Void> ended = member.rehearse(FORMAT);
 
     assertThat(ended.isComplete()).isFalse();
-    assertThat(member.containers()).map(Container::name).containsExactly("passes");
+    assertThat(member.reports().containers()).map(Container::name).containsExactly("passes");
     assertThat(member.published()).isNull();
 
     free.complete();
 
     assertThat(ended.succeeded()).isTrue();
-    assertThat(member.containers()).hasSize(3).isEqualTo(leader.containers());
-    assertThat(member.nextDeadlineMs()).isEqualTo(7_000);
+    assertThat(member.reports().containers()).hasSize(3).isEqualTo(leader.reports().containers());
+    assertThat(member.evaluation().nextDeadlineMs()).isEqualTo(7_000);
     assertThat(member.published().rows().indexes()).hasSize(2);
   }
 
@@ -125,7 +127,7 @@ class IndexReplayTest {
   void aReplayWithoutASnapshotMaintainsNone() {
     member.apply(log).await();
 
-    assertThat(member.containers()).map(Container::name).containsExactly("passes");
+    assertThat(member.reports().containers()).map(Container::name).containsExactly("passes");
   }
 
   @Test
@@ -134,7 +136,7 @@ class IndexReplayTest {
 
     loadAndReplay();
 
-    assertThat(member.containers()).isEqualTo(leader.containers());
+    assertThat(member.reports().containers()).isEqualTo(leader.reports().containers());
   }
 
   @Test

@@ -66,7 +66,7 @@ class LossesTest {
   }
 
   private static String alarmOf(RaftModel<?> model) {
-    return new ModelStateMachine<>(Model.of(model), Worker.INLINE).loss();
+    return new ModelStateMachine<>(Model.of(model), Worker.INLINE).reports().loss();
   }
 
   private static RaftAlarm alarmOf(RaftApp<?> member) {

@@ -234,12 +234,12 @@ class IdempotencyKeysTest {
       Frame frame = Frame.of(model.writeOf(write), write);
       new RecordedCall(i + 1, 0, 0, 1, 0, format, frame, null, List.of()).applyTo(model, leader);
     }
-    leader.restart();
+    leader.evaluation().restart();
     Supplier<String> removedInOneMoment =
         () -> {
           Moment at =
               new Moment(1, Duration.ofDays(2).toMillis(), 0, format, 1 << 20, 0, 0, 0, 0, false);
-          return Stream.generate(() -> leader.evaluateDue(at))
+          return Stream.generate(() -> leader.evaluation().evaluateDue(at))
               .takeWhile(Objects::nonNull)
               .map(RecordedCall::text)
               .collect(Collectors.joining());

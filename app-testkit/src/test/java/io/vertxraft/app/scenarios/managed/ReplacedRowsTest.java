@@ -109,7 +109,7 @@ class ReplacedRowsTest {
           member == Member.TRANSACTIONAL_LEADER
               ? machine
               : new ModelStateMachine<>(model, Worker.INLINE);
-      leader.restart();
+      leader.evaluation().restart();
     }
     overwrite(ROWS, 0);
   }
@@ -121,10 +121,10 @@ class ReplacedRowsTest {
     }
     Moment at = new Moment(1, 0, 0, leader.formatVersion(), 1 << 20, 0, 0, 0, 0, false);
     List<Command> batch = new ArrayList<>();
-    for (Buffer due; (due = leader.evaluateDue(at)) != null; ) {
+    for (Buffer due; (due = leader.evaluation().evaluateDue(at)) != null; ) {
       batch.add(command(due));
     }
-    batch.add(command(leader.evaluate(at, 0, frame, 1 << 20)));
+    batch.add(command(leader.evaluation().evaluate(at, 0, frame, 1 << 20)));
     return machine.apply(batch);
   }
 

@@ -82,9 +82,9 @@ class ExpiryTest {
 
     assertThat(remainingAt(START.minusMillis(1))).containsExactly(1L, 2L, 3L, 4L);
     assertThat(remainingAt(START)).containsExactly(2L, 3L, 4L);
-    assertThat(leader.machine.nextDeadlineMs()).isEqualTo(START.toEpochMilli() + 1);
+    assertThat(leader.machine.evaluation().nextDeadlineMs()).isEqualTo(START.toEpochMilli() + 1);
     assertThat(remainingAt(START.plusMillis(1))).containsExactly(3L, 4L);
-    assertThat(leader.machine.nextDeadlineMs()).isEqualTo(Long.MAX_VALUE);
+    assertThat(leader.machine.evaluation().nextDeadlineMs()).isEqualTo(Long.MAX_VALUE);
     assertThat(leader.state().byUser().keys()).containsExactly(3L, 4L);
   }
 
@@ -103,7 +103,7 @@ class ExpiryTest {
     Buffer renewal = leader.evaluate(leader.encode(new Open(1, null)));
     leader.passedWallMs = START.toEpochMilli();
 
-    assertThat(leader.machine.evaluateBackground(leader.moment())).isNull();
+    assertThat(leader.machine.evaluation().evaluateBackground(leader.moment())).isNull();
     leader.commit(renewal);
     assertThat(remainingAt(START)).containsExactly(1L);
   }
@@ -124,7 +124,7 @@ class ExpiryTest {
     leader.apply(new Open(10, 1_000, "ada", START.plusMillis(1)));
 
     assertThat(remainingAt(START)).hasSize(1_008);
-    while (leader.machine.nextDeadlineMs() == START.toEpochMilli()) {
+    while (leader.machine.evaluation().nextDeadlineMs() == START.toEpochMilli()) {
       leader.runDue();
     }
     assertThat(remainingAt(START.plusMillis(1))).hasSizeBetween(900, 999);
@@ -136,7 +136,7 @@ class ExpiryTest {
     for (int i = 0; i < 5; i++) {
       Moment at = leader.continueDue();
       Open many = new Open(2_000 * i, 2_000, "ada", START);
-      leader.commit(leader.machine.evaluate(at, 1, leader.encode(many), 1 << 20));
+      leader.commit(leader.machine.evaluation().evaluate(at, 1, leader.encode(many), 1 << 20));
     }
 
     assertThat(leader.state().sessions().size()).isEqualTo(2_000);
@@ -200,8 +200,9 @@ class ExpiryTest {
     Member<Undecodable> after = before.then(RaftModel.transactional(Undecodable.class));
     pass(after, START);
     assertThat(after.state().sessions().size()).isEqualTo(2);
-    assertThat(after.machine.nextDeadlineMs()).isEqualTo(Long.MAX_VALUE);
-    assertThat(after.machine.unconfirmedExpiry()).contains("sessions by expiresAt", "--dry-run");
+    assertThat(after.machine.evaluation().nextDeadlineMs()).isEqualTo(Long.MAX_VALUE);
+    assertThat(after.machine.reports().unconfirmedExpiry())
+        .contains("sessions by expiresAt", "--dry-run");
     Expiry expiry = new Expiry(after.machine.rows());
     assertThat(expiry.countOverdue(START.minusNanos(1))).isZero();
     assertThat(expiry.countOverdue(START)).isOne();
@@ -211,7 +212,7 @@ class ExpiryTest {
     after.apply(OperatorCalls.ConfirmExpiry.of(after.model));
     after.continueDue();
 
-    assertThat(after.machine.unconfirmedExpiry()).isNull();
+    assertThat(after.machine.reports().unconfirmedExpiry()).isNull();
     pass(after, START);
 
     assertThat(after.state().sessions().keys()).containsExactly(2L);
@@ -226,7 +227,7 @@ class ExpiryTest {
     leader.machine.rows().declare(Map.of(".(use).raft-expiries", "lacked"));
 
     assertThat(remainingAt(START)).containsExactly(1L);
-    assertThat(leader.machine.unconfirmedExpiry()).contains("sessions by", "leases by");
+    assertThat(leader.machine.reports().unconfirmedExpiry()).contains("sessions by", "leases by");
   }
 
   record OfText(@Expires(by = "user") StateMap<Long, Session> sessions) {}

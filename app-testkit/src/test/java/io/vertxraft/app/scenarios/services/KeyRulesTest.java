@@ -290,7 +290,7 @@ class KeyRulesTest {
         .extracting(HttpOutcome::of)
         .isEqualTo(new HttpOutcome(503, "CLOSED"));
     assertThat(rowsOf(RowIndex.KEYS)).isEmpty();
-    assertThat(leader.machine.handlerFailure()).isNull();
+    assertThat(leader.machine.reports().handlerFailure()).isNull();
     leader.apply(new Close(false));
     assertThat(leader.apply(Idempotent.of("k", TEA))).isOne();
   }
@@ -312,7 +312,8 @@ class KeyRulesTest {
   @Test
   void anEntryThatOtherWritesHaveFilledIsNoOutcome() {
     Idempotent<Long> keyed = Idempotent.of("k", new Order("x".repeat(5_000)));
-    Buffer effects = leader.machine.evaluate(leader.runDue(), 1, leader.encode(keyed), 4_000);
+    Buffer effects =
+        leader.machine.evaluation().evaluate(leader.runDue(), 1, leader.encode(keyed), 4_000);
 
     assertThat(CommandRefusedException.in(leader.commit(effects))).isNotNull();
     assertThat(leader.apply(keyed)).isOne();
@@ -355,7 +356,8 @@ class KeyRulesTest {
     leader.apply(Idempotent.of("a", "k", TEA));
     leader.apply(new Forget("a"));
     Buffer removal = leader.encode(new ChangeKeys(request(false, false, null, 0)));
-    leader.commit(leader.machine.evaluate(leader.moment(), 1, removal, Member.ENTRY_BYTES));
+    leader.commit(
+        leader.machine.evaluation().evaluate(leader.moment(), 1, removal, Member.ENTRY_BYTES));
 
     leader.runDue();
 

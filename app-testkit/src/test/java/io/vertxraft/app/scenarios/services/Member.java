@@ -41,7 +41,7 @@ final class Member<S> {
     model = Model.of(release);
     machine = new ModelStateMachine<>(model, Worker.INLINE);
     Outcomes.require(machine.rehearse(machine.formatVersion()), "the member would stop");
-    machine.servesAsLeader(true);
+    machine.evaluation().servesAsLeader(true);
   }
 
   Moment moment() {
@@ -65,19 +65,19 @@ final class Member<S> {
   /** Commits what is due at one moment, and returns the effects of a command. */
   Buffer evaluate(Buffer command) {
     assertThatCode(() -> machine.commandValidator().validate(command)).doesNotThrowAnyException();
-    return machine.evaluate(runDue(), 1, command, ENTRY_BYTES);
+    return machine.evaluation().evaluate(runDue(), 1, command, ENTRY_BYTES);
   }
 
   /** Commits what is due at one moment. */
   Moment runDue() {
-    machine.restart();
+    machine.evaluation().restart();
     return continueDue();
   }
 
   /** Like {@link #runDue}, on the same fork. */
   Moment continueDue() {
     Moment at = moment();
-    for (Buffer due; (due = machine.evaluateDue(at)) != null; ) {
+    for (Buffer due; (due = machine.evaluation().evaluateDue(at)) != null; ) {
       commit(due);
     }
     return at;
@@ -85,18 +85,18 @@ final class Member<S> {
 
   /** Commits the records of the workers that are due. */
   void runRecords() {
-    machine.restart();
-    for (Buffer record; (record = machine.tasks().evaluateNext(moment())) != null; ) {
+    machine.evaluation().restart();
+    for (Buffer record; (record = machine.evaluation().tasks().evaluateNext(moment())) != null; ) {
       commit(record);
     }
   }
 
   List<StoredTask> waiting() {
-    return machine.tasks().view().allWaiting().toList();
+    return machine.evaluation().tasks().view().allWaiting().toList();
   }
 
   List<StoredTask> failed() {
-    return machine.tasks().view().allFailed().toList();
+    return machine.evaluation().tasks().view().allFailed().toList();
   }
 
   Buffer commit(Buffer effects) {
@@ -130,7 +130,7 @@ final class Member<S> {
   StateBudget limitToSize() {
     StateBudget budget = new StateBudget(new StateBudget.Limit("n1", 0));
     machine.countIn(new StateAccount(budget));
-    machine.restart();
+    machine.evaluation().restart();
     budget.limit(new StateBudget.Limit("n1", budget.bytes()));
     return budget;
   }
@@ -150,9 +150,9 @@ final class Member<S> {
     Member<T> next = new Member<>(release);
     Outcomes.require(next.machine.loadSnapshot(snapshot.reader()), "the snapshot cannot be loaded");
     next.index = index;
-    next.machine.servesAsLeader(false);
+    next.machine.evaluation().servesAsLeader(false);
     next.advanceTo(timeMs);
-    next.machine.servesAsLeader(true);
+    next.machine.evaluation().servesAsLeader(true);
     return next;
   }
 }

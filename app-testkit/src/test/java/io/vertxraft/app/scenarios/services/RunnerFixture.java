@@ -93,8 +93,8 @@ abstract class RunnerFixture {
 
   private <S> Member<S> attach(TaskRunner own, String groupId, Member<S> member) {
     members.add(member);
-    member.machine.tasks().onDue(() -> loop.execute(() -> runRecords(member)));
-    own.attach(groupId, member.machine.tasks(), command -> network.apply(command));
+    member.machine.evaluation().tasks().onDue(() -> loop.execute(() -> runRecords(member)));
+    own.attach(groupId, member.machine.evaluation().tasks(), command -> network.apply(command));
     return member;
   }
 
@@ -107,7 +107,7 @@ abstract class RunnerFixture {
   /** Lets another process lead, which has a runner of its own and records its attempts. */
   void changeLeader(RaftModel<Mail> release) {
     members.remove(leader);
-    leader.machine.servesAsLeader(false);
+    leader.machine.evaluation().servesAsLeader(false);
     leader = leader.then(release);
     TaskRunner own = new TaskRunner(loop);
     own.add(new TaskHandler<>(leader.model, Send.class, options, this::record));

@@ -166,7 +166,7 @@ class TaskOptionsTest extends RunnerFixture {
     assertThatThrownBy(() -> post("a", "k".repeat(256))).hasMessageContaining("expected 1 to 255");
     assertThatThrownBy(() -> apply(new PostWith("a", null, Long.MAX_VALUE)))
         .hasMessageContaining("at most 36500");
-    assertThat(leader.machine.handlerFailure()).isNull();
+    assertThat(leader.machine.reports().handlerFailure()).isNull();
   }
 
   @Test
@@ -186,7 +186,7 @@ class TaskOptionsTest extends RunnerFixture {
         .satisfiesExactly(
             first -> assertThat(first).startsWith("a1: ").endsWith("down"),
             second -> assertThat(second).startsWith("a2: its result was refused"));
-    assertThat(leader.machine.tasks().view().isEmpty()).isTrue();
+    assertThat(leader.machine.evaluation().tasks().view().isEmpty()).isTrue();
   }
 
   @Test
@@ -200,6 +200,7 @@ class TaskOptionsTest extends RunnerFixture {
 
     assertThat(leader.state().counts()).isEmpty();
     assertThat(leader.failed()).hasSize(1);
-    assertThat(leader.machine.handlerFailure().text()).contains("failed task 'send' threw");
+    assertThat(leader.machine.reports().handlerFailure().text())
+        .contains("failed task 'send' threw");
   }
 }

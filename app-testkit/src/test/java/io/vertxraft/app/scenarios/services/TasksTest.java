@@ -32,7 +32,7 @@ class TasksTest extends RunnerFixture {
     start(this::record);
     assertThatThrownBy(() -> apply(new Post(Mail.REFUSED))).hasMessage("not this one");
     Buffer write = leader.evaluate(leader.encode(new Post("é\"\n\ud800")));
-    Buffer attempt = leader.machine.tasks().evaluateNext(leader.moment());
+    Buffer attempt = leader.machine.evaluation().tasks().evaluateNext(leader.moment());
     leader.commit(write);
     pass(10);
     assertThat(runs).isEmpty();
@@ -55,13 +55,13 @@ class TasksTest extends RunnerFixture {
     options.setConcurrency(1);
     start(this::record);
     leader.apply(new Post("a"));
-    assertThat(leader.machine.tasks().evaluateNext(leader.moment())).isNotNull();
+    assertThat(leader.machine.evaluation().tasks().evaluateNext(leader.moment())).isNotNull();
     leader.runRecords();
     loop.run();
 
     members.clear();
     finish(0, new Sent("a"));
-    assertThat(leader.machine.tasks().evaluateNext(leader.moment())).isNotNull();
+    assertThat(leader.machine.evaluation().tasks().evaluateNext(leader.moment())).isNotNull();
     leader.runRecords();
 
     assertThat(runs).map(run -> run.task().attempt()).containsExactly(1);
@@ -90,7 +90,7 @@ class TasksTest extends RunnerFixture {
     assertThat(leader.waiting()).isEmpty();
     assertThat(error(leader.failed().get(0))).contains("IllegalStateException: xx").hasSize(300);
     assertThat(leader.machine.wakeAtMs()).isEqualTo(Long.MAX_VALUE);
-    assertThat(leader.machine.notice()).contains("raft.tasks.failed has 1");
+    assertThat(leader.machine.reports().notice()).contains("raft.tasks.failed has 1");
   }
 
   @Test
@@ -125,7 +125,7 @@ class TasksTest extends RunnerFixture {
     finish(0, new Sent("slow"));
 
     assertThat(leader.state().counts()).isEqualTo(Map.of("slow", 1L));
-    assertThat(leader.machine.tasks().view().isEmpty()).isTrue();
+    assertThat(leader.machine.evaluation().tasks().view().isEmpty()).isTrue();
   }
 
   @Test
@@ -201,13 +201,13 @@ class TasksTest extends RunnerFixture {
     leader.apply(new Post("a"));
     start(this::record);
     members.clear();
-    leader.machine.servesAsLeader(false);
+    leader.machine.evaluation().servesAsLeader(false);
     network = command -> Future.failedFuture(new Rejected(Rejected.Reason.READ_ONLY, "no", null));
     finish(0, new Sent("a"));
     pass(5_000);
 
     members.add(leader);
-    leader.machine.servesAsLeader(true);
+    leader.machine.evaluation().servesAsLeader(true);
     pass(5_000);
 
     assertThat(runs).hasSize(1);
@@ -284,9 +284,9 @@ class TasksTest extends RunnerFixture {
     leader.apply(new Post("unreadable"));
     leader.apply(new Post("fine"));
     Member<Mail> without = attach("g", leader.then(RaftModel.transactional(Mail.class)));
-    assertThat(without.machine.notice()).contains("the tasks [send] wait");
+    assertThat(without.machine.reports().notice()).contains("the tasks [send] wait");
     members.clear();
-    without.machine.servesAsLeader(false);
+    without.machine.evaluation().servesAsLeader(false);
 
     Member<Mail> picky =
         attach("g", without.then(RaftModel.transactional(Mail.class).task("send", Picky.class)));
@@ -297,7 +297,7 @@ class TasksTest extends RunnerFixture {
 
     assertThat(seen).containsExactly(new Picky("fine"));
     assertThat(picky.waiting()).singleElement().asString().contains("cannot be decoded");
-    assertThat(picky.machine.notice()).isNull();
+    assertThat(picky.machine.reports().notice()).isNull();
   }
 
   @Test
@@ -349,7 +349,8 @@ class TasksTest extends RunnerFixture {
     start(this::record);
     Promise<Void> transfer = Promise.promise();
 
-    Future<Void> finished = leader.machine.tasks().pause(transfer.future(), Long.MAX_VALUE);
+    Future<Void> finished =
+        leader.machine.evaluation().tasks().pause(transfer.future(), Long.MAX_VALUE);
     apply(new Post("later"));
     finish(0, null);
     pass(FINISH_MS_MAX - 1);
@@ -371,10 +372,11 @@ class TasksTest extends RunnerFixture {
     pass(1_000);
     apply(new Post("behind"));
 
-    assertThat(leader.machine.tasks().lateness(60_999)).isNull();
-    assertThat(leader.machine.tasks().lateness(61_000)).contains("tasks of send have been due");
-    leader.machine.servesAsLeader(false);
-    assertThat(leader.machine.tasks().lateness(61_000)).isNull();
+    assertThat(leader.machine.evaluation().tasks().lateness(60_999)).isNull();
+    assertThat(leader.machine.evaluation().tasks().lateness(61_000))
+        .contains("tasks of send have been due");
+    leader.machine.evaluation().servesAsLeader(false);
+    assertThat(leader.machine.evaluation().tasks().lateness(61_000)).isNull();
   }
 
   @Test
@@ -386,7 +388,7 @@ class TasksTest extends RunnerFixture {
     member.advanceTo(9);
     member.apply(new Post("b"));
 
-    assertThat(member.machine.containers())
+    assertThat(member.machine.reports().containers())
         .filteredOn(container -> container.name().equals("raft.tasks"))
         .flatMap(ObservedState.Container::tags)
         .containsExactly(

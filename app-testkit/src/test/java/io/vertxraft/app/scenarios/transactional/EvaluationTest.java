@@ -65,7 +65,7 @@ class EvaluationTest {
   private long index;
 
   EvaluationTest() {
-    leader.restart();
+    leader.evaluation().restart();
   }
 
   private static Moment at(long timeMs) {
@@ -73,7 +73,7 @@ class EvaluationTest {
   }
 
   private void evaluateDue(long timeMs) {
-    for (Buffer due; (due = leader.evaluateDue(at(timeMs))) != null; ) {
+    for (Buffer due; (due = leader.evaluation().evaluateDue(at(timeMs))) != null; ) {
       log.add(due);
     }
   }
@@ -82,7 +82,7 @@ class EvaluationTest {
     script = handler;
     evaluateDue(0);
     Frame frame = Frame.of(definition.registered(Kind.WRITE, new Run()), new Run());
-    log.add(leader.evaluate(at(0), 1, frame.toBuffer(), ENTRY_BYTES));
+    log.add(leader.evaluation().evaluate(at(0), 1, frame.toBuffer(), ENTRY_BYTES));
     return log.get(log.size() - 1);
   }
 
@@ -213,9 +213,9 @@ class EvaluationTest {
 
           assertThatThrownBy(this::commit)
               .isInstanceOf(CommandRefusedException.class)
-              .hasMessage(leader.handlerFailure().text());
-          assertThat(leader.handlerFailure().text()).contains("write 'run'");
-          assertThat(leader.handlerFailure().cause().toString()).contains(message);
+              .hasMessage(leader.reports().handlerFailure().text());
+          assertThat(leader.reports().handlerFailure().text()).contains("write 'run'");
+          assertThat(leader.reports().handlerFailure().cause().toString()).contains(message);
         });
     evaluate((s, w, ctx) -> "rows: " + s.texts().size());
     assertThat(commit()).isEqualTo("rows: 0");
@@ -239,7 +239,7 @@ class EvaluationTest {
           .isInstanceOf(CommandRefusedException.class)
           .hasMessageContainingAll("write 'run'", "exceed the 4096 bytes", "change fewer rows");
     }
-    assertThat(leader.handlerFailure()).isNull();
+    assertThat(leader.reports().handlerFailure()).isNull();
     evaluate((s, w, ctx) -> "rows: " + s.texts().size());
     assertThat(commit()).isEqualTo("rows: 0");
   }
@@ -249,7 +249,10 @@ class EvaluationTest {
     script = (s, w, ctx) -> put(s, 1, "a");
     evaluateDue(0);
     Frame frame = Frame.of(definition.registered(Kind.WRITE, new Run()), new Run());
-    log.add(leader.evaluate(at(0), 1, frame.toBuffer(), EvaluatingState.EFFECTS_BYTES_MIN));
+    log.add(
+        leader
+            .evaluation()
+            .evaluate(at(0), 1, frame.toBuffer(), EvaluatingState.EFFECTS_BYTES_MIN));
 
     assertThat(log.get(1).length()).isEqualTo(EvaluatingState.EFFECTS_BYTES_MIN);
     assertThatThrownBy(this::commit).hasMessageContaining("exceed the 4096 bytes");
@@ -277,7 +280,8 @@ class EvaluationTest {
     evaluateDue(1_000);
     commit();
 
-    assertThat(leader.handlerFailure().text()).contains("write 'later'", "again in a minute");
+    assertThat(leader.reports().handlerFailure().text())
+        .contains("write 'later'", "again in a minute");
     assertThat(follower.wakeAtMs()).isEqualTo(61_000);
     later =
         (s, ctx) -> {
@@ -298,7 +302,7 @@ class EvaluationTest {
     MemorySnapshot snapshot = new MemorySnapshot(index, 0);
     follower.saveSnapshot(snapshot.writer()).await();
     leader.loadSnapshot(snapshot.reader()).await();
-    leader.restart();
+    leader.evaluation().restart();
 
     evaluateDue(0);
     commit();

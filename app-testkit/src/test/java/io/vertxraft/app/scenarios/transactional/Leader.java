@@ -56,7 +56,7 @@ final class Leader<S> {
 
   /** Returns the text of the alarm {@code COMPONENT_DROPPED}, or null. */
   String dropped() {
-    return machine.droppedComponents();
+    return machine.reports().droppedComponents();
   }
 
   /** Returns the leader of another release, which has loaded a snapshot of this one. */

@@ -213,7 +213,7 @@ public final class AppMember {
   private StateMachine withWorkers(
       String groupId, ModelStateMachine<?> machine, Function<Buffer, Future<?>> submit) {
     if (hasTasks) {
-      workers.runner().attach(groupId, machine.tasks(), submit);
+      workers.runner().attach(groupId, machine.evaluation().tasks(), submit);
     }
     return machine;
   }

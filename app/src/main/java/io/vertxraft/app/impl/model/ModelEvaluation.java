@@ -9,20 +9,19 @@ import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import io.vertxraft.impl.state.EvaluatingState;
-import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.impl.state.WorkerRecords;
 import java.util.Optional;
 
 /**
  * The part of a {@link ModelStateMachine} that evaluates transactions on a leader's fork, and
- * applies their effects on every member. It is a superclass, because core looks for its interfaces
- * on the state machine itself.
+ * applies their effects on every member.
  */
-abstract class ModelEvaluation implements EvaluatingState, TimedState {
-  final Model<?> model;
-  final StartCheck startCheck = new StartCheck();
-  final TaskFeed tasks = new TaskFeed(this::evaluateRecord);
+public final class ModelEvaluation implements EvaluatingState, TimedState {
+  private final ModelStateMachine<?> machine;
+  private final Model<?> model;
+  private final StartCheck startCheck;
+  private final TaskFeed tasks = new TaskFeed(this::evaluateRecord);
 
   /** Null unless this member has evaluated the latest entries. */
   private volatile Evaluator<?> evaluator;
@@ -30,12 +29,11 @@ abstract class ModelEvaluation implements EvaluatingState, TimedState {
   /** The earliest deadline of a row. */
   private volatile long nextDeadlineMs = Long.MAX_VALUE;
 
-  ModelEvaluation(Model<?> model) {
+  ModelEvaluation(ModelStateMachine<?> machine, Model<?> model, StartCheck startCheck) {
+    this.machine = machine;
     this.model = model;
+    this.startCheck = startCheck;
   }
-
-  /** Returns the applied state, which a load or a conversion replaces; any thread may ask. */
-  abstract Replica<?> replica();
 
   /** Returns the committed tasks; may be called on any thread. */
   public TaskFeed tasks() {
@@ -70,7 +68,7 @@ abstract class ModelEvaluation implements EvaluatingState, TimedState {
   /** A declaration before the check would hide a rename from it. */
   @Override
   public boolean hasBackgroundWork() {
-    Replica<?> replica = replica();
+    Replica<?> replica = machine.replica();
     if (!replica.model().isTransactional() || !startCheck.isDone()) {
       return false;
     }
@@ -84,6 +82,11 @@ abstract class ModelEvaluation implements EvaluatingState, TimedState {
   @Override
   public long nextDeadlineMs() {
     return startCheck.isDone() ? nextDeadlineMs : Long.MAX_VALUE;
+  }
+
+  @Override
+  public void restart() {
+    evaluator = machine.fork(tasks);
   }
 
   @Override
@@ -114,22 +117,17 @@ abstract class ModelEvaluation implements EvaluatingState, TimedState {
   @Override
   public TimedState.Timers timers() {
     Evaluator<?> current = evaluator;
-    return current == null ? replica().timers() : current.timers();
+    return current == null ? machine.replica().timers() : current.timers();
   }
 
   // --- the fork and the applied state -----------------------------------------------------------
 
   /** Returns the evaluator of this member's fork, or null if it has none; any thread may ask. */
-  final Evaluator<?> evaluator() {
+  Evaluator<?> evaluator() {
     return evaluator;
   }
 
-  /** Replaces the fork with one of the applied state. */
-  final void fork(StateAccount account) {
-    evaluator = new Evaluator<>(replica(), account, tasks);
-  }
-
-  final void discardFork() {
+  void discardFork() {
     evaluator = null;
   }
 
@@ -138,8 +136,8 @@ abstract class ModelEvaluation implements EvaluatingState, TimedState {
    *
    * @throws ConversionFailure if this release cannot run the group
    */
-  final Buffer applyEffects(Command command) {
-    Replica<?> replica = replica();
+  Buffer applyEffects(Command command) {
+    Replica<?> replica = machine.replica();
     replica.revisions().formatVersion(command.formatVersion());
     if (command.isSessionEnd()) {
       Timer end = Timer.ofSessionEnd(command.sessionId(), command.timeMs(), command.index());
@@ -167,14 +165,14 @@ abstract class ModelEvaluation implements EvaluatingState, TimedState {
   }
 
   /** Shows the deadlines and tasks of a transactional replica to other threads. */
-  final void publishWork(long timeMs) {
-    ManagedState<?> rows = replica().managed();
+  void publishWork(long timeMs) {
+    ManagedState<?> rows = machine.replica().managed();
     nextDeadlineMs = rows.lacksIndexes() ? Long.MAX_VALUE : new Expiry(rows).nextDeadlineMs();
     tasks.publish(TaskView.of(rows, timeMs));
   }
 
   /** Discards the fork, the deadlines and the tasks, before a load. */
-  final void discardWork() {
+  void discardWork() {
     discardFork();
     nextDeadlineMs = Long.MAX_VALUE;
     tasks.publish(TaskView.EMPTY);

@@ -9,32 +9,46 @@ import io.vertxraft.app.impl.state.StateLoad;
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The part of a {@link ModelStateMachine} that reports to the status and the alarms. It only reads
  * the state, and is polled from other threads.
  */
-abstract class ModelReports extends ModelEvaluation implements ObservedState {
-  /** Names the fields that the calls of the running model omit, or is null. */
-  volatile String lossOfModel;
+public final class ModelReports implements ObservedState {
+  private final Supplier<Replica<?>> applied;
+  private final ModelEvaluation evaluation;
+  private final Model<?> model;
+  private final StartCheck startCheck;
 
-  ModelReports(Model<?> model) {
-    super(model);
+  /** Names the fields that the calls of the running model omit, or is null. */
+  private volatile String loss;
+
+  ModelReports(
+      Supplier<Replica<?>> applied, ModelEvaluation evaluation, Model<?> model, StartCheck check) {
+    this.applied = applied;
+    this.evaluation = evaluation;
+    this.model = model;
+    this.startCheck = check;
+  }
+
+  void runs(Model<?> running) {
+    loss = running.loss();
   }
 
   @Override
   public String loss() {
-    return lossOfModel;
+    return loss;
   }
 
   @Override
   public Failure handlerFailure() {
-    return replica().failures().latest();
+    return applied.get().failures().latest();
   }
 
   /** Returns the latest exception of a query's handler, or null. */
   public Failure queryFailure() {
-    return replica().failures().latestOfQuery();
+    return applied.get().failures().latestOfQuery();
   }
 
   /** Only a model's own format, and the classes that decode a row, run an application's code. */
@@ -42,24 +56,24 @@ abstract class ModelReports extends ModelEvaluation implements ObservedState {
   public boolean explains(Throwable failure) {
     boolean isOfRow =
         failure.getCause() instanceof StateLoad.Misfit misfit && misfit.getCause() != null;
-    return replica().model().hasRows() && !isOfRow;
+    return applied.get().model().hasRows() && !isOfRow;
   }
 
   @Override
   public String droppedComponents() {
-    return replica().dropped().text();
+    return applied.get().dropped().text();
   }
 
   @Override
   public String duplicates() {
-    ManagedState<?> rows = replica().managed();
+    ManagedState<?> rows = applied.get().managed();
     return rows == null ? null : rows.duplicates();
   }
 
   /** The replay passes the records of earlier releases. */
   @Override
   public String unconfirmedExpiry() {
-    ManagedState<?> rows = replica().managed();
+    ManagedState<?> rows = applied.get().managed();
     return rows != null && rows.types() != null && startCheck.isReplayed()
         ? new Expiry(rows).alarm()
         : null;
@@ -67,14 +81,14 @@ abstract class ModelReports extends ModelEvaluation implements ObservedState {
 
   @Override
   public List<Container> containers() {
-    ManagedState<?> rows = replica().managed();
-    return rows == null ? List.of() : tasks.view().countedIn(rows, model.taskTags());
+    ManagedState<?> rows = applied.get().managed();
+    return rows == null ? List.of() : evaluation.tasks().view().countedIn(rows, model.taskTags());
   }
 
   @Override
   public String notice() {
-    Replica<?> replica = replica();
-    List<String> notices = new ArrayList<>(tasks.notices());
+    Replica<?> replica = applied.get();
+    List<String> notices = new ArrayList<>(evaluation.tasks().notices());
     if (replica.model().isTransactional()) {
       notices.addAll(noticesOfTransactions(replica));
     }
@@ -82,7 +96,7 @@ abstract class ModelReports extends ModelEvaluation implements ObservedState {
   }
 
   private List<String> noticesOfTransactions(Replica<?> replica) {
-    Evaluator<?> current = evaluator();
+    Evaluator<?> current = evaluation.evaluator();
     DiscardedValues deletion = current == null ? null : current.deletion();
     ManagedState<?> rows = replica.managed();
     List<String> remaining = rows == null ? List.of() : rows.types().remaining();

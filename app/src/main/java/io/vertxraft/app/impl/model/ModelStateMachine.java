@@ -16,6 +16,7 @@ import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.rows.RetainedRows;
+import io.vertxraft.impl.state.ComposedState;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.CountedState;
 import io.vertxraft.impl.state.PublishedState;
@@ -28,7 +29,7 @@ import java.util.concurrent.Callable;
 
 /**
  * Runs a model as a state machine: applies the log, answers queries, and saves, loads and converts
- * the state. {@code ModelEvaluation} has the work of a leader, and {@code ModelReports} the alarms.
+ * the state. {@link ModelEvaluation} has the work of a leader, and {@link ModelReports} the alarms.
  *
  * <p>Unless the state has rows, snapshots, checksums and large replies read much of it, so they run
  * on the worker. The next batch waits for them, which keeps the state consistent without a copy.
@@ -41,11 +42,15 @@ import java.util.concurrent.Callable;
  *
  * @param <S> the type of the state
  */
-public final class ModelStateMachine<S> extends ModelReports
-    implements StateMachine, CountedState, ConvertingState, PublishedState {
+public final class ModelStateMachine<S>
+    implements StateMachine, ComposedState, CountedState, ConvertingState, PublishedState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
+  private final Model<S> model;
   private final Worker worker;
+  private final StartCheck startCheck = new StartCheck();
+  private final ModelEvaluation evaluation;
+  private final ModelReports reports;
   private volatile Replica<?> replica;
 
   /**
@@ -74,8 +79,10 @@ public final class ModelStateMachine<S> extends ModelReports
 
   /** Creates a state machine in the model's initial state. */
   public ModelStateMachine(Model<S> model, Worker worker) {
-    super(model);
+    this.model = model;
     this.worker = worker;
+    this.evaluation = new ModelEvaluation(this, model, startCheck);
+    this.reports = new ModelReports(this::replica, evaluation, model, startCheck);
     Replica<?> initial = Replica.initial(model.at(0));
     if (initial.managed() != null) {
       initial.managed().dropIndexes();
@@ -85,6 +92,19 @@ public final class ModelStateMachine<S> extends ModelReports
   }
 
   @Override
+  public List<Object> parts() {
+    return List.of(evaluation, reports);
+  }
+
+  public ModelEvaluation evaluation() {
+    return evaluation;
+  }
+
+  public ModelReports reports() {
+    return reports;
+  }
+
+  /** Returns the applied state, which a load or a conversion replaces; any thread may ask. */
   Replica<?> replica() {
     return replica;
   }
@@ -94,7 +114,7 @@ public final class ModelStateMachine<S> extends ModelReports
       published = PublishedRows.of(replica, loads);
     }
     if (running().isTransactional()) {
-      publishWork(lastTimeMs);
+      evaluation.publishWork(lastTimeMs);
     }
   }
 
@@ -147,8 +167,8 @@ public final class ModelStateMachine<S> extends ModelReports
     if (next.managed() != null) {
       next.managed().limitReaders(retainedBytesMax);
     }
-    lossOfModel = next.model().loss();
-    discardFork();
+    reports.runs(next.model());
+    evaluation.discardFork();
     replica = next;
   }
 
@@ -249,7 +269,7 @@ public final class ModelStateMachine<S> extends ModelReports
     }
     publish();
     // A leader counts its fork, which is ahead.
-    if (evaluator() == null) {
+    if (evaluation.evaluator() == null) {
       account.changed(heapBytes());
     }
     return Future.succeededFuture(replies);
@@ -302,7 +322,7 @@ public final class ModelStateMachine<S> extends ModelReports
     lastTimeMs = command.timeMs();
     replica.enter(command.term());
     if (running().isTransactional()) {
-      return Reply.encoded(applyEffects(command));
+      return Reply.encoded(evaluation.applyEffects(command));
     } else if (Effects.isIn(command.payloadView())) {
       throw new ConversionFailure(
           "the group runs a transactional model, but this member does not: start it with the"
@@ -324,10 +344,10 @@ public final class ModelStateMachine<S> extends ModelReports
     return NO_REPLY;
   }
 
-  @Override
-  public void restart() {
+  /** Returns an evaluator on a new fork of the applied state. */
+  Evaluator<?> fork(TaskFeed tasks) {
     requireIndexes();
-    fork(account);
+    return new Evaluator<>(replica, account, tasks);
   }
 
   @Override
@@ -351,9 +371,10 @@ public final class ModelStateMachine<S> extends ModelReports
 
   @Override
   public long wakeAtMs() {
-    Evaluator<?> evaluator = evaluator();
+    Evaluator<?> evaluator = evaluation.evaluator();
     long timerMs = evaluator == null ? replica.timers().nextDueMs() : evaluator.wakeAtMs();
-    return Math.min(timerMs, Math.min(replica.nextKeyDueMs(), tasks.view().nextDueMs()));
+    return Math.min(
+        timerMs, Math.min(replica.nextKeyDueMs(), evaluation.tasks().view().nextDueMs()));
   }
 
   /** Always true, because the answer must not change when a version adds a handler. */
@@ -380,7 +401,7 @@ public final class ModelStateMachine<S> extends ModelReports
   /** Omits later writes, so that a release which only adds some is compared with the one before. */
   @Override
   public long replyEncoding(int applicationVersion) {
-    if (evaluatesAt(applicationVersion)) {
+    if (evaluation.evaluatesAt(applicationVersion)) {
       // The replies are in the log.
       return 0;
     }
@@ -479,7 +500,7 @@ public final class ModelStateMachine<S> extends ModelReports
     published = null;
     loads++;
     replica.dropState();
-    discardWork();
+    evaluation.discardWork();
 
     return new ModelSnapshots(worker)
         .load(model, reader)
