@@ -16,6 +16,7 @@ import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.ComposedState;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
@@ -245,7 +246,7 @@ public final class SimNode implements NodeProbe {
             options,
             stateMachine,
             StateMachineContext.of(
-                application instanceof EvaluatingState && deployment.mayLag()
+                evaluates(application) && deployment.mayLag()
                     ? new LaggingContext(life.scheduler(), pace)
                     : life.scheduler()),
             newer ? NewerVersion.storage(life.storage()) : life.storage(),
@@ -256,6 +257,12 @@ public final class SimNode implements NodeProbe {
     if (options.getReplicaCheckIntervalMs() > 0 && !deployment.mayDiverge()) {
       forbidDivergence(runtime);
     }
+  }
+
+  private static boolean evaluates(Object state) {
+    return state instanceof EvaluatingState
+        || (state instanceof ComposedState composed
+            && composed.parts().stream().anyMatch(SimNode::evaluates));
   }
 
   /** The oracles verify that the states are equal, so a divergence alarm would be false. */
