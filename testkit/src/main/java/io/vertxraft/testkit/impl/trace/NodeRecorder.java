@@ -24,6 +24,8 @@ final class NodeRecorder implements Probe {
   private final List<LogEntry> known = new ArrayList<>();
   private long firstIndex;
 
+  private boolean hasStarted;
+
   NodeRecorder(ProtocolTrace trace, String nodeId, int life) {
     this.trace = trace;
     this.nodeId = nodeId;
@@ -40,6 +42,10 @@ final class NodeRecorder implements Probe {
     trace.record(
         () -> {
           if (step == Step.START) {
+            if (hasStarted) {
+              trace.stop(nodeId, "restarted within its process");
+            }
+            hasStarted = true;
             trace.started(nodeId, this);
             trace.emit(start(core));
           } else {

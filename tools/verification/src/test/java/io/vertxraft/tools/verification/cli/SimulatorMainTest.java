@@ -61,6 +61,13 @@ class SimulatorMainTest {
   }
 
   @Test
+  void aMemberThatRejoinsWithinItsProcessCanBeRecorded() throws InterruptedException {
+    assertThat(run("--hashes", "--profile", "operations", "--seed", "18", "--time", "6s")).isZero();
+
+    assertThat(output()).contains("seed 18: ok");
+  }
+
+  @Test
   void aRunThatSkipsIndexesCanBeRecorded() throws InterruptedException {
     assertThat(run("--hashes", "--profile", "operations", "--seed", "3", "--time", "20s")).isZero();
 
