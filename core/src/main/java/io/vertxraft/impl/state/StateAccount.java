@@ -1,5 +1,6 @@
 package io.vertxraft.impl.state;
 
+import io.vertxraft.impl.layers.BlockCache;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -16,6 +17,8 @@ public final class StateAccount {
   private volatile List<StateBudget> peers = List.of();
   private long countedBytes;
   private long snapshotBytes;
+  private long pinnedBytes;
+  private long totalBytes;
   private boolean isClosed;
 
   /** Opens an empty account. */
@@ -79,10 +82,70 @@ public final class StateAccount {
     return refusal;
   }
 
+  /** Sets the size of the state, wherever its rows are. */
+  public synchronized void total(long bytes) {
+    if (!isClosed && bytes != totalBytes) {
+      own.addTotal(bytes - totalBytes);
+      totalBytes = bytes;
+    }
+  }
+
+  /** Sets the heap of rows that have left the state, and that a flush or a reader still holds. */
+  public synchronized void pinned(long bytes) {
+    if (!isClosed && bytes != pinnedBytes) {
+      own.addPinned(bytes - pinnedBytes);
+      pinnedBytes = bytes;
+    }
+  }
+
+  /** Like {@link #refusal}, for the {@linkplain #total total size}, which the volumes limit. */
+  public String totalRefusal(long growth, double excess) {
+    String refusal = own.totalRefusal(growth, excess);
+    for (StateBudget peer : peers) {
+      refusal = refusal == null ? peer.totalRefusal(growth, excess) : refusal;
+    }
+    return refusal;
+  }
+
+  /** Returns whether every member is known to have a volume for the state's files. */
+  public boolean allowsFiles() {
+    return own.allowsFiles() && peers.stream().allMatch(StateBudget::allowsFiles);
+  }
+
+  /** Returns whether the heap of a member is so full that rows should move to files. */
+  public boolean isCrowded() {
+    boolean isCrowded = own.isCrowded();
+    for (StateBudget peer : peers) {
+      isCrowded |= peer.isCrowded();
+    }
+    return isCrowded;
+  }
+
+  /** Returns whether this node's states, with what is {@link #pinned}, exceed its heap limit. */
+  public boolean isOverLimit() {
+    return own.isOverLimit();
+  }
+
+  /** Returns the lowest heap limit of the members, or {@link Long#MAX_VALUE}. */
+  public long heapBytesMax() {
+    StateBudget.Limit lowest = own.limit();
+    for (StateBudget peer : peers) {
+      lowest = lowest.orLower(peer.limit());
+    }
+    return lowest.bytesMax() == 0 ? Long.MAX_VALUE : lowest.bytesMax();
+  }
+
+  /** Returns this node's cache of the state's files. */
+  public BlockCache cache() {
+    return own.cache();
+  }
+
   /** Returns the replica's bytes to its node, and ignores later changes. */
   public synchronized void close() {
     loaded(0);
     saved(0);
+    pinned(0);
+    total(0);
     own.parts().remove(this);
     isClosed = true;
   }

@@ -2,6 +2,7 @@ package io.vertxraft.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.layers.BlockCache;
 import io.vertxraft.impl.text.Words;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -17,6 +18,15 @@ public final class StateBudget {
 
   private static final long BASE_BYTES = 40L << 20;
   private static final int PART_OF_SMALL_HEAP = 4;
+
+  /** From this share of the limit on, a leader moves rows to files. */
+  private static final int CROWDED_PERCENT = 75;
+
+  /** The cache gets what the states leave of the limit, and at least this part of it. */
+  private static final int CACHE_PART_MIN = 8;
+
+  private static final long UNLIMITED_CACHE_BYTES = 32L << 20;
+
   private static final int ALARM_PERCENT = 80;
   private static final int CALM_PERCENT = 75;
 
@@ -31,6 +41,10 @@ public final class StateBudget {
       return new Limit(nodeId, statedBytes > 0 ? statedBytes : ofHeap(heapBytes));
     }
 
+    private boolean admits(long bytes, double excess) {
+      return bytesMax == 0 || bytes - (long) (excess * bytesMax) <= bytesMax;
+    }
+
     /** Returns the lower of two limits; this one if they are equal. */
     public Limit orLower(Limit other) {
       return other.bytesMax > 0 && (bytesMax == 0 || other.bytesMax < bytesMax) ? other : this;
@@ -39,7 +53,19 @@ public final class StateBudget {
 
   private final AtomicLong bytes = new AtomicLong();
   private final StateParts parts = new StateParts();
+
+  /** The heap of rows that have left the states, and that a flush or a reader still holds. */
+  private final AtomicLong pinnedBytes = new AtomicLong();
+
+  /** The size of the states, wherever their rows are. */
+  private final AtomicLong totalBytes = new AtomicLong();
+
+  private final BlockCache cache = new BlockCache(this::cacheBytesMax);
   private volatile Limit limit;
+
+  /** The limit of the total size; none unless the states may have files. */
+  private volatile Limit totalLimit = new Limit("", 0);
+
   private volatile boolean isAlarming;
 
   /** Creates an empty budget. */
@@ -72,6 +98,58 @@ public final class StateBudget {
   void add(long growth) {
     bytes.addAndGet(growth);
     parts.changed(growth);
+    cache.trim();
+  }
+
+  void addPinned(long growth) {
+    pinnedBytes.addAndGet(growth);
+    cache.trim();
+  }
+
+  void addTotal(long growth) {
+    totalBytes.addAndGet(growth);
+  }
+
+  /** Sets the limit of the total size, which allows files. */
+  public void totalLimit(Limit next) {
+    totalLimit = next;
+  }
+
+  boolean allowsFiles() {
+    return totalLimit.bytesMax > 0;
+  }
+
+  BlockCache cache() {
+    return cache;
+  }
+
+  private long cacheBytesMax() {
+    long max = limit.bytesMax;
+    return max == 0
+        ? UNLIMITED_CACHE_BYTES
+        : Math.max(max / CACHE_PART_MIN, max - bytes() - pinnedBytes.get());
+  }
+
+  boolean isCrowded() {
+    long max = limit.bytesMax;
+    return max > 0 && bytes() >= max / 100 * CROWDED_PERCENT;
+  }
+
+  boolean isOverLimit() {
+    long max = limit.bytesMax;
+    return max > 0 && bytes() + pinnedBytes.get() > max;
+  }
+
+  /** See {@link StateAccount#totalRefusal}. */
+  String totalRefusal(long growth, double excess) {
+    Limit current = totalLimit;
+    long used = totalBytes.get();
+    return current.admits(used + growth, excess)
+        ? null
+        : format(
+            "the write would add %s, but the state takes %s of the %s that the volume of %s allows:"
+                + " delete rows, or enlarge that volume",
+            Words.bytes(growth), Words.bytes(used), Words.bytes(current.bytesMax), current.nodeId);
   }
 
   StateParts parts() {
@@ -82,8 +160,7 @@ public final class StateBudget {
   String refusal(long growth, double excess) {
     Limit current = limit;
     long used = bytes();
-    return current.bytesMax == 0
-            || growth - (long) (excess * current.bytesMax) <= current.bytesMax - used
+    return current.admits(used + growth, excess)
         ? null
         : format("the write would add %s, but %s", Words.bytes(growth), advice(used, current));
   }
