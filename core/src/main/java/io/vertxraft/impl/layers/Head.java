@@ -1,5 +1,6 @@
 package io.vertxraft.impl.layers;
 
+import io.vertxraft.impl.state.BlockCache;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

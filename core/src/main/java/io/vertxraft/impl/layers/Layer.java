@@ -3,9 +3,11 @@ package io.vertxraft.impl.layers;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.state.BlockCache;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * A file of sorted changes: its {@link Block}s, the pages of its {@link Filter}, and its {@link
@@ -28,6 +30,7 @@ public final class Layer {
   private final int weight;
   private final BlockCache.Entry[] headSlot = new BlockCache.Entry[1];
   private final AtomicInteger references = new AtomicInteger(1);
+  private final BooleanSupplier isDeleted = () -> references.get() == 0;
 
   /** Takes over a file whose weights have a sum. The caller has the first reference. */
   public Layer(LayerStore store, StateFile file, int weight) {
@@ -64,10 +67,6 @@ public final class Layer {
     }
   }
 
-  boolean isDeleted() {
-    return references.get() == 0;
-  }
-
   /** Depends on the offset, so that a part which the disk returns for another does not pass. */
   static int checksum(byte[] part, int length, long offset) {
     return Digests.crc32c(part, 0, length) + (int) offset;
@@ -99,7 +98,8 @@ public final class Layer {
       byte[] bytes =
           readPart(Head.intAt(store.read(file, offsetAt, Integer.BYTES), 0), file.bytes());
       entry =
-          new BlockCache.Entry(this, headSlot, 0, bytes, new BlockCache.Entry[Head.partsIn(bytes)]);
+          new BlockCache.Entry(
+              isDeleted, headSlot, 0, bytes, new BlockCache.Entry[Head.partsIn(bytes)]);
       store.cache().add(entry);
     }
     entry.use();
@@ -116,7 +116,7 @@ public final class Layer {
     }
     byte[] bytes = readPart(head.offset(number), head.offset(number + 1));
     if (caches) {
-      store.cache().add(new BlockCache.Entry(this, head.parts(), number, bytes, NO_PARTS));
+      store.cache().add(new BlockCache.Entry(isDeleted, head.parts(), number, bytes, NO_PARTS));
     }
     return bytes;
   }

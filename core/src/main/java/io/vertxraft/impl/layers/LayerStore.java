@@ -1,5 +1,6 @@
 package io.vertxraft.impl.layers;
 
+import io.vertxraft.impl.state.BlockCache;
 import java.io.IOException;
 import java.util.function.Supplier;
 

@@ -1,6 +1,5 @@
 package io.vertxraft.impl.state;
 
-import io.vertxraft.impl.layers.BlockCache;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

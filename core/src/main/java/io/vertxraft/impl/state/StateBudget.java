@@ -2,7 +2,6 @@ package io.vertxraft.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.impl.layers.BlockCache;
 import io.vertxraft.impl.text.Words;
 import java.util.concurrent.atomic.AtomicLong;
 

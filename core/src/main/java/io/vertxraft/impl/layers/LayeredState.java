@@ -1,6 +1,5 @@
-package io.vertxraft.impl.state;
+package io.vertxraft.impl.layers;
 
-import io.vertxraft.impl.layers.StateFiles;
 import java.util.concurrent.Executor;
 
 /**

@@ -1,11 +1,12 @@
-package io.vertxraft.impl.layers;
+package io.vertxraft.impl.state;
 
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the recently read parts of all layers of a node. A hit takes no lock. When the cache is
- * full, it evicts the oldest part that has not been used since its last turn. Thread-safe.
+ * Keeps the recently read parts of the files of all states of a node. A hit takes no lock. When the
+ * cache is full, it evicts the oldest part that has not been used since its last turn. Thread-safe.
  */
 public final class BlockCache {
   private static final int ENTRY_BYTES = 64;
@@ -15,29 +16,31 @@ public final class BlockCache {
 
   private static final int ROOM_PERCENT = 90;
 
-  /** A part of a layer. Readers find it in a slot of an array, which an eviction clears. */
-  static final class Entry {
-    final byte[] bytes;
+  /** A part of a file. Readers find it in a slot of an array, which an eviction clears. */
+  public static final class Entry {
+    public final byte[] bytes;
 
     /** The slots of the parts that this one describes; none unless it is a head. */
-    final Entry[] parts;
+    public final Entry[] parts;
 
-    private final Layer layer;
+    private final BooleanSupplier isDeleted;
     private final Entry[] slots;
     private final int slot;
 
     /** Racy, because a lost update only evicts the entry early. */
     private boolean isUsed;
 
-    Entry(Layer layer, Entry[] slots, int slot, byte[] bytes, Entry[] parts) {
-      this.layer = layer;
+    /** Creates an entry for a slot, with what tells whether its file has been deleted. */
+    public Entry(BooleanSupplier isDeleted, Entry[] slots, int slot, byte[] bytes, Entry[] parts) {
+      this.isDeleted = isDeleted;
       this.slots = slots;
       this.slot = slot;
       this.bytes = bytes;
       this.parts = parts;
     }
 
-    void use() {
+    /** Notes a hit. */
+    public void use() {
       if (!isUsed) {
         isUsed = true;
       }
@@ -65,12 +68,12 @@ public final class BlockCache {
   }
 
   /** Returns whether a further part would evict none. */
-  boolean hasRoom() {
+  public boolean hasRoom() {
     return bytes < bytesMax.getAsLong() / 100 * ROOM_PERCENT;
   }
 
   /** Puts an entry into its slot, unless it is too large or another thread has filled that. */
-  synchronized void add(Entry entry) {
+  public synchronized void add(Entry entry) {
     if (entry.slots[entry.slot] == null && entry.heapBytes() <= bytesMax.getAsLong() / PARTS_MIN) {
       entry.slots[entry.slot] = entry;
       entries.add(entry);
@@ -100,9 +103,9 @@ public final class BlockCache {
     }
   }
 
-  /** Evicts the parts of all deleted layers. */
-  synchronized void dropDeleted() {
-    entries.stream().filter(entry -> entry.layer.isDeleted()).forEach(this::drop);
+  /** Evicts the parts of all deleted files. */
+  public synchronized void dropDeleted() {
+    entries.stream().filter(entry -> entry.isDeleted.getAsBoolean()).forEach(this::drop);
     entries.removeIf(entry -> entry.slots[entry.slot] != entry);
   }
 
