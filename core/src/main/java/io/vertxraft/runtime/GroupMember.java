@@ -85,6 +85,7 @@ public final class GroupMember {
             scheduler,
             this::storageFailed);
     this.parts = newContext(options, scheduler, features, probe);
+    features.layered().ifPresent(state -> state.runOn(parts.stateMachineContext()));
     this.systems = Subsystems.of(parts, opened, calls, lifecycle::rejoin, this::diverged);
     this.notices = new MemberNotices(parts, systems, calls.readiness());
     this.views = new ViewPublisher(parts, systems);

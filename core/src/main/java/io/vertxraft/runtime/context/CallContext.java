@@ -1,15 +1,19 @@
 package io.vertxraft.runtime.context;
 
+import io.vertxraft.impl.context.MovableContext;
+import io.vertxraft.impl.context.ReportingContext;
+import io.vertxraft.impl.layers.LayeredState;
 import io.vertxraft.impl.process.Vitals;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * The state machine's context, on which each state machine call starts only after the previous one
  * has returned. While a call on a virtual thread awaits a future, the context runs other tasks.
  * Those may complete that future, but must not be calls that would change the state concurrently.
  */
-public final class CallContext implements Executor {
+public final class CallContext implements LayeredState.Context {
   private final Executor context;
   private final Vitals vitals;
 
@@ -36,6 +40,18 @@ public final class CallContext implements Executor {
             throw e;
           }
         });
+  }
+
+  @Override
+  public void allowBlocking() {
+    if (context instanceof MovableContext movable) {
+      movable.move();
+    }
+  }
+
+  /** Returns a proxy of the Vert.x context, or null if there is none. Called on this context. */
+  public ReportingContext reporting(Consumer<Throwable> listener) {
+    return ReportingContext.ofCurrent(context, listener);
   }
 
   /** Runs a state machine call after all earlier calls have returned. */

@@ -4,6 +4,7 @@ import static io.vertxraft.runtime.context.Wrapped.find;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.layers.LayeredState;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.CountedState;
 import io.vertxraft.impl.state.EvaluatingState;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param presence has clients that join
  * @param converting converts its data when the version changes
  * @param counted counts its size
+ * @param layered can move its rows to files
  * @param published may let queries run on other threads
  * @param isWitness whether it stands for a member without a state
  * @param isWrapped whether a wrapper of the application hides {@code published}
@@ -36,6 +38,7 @@ public record StateFeatures(
     Optional<PresenceState> presence,
     Optional<ConvertingState> converting,
     Optional<CountedState> counted,
+    Optional<LayeredState> layered,
     Optional<PublishedState> published,
     boolean isWitness,
     boolean isWrapped) {
@@ -50,6 +53,7 @@ public record StateFeatures(
         find(stateMachine, PresenceState.class),
         find(stateMachine, ConvertingState.class),
         find(stateMachine, CountedState.class),
+        find(stateMachine, LayeredState.class),
         published,
         find(stateMachine, WitnessState.class).isPresent(),
         Wrapped.behindLibrary(stateMachine) != published.orElse(null));

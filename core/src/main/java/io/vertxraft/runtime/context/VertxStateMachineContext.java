@@ -7,7 +7,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertxraft.impl.context.BlockingLanes;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.MovableContext;
 import java.util.concurrent.Executor;
 
 /**
@@ -33,14 +35,18 @@ public final class VertxStateMachineContext implements StateMachineContext {
 
   @Override
   public Future<Executor> open() {
+    return deploy().map(context -> new MovableContext(context, new BlockingLanes()));
+  }
+
+  /** Opens the context, for state machines that share it. */
+  public Future<Context> deploy() {
     Carrier carrier = new Carrier();
     return vertx
         .deployVerticle(carrier, new DeploymentOptions().setThreadingModel(threading))
         .map(
             id -> {
               deploymentId = id;
-              Context context = carrier.context();
-              return task -> context.runOnContext(ignored -> task.run());
+              return carrier.context();
             });
   }
 

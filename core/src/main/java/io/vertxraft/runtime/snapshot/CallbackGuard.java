@@ -3,6 +3,7 @@ package io.vertxraft.runtime.snapshot;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.context.ReportingContext;
 import io.vertxraft.impl.process.OutOfMemory;
+import io.vertxraft.runtime.context.CallContext;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  * itself would also catch exceptions that have nothing to do with the snapshot.
  */
 final class CallbackGuard implements Executor {
-  private final Executor stateMachineContext;
+  private final CallContext stateMachineContext;
   private final Consumer<Throwable> failureSink;
 
   /** Null before {@link #enter()}, and in a simulation, which has no Vert.x context. */
@@ -29,14 +30,14 @@ final class CallbackGuard implements Executor {
    *
    * @param failureSink called on the state machine's context with each exception
    */
-  CallbackGuard(Executor stateMachineContext, Consumer<Throwable> failureSink) {
+  CallbackGuard(CallContext stateMachineContext, Consumer<Throwable> failureSink) {
     this.stateMachineContext = stateMachineContext;
     this.failureSink = failureSink;
   }
 
   /** Must be called on the state machine's context, just before the state machine is called. */
   void enter() {
-    reporting = ReportingContext.ofCurrent(this::fail);
+    reporting = stateMachineContext.reporting(this::fail);
   }
 
   /** Returns a promise whose handlers are guarded. */

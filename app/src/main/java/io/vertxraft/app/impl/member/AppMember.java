@@ -5,7 +5,6 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.micrometer.backends.BackendRegistries;
 import io.vertxraft.Bootstrap;
@@ -325,20 +324,11 @@ public final class AppMember {
     }
   }
 
-  /**
-   * Has its own threads, because writes would otherwise wait for the application's blocking work.
-   */
   private Worker openWorker() {
-    long number = WORKERS.incrementAndGet();
-    String name = "vertx-raft-snapshots-" + number;
-    QueryThreads queries =
-        new QueryThreads(vertx, "vertx-raft-queries-" + number, options.getRaft());
-    WorkerExecutor ordered = SerialWorker.executor(vertx, name, 1);
-    WorkerExecutor aside = SerialWorker.executor(vertx, name + "-verify", 1);
-    member.add("the snapshot thread", ordered::close);
-    member.add("the verification thread", aside::close);
-    member.add("the query threads", queries::close);
-    return new SerialWorker(ordered, aside, queries);
+    WorkerThreads threads =
+        WorkerThreads.open(vertx, "-" + WORKERS.incrementAndGet(), 1, options.getRaft());
+    member.add("the threads of snapshots and queries", threads::close);
+    return threads.newWorker();
   }
 
   /** Publishes in the registry of Vert.x. Only a registry that the options name must exist. */

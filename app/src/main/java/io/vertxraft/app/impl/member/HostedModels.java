@@ -1,7 +1,6 @@
 package io.vertxraft.app.impl.member;
 
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.model.Model;
@@ -15,21 +14,17 @@ public final class HostedModels implements Function<String, StateMachine> {
   private static final int THREADS = 4;
 
   private final Model<?> model;
-  private final WorkerExecutor ordered;
-  private final WorkerExecutor aside;
-  private final QueryThreads queries;
+  private final WorkerThreads threads;
 
   /** Creates the factory. Its threads start on demand. */
   public HostedModels(Vertx vertx, Model<?> model, RaftOptions options) {
     this.model = model;
-    this.ordered = SerialWorker.executor(vertx, "vertx-raft-snapshots", THREADS);
-    this.aside = SerialWorker.executor(vertx, "vertx-raft-snapshots-verify", THREADS);
-    this.queries = new QueryThreads(vertx, "vertx-raft-queries", options);
+    this.threads = WorkerThreads.open(vertx, "", THREADS, options);
   }
 
   @Override
   public ModelStateMachine<?> apply(String groupId) {
-    return new ModelStateMachine<>(model, new SerialWorker(ordered, aside, queries))
+    return new ModelStateMachine<>(model, threads.newWorker())
         .retaining(RetainedRows.bytesMaxOfReplica());
   }
 }

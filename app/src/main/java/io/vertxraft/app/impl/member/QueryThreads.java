@@ -3,7 +3,6 @@ package io.vertxraft.app.impl.member;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
@@ -12,21 +11,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs the long queries of a member or a host, a few at a time. A waiting query keeps its version
- * of the rows on the heap, so the limits of reads apply to the queue too. Thread-safe.
+ * Runs queries of a member or a host, a few at a time. A waiting query keeps its version of the
+ * rows on the heap, so the limits of reads apply to the queue too. Thread-safe.
  */
 final class QueryThreads {
-  /** Leaves half of the processors to writes. */
-  static final int THREADS =
-      Math.max(1, Math.min(8, Runtime.getRuntime().availableProcessors() / 2));
-
   private final WorkerExecutor threads;
+  private final String kind;
   private final long timeoutMs;
   private final int pendingMax;
   private final AtomicInteger pending = new AtomicInteger();
 
-  QueryThreads(Vertx vertx, String name, RaftOptions options) {
-    this.threads = SerialWorker.executor(vertx, name, THREADS);
+  QueryThreads(WorkerExecutor threads, String kind, RaftOptions options) {
+    this.threads = threads;
+    this.kind = kind;
     this.timeoutMs = options.getReadTimeoutMs();
     this.pendingMax = options.getReadsInFlightMax();
   }
@@ -48,10 +45,10 @@ final class QueryThreads {
         false);
   }
 
-  private static Rejected overloaded(String limit) {
+  private Rejected overloaded(String limit) {
     return new Rejected(
         Rejected.Reason.OVERLOADED,
-        format("too many long queries are waiting (%s): read fewer rows, or retry later", limit),
+        format("too many %s are waiting (%s): read fewer rows, or retry later", kind, limit),
         null);
   }
 

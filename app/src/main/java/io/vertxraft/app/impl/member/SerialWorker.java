@@ -1,41 +1,37 @@
 package io.vertxraft.app.impl.member;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.impl.context.CallerFutures;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 
 /**
  * Orders the tasks of one group. An executor's own ordering would span all groups that share a
  * context. Confined to the state machine's context.
  */
 final class SerialWorker implements Worker {
-  /** A task that takes longer is reported as a blocked thread. */
-  private static final long TASK_MINUTES_MAX = 10;
-
-  private final WorkerExecutor ordered;
-  private final WorkerExecutor aside;
-  private final QueryThreads queries;
+  private final WorkerThreads threads;
+  private final Executor context;
   private Future<?> last = Future.succeededFuture();
 
-  SerialWorker(WorkerExecutor ordered, WorkerExecutor aside, QueryThreads queries) {
-    this.ordered = ordered;
-    this.aside = aside;
-    this.queries = queries;
+  SerialWorker(WorkerThreads threads, Executor context) {
+    this.threads = threads;
+    this.context = context;
   }
 
-  static WorkerExecutor executor(Vertx vertx, String name, int threads) {
-    return vertx.createSharedWorkerExecutor(name, threads, TASK_MINUTES_MAX, TimeUnit.MINUTES);
+  @Override
+  public Worker on(Executor newContext) {
+    return new SerialWorker(threads, newContext);
   }
 
   @Override
   public <T> Future<T> run(Callable<T> task) {
     Future<T> result =
         last.isComplete()
-            ? ordered.executeBlocking(task, false)
-            : last.transform(previous -> ordered.executeBlocking(task, false));
+            ? runIn(threads.ordered(), task)
+            : last.transform(previous -> runIn(threads.ordered(), task));
     // The result may be a whole state, which must not stay reachable.
     last = result.transform(done -> Future.succeededFuture());
     return result;
@@ -43,11 +39,26 @@ final class SerialWorker implements Worker {
 
   @Override
   public <T> Future<T> runAside(Callable<T> task) {
-    return aside.executeBlocking(task, false);
+    return runIn(threads.aside(), task);
+  }
+
+  @Override
+  public <T> Future<T> runFlush(Callable<T> task) {
+    return runIn(threads.flushes(), task);
   }
 
   @Override
   public <T> Future<T> runQuery(Callable<T> query) {
-    return queries.run(query);
+    return CallerFutures.completeOn(context, threads.queries().run(query));
+  }
+
+  @Override
+  public <T> Future<T> runColdQuery(Callable<T> query) {
+    return CallerFutures.completeOn(context, threads.coldQueries().run(query));
+  }
+
+  /** Vert.x completes a task on the context that began it, which the state machine may leave. */
+  private <T> Future<T> runIn(WorkerExecutor pool, Callable<T> task) {
+    return CallerFutures.completeOn(context, pool.executeBlocking(task, false));
   }
 }

@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.model;
 
 import io.vertx.core.Future;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 
 /** Runs long tasks one at a time and in order, and completes them on the caller's context. */
 public interface Worker {
@@ -29,5 +30,20 @@ public interface Worker {
   /** Runs a long query on rows that do not change, without delaying the other tasks. */
   default <T> Future<T> runQuery(Callable<T> query) {
     return runAside(query);
+  }
+
+  /** Runs a short query that has to read files, without waiting for the long ones. */
+  default <T> Future<T> runColdQuery(Callable<T> query) {
+    return runQuery(query);
+  }
+
+  /** Runs a long merge of files, without delaying snapshots or queries. */
+  default <T> Future<T> runFlush(Callable<T> task) {
+    return runAside(task);
+  }
+
+  /** Returns a worker that completes its futures in tasks of {@code context}. */
+  default Worker on(Executor context) {
+    return this;
   }
 }

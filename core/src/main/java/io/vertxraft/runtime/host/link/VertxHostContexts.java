@@ -5,8 +5,10 @@ import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.impl.context.BlockingLanes;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.MovableContext;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.runtime.context.VertxStateMachineContext;
@@ -24,12 +26,13 @@ import java.util.concurrent.Executor;
 public final class VertxHostContexts implements HostContexts {
   private record Key(int loop, ThreadingModel threading) {}
 
-  private record Shared(VertxStateMachineContext context, Future<Executor> executor) {}
+  private record Shared(VertxStateMachineContext context, Future<Context> deployed) {}
 
   private final Vertx vertx;
   private final RaftScheduler host;
   private final List<RaftScheduler> loops = new ArrayList<>();
   private final Map<Key, Shared> stateMachines = new LinkedHashMap<>();
+  private final BlockingLanes lanes = new BlockingLanes();
   private Runnable leaving = () -> {};
 
   /**
@@ -69,7 +72,8 @@ public final class VertxHostContexts implements HostContexts {
     return new StateMachineContext() {
       @Override
       public Future<Executor> open() {
-        return CallerFutures.completeOn(loops.get(loop), shared.executor());
+        return CallerFutures.completeOn(loops.get(loop), shared.deployed())
+            .map(context -> new MovableContext(context, lanes));
       }
 
       @Override
@@ -82,14 +86,14 @@ public final class VertxHostContexts implements HostContexts {
   private Shared open(Key key) {
     VertxStateMachineContext context = new VertxStateMachineContext(vertx, key.threading());
     context.whenLeaving(leaving);
-    return new Shared(context, context.open());
+    return new Shared(context, context.deploy());
   }
 
   @Override
   public Future<Void> close() {
     return Future.join(
             stateMachines.values().stream()
-                .map(shared -> shared.executor().transform(done -> shared.context().close()))
+                .map(shared -> shared.deployed().transform(done -> shared.context().close()))
                 .toList())
         .mapEmpty();
   }
