@@ -123,6 +123,11 @@ public abstract class DelegatingGroupStorage implements GroupStorage {
   }
 
   @Override
+  public long volumeBytes() {
+    return delegate.volumeBytes();
+  }
+
+  @Override
   public void roomHandler(Consumer<Room> handler) {
     delegate.roomHandler(handler);
   }

@@ -204,6 +204,16 @@ public interface GroupStorage {
   }
 
   /**
+   * Returns the size of the volume on which the state can keep files, or of its quota if that is
+   * smaller; {@link Long#MAX_VALUE} if neither is known. It is 0, the default, for a storage
+   * without such working files, whose state stays on the heap. Only the library's own storages have
+   * them.
+   */
+  default long volumeBytes() {
+    return 0;
+  }
+
+  /**
    * Sets the handler that is called on the group's context when {@link Room#low()} changes, and
    * when the headroom of the {@link Room#budget()} has shrunk considerably. It is still called
    * after a change was rejected for lack of space, until the group is closed.

@@ -576,6 +576,11 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   }
 
   @Override
+  public long volumeBytes() {
+    return storage.volumeBytes();
+  }
+
+  @Override
   public void roomHandler(Consumer<Room> handler) {
     roomHandler = handler;
   }

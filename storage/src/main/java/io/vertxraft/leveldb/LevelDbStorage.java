@@ -28,6 +28,7 @@ import io.vertxraft.leveldb.impl.snapshot.GroupSnapshots;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotSpaceGuard;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread;
+import io.vertxraft.leveldb.impl.snapshot.WorkingDirectory;
 import io.vertxraft.spi.BootstrapFile;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
@@ -84,6 +85,7 @@ public final class LevelDbStorage implements RaftStorage {
   private final ExecutorService compactor;
   private final FileCalls snapshotFiles;
   private final SnapshotThread snapshotThread;
+  private final WorkingDirectory working;
   private final Set<LevelDbGroup> handles = ConcurrentHashMap.newKeySet();
   private final Set<String> openGroups = ConcurrentHashMap.newKeySet();
   private final Map<LevelDbGroup, Runnable> closings = new ConcurrentHashMap<>();
@@ -98,6 +100,7 @@ public final class LevelDbStorage implements RaftStorage {
 
   private volatile Room room = Room.UNLIMITED;
   private volatile long reserveBytes = Long.MAX_VALUE;
+  private volatile long volumeBytes;
 
   /** A format that the directory has durably. It may have a later one. */
   private volatile int durableFormat;
@@ -117,6 +120,7 @@ public final class LevelDbStorage implements RaftStorage {
     this.reader = Threads.vital("raft-log-reader " + home, vitals);
     this.compactor = Threads.single("raft-log-compactor " + home);
     this.snapshotThread = new SnapshotThread("raft-snapshots " + home, vitals);
+    this.working = new WorkingDirectory(snapshotFiles, home);
     this.events = new EventFiles(home, () -> room.low());
     this.commitMarks = new CommitMarks(home);
     this.deletions = new Deletions(this, snapshotFiles);
@@ -204,6 +208,7 @@ public final class LevelDbStorage implements RaftStorage {
       opened.checkDiskSpace();
       room = opened.room();
       reserveBytes = opened.reserveBytes();
+      volumeBytes = opened.volumeBytes();
     }
     opened.directory().requireOwner(clusterId, nodeId);
   }
@@ -273,6 +278,11 @@ public final class LevelDbStorage implements RaftStorage {
     return committer.blockedNanos() > 0 ? 0 : reserveBytes;
   }
 
+  /** Implements {@link GroupStorage#volumeBytes}. */
+  long volumeBytes() {
+    return volumeBytes;
+  }
+
   boolean isClosing() {
     return closing;
   }
@@ -284,6 +294,7 @@ public final class LevelDbStorage implements RaftStorage {
         new SnapshotPaths(home, identity.groupId()),
         identity.clusterId(),
         snapshotThread,
+        working,
         new SnapshotSpaceGuard(home, options.settings(), freeSpace, quota, this::room),
         bytes -> snapshotSizes.put(identity.groupId(), bytes),
         manifest -> raiseFormat(RequiredFormat.of(manifest), context),
@@ -350,6 +361,7 @@ public final class LevelDbStorage implements RaftStorage {
       boolean changed = room.low() != now.low();
       room = now;
       reserveBytes = opened.reserveBytes();
+      volumeBytes = opened.volumeBytes();
       if (hasHalved(now) || changed) {
         handles.forEach(group -> group.reportDiskSpace(now));
       }
@@ -556,7 +568,9 @@ public final class LevelDbStorage implements RaftStorage {
     if (opened != null) {
       committer.failWaiting(null);
     }
-    if (!snapshotThread.close(options.snapshotsEndNanos())) {
+    if (snapshotThread.close(options.snapshotsEndNanos())) {
+      working.close();
+    } else {
       LOG.log(
           System.Logger.Level.WARNING,
           "the disk is unresponsive: abandoning the snapshot I/O in ''{0}''",

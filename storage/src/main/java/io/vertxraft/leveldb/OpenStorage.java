@@ -23,6 +23,7 @@ import io.vertxraft.leveldb.impl.log.Watermark;
 import io.vertxraft.leveldb.impl.log.WatermarkEntry;
 import io.vertxraft.leveldb.impl.recovery.BadSectors;
 import io.vertxraft.leveldb.impl.recovery.DatabaseRecovery;
+import io.vertxraft.leveldb.impl.snapshot.WorkingDirectory;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
@@ -84,6 +85,7 @@ final class OpenStorage implements AutoCloseable {
       room.quota().open();
       closer.register(room.quota());
       int formatOfSnapshots = FormatScan.run(home);
+      WorkingDirectory.discard(new DiskFiles(), home);
       room.requireLargeEnough();
       SegmentFiles.trimSpares(Journal.in(directory.database()));
       StorageException full = room.refusal(0);
@@ -357,6 +359,11 @@ final class OpenStorage implements AutoCloseable {
   /** See {@link DiskSpaceGuard#reserveBytes}. */
   long reserveBytes() {
     return room.reserveBytes();
+  }
+
+  /** See {@link DiskSpaceGuard#volumeBytes}. */
+  long volumeBytes() {
+    return room.volumeBytes();
   }
 
   /** Learns a quota from a shortage, and returns the error for callers. */

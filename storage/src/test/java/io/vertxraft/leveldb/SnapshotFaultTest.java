@@ -14,6 +14,7 @@ import io.vertxraft.leveldb.impl.snapshot.SnapshotErrors;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotSpaceGuard;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread;
+import io.vertxraft.leveldb.impl.snapshot.WorkingDirectory;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.SnapshotChunk;
@@ -108,6 +109,7 @@ class SnapshotFaultTest {
               new SnapshotPaths(HOME, "g1"),
               "c",
               thread,
+              new WorkingDirectory(disk, HOME),
               new SnapshotSpaceGuard(
                   HOME,
                   options.settings(),

@@ -24,7 +24,7 @@ public final class QuickChecksum {
 
   /** Implemented by an open snapshot that has verified its files against the manifest. */
   public interface Source {
-    /** Returns the checksum of the content that has matched a file's hash. */
+    /** Returns the checksum of the content that has matched a file's hash, once it is read. */
     long quickChecksum(String file);
   }
 }

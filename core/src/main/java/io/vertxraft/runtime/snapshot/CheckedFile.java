@@ -43,8 +43,9 @@ final class CheckedFile {
   private static Check checkOf(SnapshotFile file, StoredSnapshot snapshot) {
     if (snapshot instanceof QuickChecksum.Source verified) {
       QuickChecksum sum = new QuickChecksum();
-      long expected = verified.quickChecksum(file.name());
-      return new Check(bytes -> sum.update(bytes, bytes.length), () -> sum.value() == expected);
+      return new Check(
+          bytes -> sum.update(bytes, bytes.length),
+          () -> sum.value() == verified.quickChecksum(file.name()));
     }
     MessageDigest digest = Digests.sha256();
     return new Check(

@@ -9,6 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.WriteStream;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.runtime.calls.DrainSignal;
+import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 
 /**
  * The {@link SnapshotWriter} that the state machine receives. It passes all data to a {@link Sink}.
@@ -40,6 +42,9 @@ final class DraftWriter implements SnapshotWriter {
 
     /** Ends a file; {@code done} is called as in {@link #append}. */
     void end(String file, Handler<Throwable> done);
+
+    /** Has a call add a whole file to the draft; {@code done} is called as in {@link #append}. */
+    void add(String file, Function<SnapshotDraft, Future<Void>> call, Handler<Throwable> done);
   }
 
   private final long lastIndex;
@@ -78,15 +83,27 @@ final class DraftWriter implements SnapshotWriter {
 
   @Override
   public WriteStream<Buffer> file(String name) {
+    claim(name);
+    FileStream stream = new FileStream(name);
+    open.add(stream);
+    sink.begin(name);
+    return stream;
+  }
+
+  /** Adds a whole file through a call of the storage, which runs on the node's context. */
+  Future<Void> add(String name, Function<SnapshotDraft, Future<Void>> call) {
+    claim(name);
+    Promise<Void> added = context.promise();
+    sink.add(name, call, cause -> onContext(() -> added.complete(null, cause)));
+    return added.future();
+  }
+
+  private void claim(String name) {
     // Some file systems are case-insensitive.
     if (!names.add(SnapshotFile.requireName(name).toLowerCase(Locale.ROOT))) {
       throw new IllegalArgumentException(
           format("the snapshot has a file '%s' already, or one that differs in case only", name));
     }
-    FileStream stream = new FileStream(name);
-    open.add(stream);
-    sink.begin(name);
-    return stream;
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.vertxraft.runtime.snapshot;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.spi.Room;
-import io.vertxraft.spi.StorageException;
 
 /**
  * A save that has failed for lack of disk space. The size of a snapshot is known only once it is
@@ -23,9 +22,7 @@ record Misfit(long lastIndex, long writtenBytes, long usableBytes, boolean wasAl
   /** Returns null if the save had another cause, or the storage has no budget. */
   static Misfit of(Throwable cause, SnapshotSave save, Room after) {
     Room before = save.roomAtStart();
-    boolean isFull =
-        cause instanceof StorageException e && e.kind() == StorageException.Kind.DISK_FULL;
-    return isFull && before.budget() != null
+    return SnapshotCatalog.isFull(cause) && before.budget() != null
         ? new Misfit(
             save.lastIndex(),
             save.bytesDone(),

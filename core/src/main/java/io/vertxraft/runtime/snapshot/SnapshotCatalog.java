@@ -149,6 +149,10 @@ final class SnapshotCatalog {
             cause -> isCorrupt(cause) ? lookAfter(delete(lastIndex)) : Future.succeededFuture());
   }
 
+  static boolean isFull(Throwable cause) {
+    return cause instanceof StorageException e && e.kind() == StorageException.Kind.DISK_FULL;
+  }
+
   static boolean isCorrupt(Throwable cause) {
     return cause instanceof StorageException e && e.kind() == StorageException.Kind.CORRUPT;
   }

@@ -18,6 +18,8 @@ import io.vertxraft.SnapshotsUnsupportedException;
 import io.vertxraft.consensus.Effects;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.Witnesses;
+import io.vertxraft.impl.layers.LayeredState;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.runtime.apply.Applier;
@@ -32,6 +34,7 @@ import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -60,7 +63,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   private SnapshotServer server;
   private SpaceReclaimer reclaimer;
-  private SnapshotSave save;
+  private volatile SnapshotSave save;
+
+  /** Empty unless the state machine and the storage both support a state in files. */
+  private final Optional<MemberFiles> files;
 
   /** Whether the disk budget requires a snapshot. */
   private boolean needsSpace;
@@ -110,8 +116,41 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     this.triggers =
         new SaveTriggers(
             parts.scheduler(), options, applier.sizes(), catalog.newestIndex(), this::saveIfDue);
+    this.files = parts.features().layered().flatMap(this::storeInFiles);
     if (parts.storage().snapshots() == SnapshotStorage.none()) {
       unsupported = "the storage keeps no snapshots";
+    }
+  }
+
+  private Optional<MemberFiles> storeInFiles(LayeredState state) {
+    if (!(parts.storage().snapshots() instanceof WorkingFiles.Source source)) {
+      return Optional.empty();
+    }
+    MemberFiles created = new MemberFiles(parts, source.workingFiles(), new FilesOwner());
+    state.storeIn(created);
+    return Optional.of(created);
+  }
+
+  private final class FilesOwner implements MemberFiles.Owner {
+    @Override
+    public DraftWriter writer() {
+      SnapshotSave current = save;
+      return current == null ? null : current.writer();
+    }
+
+    @Override
+    public StoredReader reader() {
+      return loader.reader();
+    }
+
+    @Override
+    public void lacksSpace() {
+      saveIfDue();
+    }
+
+    @Override
+    public void corrupt(Throwable cause) {
+      parts.storageFailed(cause);
     }
   }
 
@@ -162,6 +201,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     triggers.stop();
     compactor.stop();
     cacheLimit.stop();
+    files.ifPresent(present -> present.stop(cause));
     if (server != null) {
       server.stop();
       reclaimer.stop();
@@ -582,6 +622,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   /** Records that the snapshot ending at {@code index} is loaded. */
   public void restored(long index) {
+    files.ifPresent(MemberFiles::verifyLoaded);
     if (installer.restored(index)) {
       report.installed(index);
       triggers.taken(index, applier.sizes().total());

@@ -41,7 +41,7 @@ public final class SnapshotLoader implements Applier.Loader {
   /** The snapshot that recovery has opened and verified, or null. */
   private StoredSnapshot opened;
 
-  private Load current;
+  private volatile Load current;
 
   /**
    * Creates an idle loader.
@@ -66,6 +66,11 @@ public final class SnapshotLoader implements Applier.Loader {
     return current.result.future();
   }
 
+  /** Returns the reader that the state machine has last received; may be called on any thread. */
+  StoredReader reader() {
+    return current.reader;
+  }
+
   /** Aborts the current load and closes any open snapshot. */
   void stop(String why) {
     if (current != null) {
@@ -84,7 +89,7 @@ public final class SnapshotLoader implements Applier.Loader {
     private final Promise<SessionTable> result = Promise.promise();
     private final RaftScheduler.Timer timer;
     private StoredSnapshot snapshot;
-    private StoredReader reader;
+    private volatile StoredReader reader;
     private SessionTable sessions;
     private boolean over;
 

@@ -12,9 +12,9 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.calls.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.SilenceTimer;
 import io.vertxraft.runtime.context.StateMachineFailures;
 import io.vertxraft.runtime.hosting.Slots;
-import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.SnapshotChunk;
 import io.vertxraft.spi.SnapshotDraft;
@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Saves one snapshot. The state is captured between two batches. The data that the state machine
@@ -54,6 +55,8 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   private enum Kind {
     BEGIN,
     DATA,
+    /** A whole file that the storage adds by itself. */
+    LINK,
     END
   }
 
@@ -63,6 +66,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     final String file;
     final Buffer data;
     final Handler<Throwable> done;
+    Function<SnapshotDraft, Future<Void>> link;
     int handedOver;
     int underWay;
     boolean finished;
@@ -99,10 +103,10 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   private long startedAt;
 
   /** Null while the save waits for a slot. */
-  private RaftScheduler.Timer timer;
+  private SilenceTimer timer;
 
   private CallbackGuard guard;
-  private DraftWriter writer;
+  private volatile DraftWriter writer;
   private SnapshotManifest head;
   private SnapshotDraft draft;
   private long sum;
@@ -166,11 +170,12 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     startedAt = parts.scheduler().nanoTime();
     long longestMs = parts.options().getSnapshots().getSaveTimeoutMs();
     timer =
-        parts
-            .scheduler()
-            .schedule(
-                TimeUnit.MILLISECONDS.toNanos(longestMs),
-                () -> giveUp(new VertxException(tooLong(longestMs), true)));
+        new SilenceTimer(
+            parts.scheduler(),
+            TimeUnit.MILLISECONDS.toNanos(longestMs),
+            () -> true,
+            () -> giveUp(new VertxException(tooLong(longestMs), true)));
+    timer.restart();
     applier.callBetweenBatches(this);
   }
 
@@ -181,6 +186,11 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
             : publishing ? "the disk has not finished" : "the state machine has not finished";
     return format(
         "the snapshot was not saved within snapshots.saveTimeoutMs = %d: %s", longestMs, waitedFor);
+  }
+
+  /** Returns null until the state is captured; may be called on any thread. */
+  DraftWriter writer() {
+    return writer;
   }
 
   String why() {
@@ -314,13 +324,25 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     add(new Item(Kind.END, file, Buffer.buffer(), done));
   }
 
+  @Override
+  public void add(
+      String file, Function<SnapshotDraft, Future<Void>> call, Handler<Throwable> done) {
+    Item item = new Item(Kind.LINK, file, Buffer.buffer(), done);
+    item.link = call;
+    add(item);
+  }
+
+  static VertxException ended() {
+    return new VertxException("the snapshot is no longer being saved", true);
+  }
+
   private void add(Item item) {
     parts
         .scheduler()
         .execute(
             () -> {
               if (over) {
-                item.finish(new VertxException("the snapshot is no longer being saved", true));
+                item.finish(ended());
               } else {
                 queue.add(item);
                 // On a virtual thread saveSnapshot may await this write before it returns.
@@ -388,7 +410,11 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     item.handedOver = end;
     item.underWay++;
     underWay++;
-    GuardedCalls.guarded(() -> draft.append(item.file, SnapshotChunk.of(piece)))
+    GuardedCalls.guarded(
+            () ->
+                item.kind == Kind.LINK
+                    ? item.link.apply(draft)
+                    : draft.append(item.file, SnapshotChunk.of(piece)))
         .onComplete(done -> appended(item, piece.length(), done.cause()));
     return true;
   }
@@ -402,6 +428,10 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
       return;
     }
     bytesDone += bytes;
+    if (item.kind == Kind.LINK) {
+      // The timeout is for the part of the state that fits the heap, and for each layer.
+      timer.heard();
+    }
     if (item.underWay == 0 && item.handedOver == item.data.length()) {
       handedOver.remove(item);
       item.finish(null);
@@ -439,7 +469,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
       listener.savedLate(manifest);
     } else {
       over = true;
-      timer.cancel();
+      timer.stop();
       slot.release();
       listener.saved(this, manifest);
     }
@@ -458,7 +488,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     }
     over = true;
     if (timer != null) {
-      timer.cancel();
+      timer.stop();
     }
     slot.release();
     applier.forget(this);

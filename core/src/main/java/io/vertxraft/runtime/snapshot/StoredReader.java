@@ -16,10 +16,13 @@ import io.vertxraft.spi.SnapshotChunk;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StoredSnapshot;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /**
  * The state machine's view of an open snapshot. Confined to the state machine's context; the
@@ -35,6 +38,7 @@ final class StoredReader implements SnapshotReader {
 
   private final StoredSnapshot snapshot;
   private final SnapshotManifest manifest;
+  private final Map<String, SnapshotFile> byName = new HashMap<>();
   private final RaftScheduler scheduler;
   private final CallbackGuard context;
   private final Set<CheckedFile> begun = new LinkedHashSet<>();
@@ -53,6 +57,7 @@ final class StoredReader implements SnapshotReader {
     this.manifest = snapshot.manifest();
     this.scheduler = scheduler;
     this.context = context;
+    manifest.files().forEach(file -> byName.put(file.name(), file));
   }
 
   /** Fails all further reads; called on the node's context. */
@@ -86,7 +91,7 @@ final class StoredReader implements SnapshotReader {
   }
 
   private SnapshotFile described(String file) {
-    SnapshotFile found = manifest.file(file);
+    SnapshotFile found = byName.get(file);
     if (found == null) {
       throw new IllegalArgumentException(
           format("the snapshot has no file '%s', but %s", file, files()));
@@ -111,6 +116,19 @@ final class StoredReader implements SnapshotReader {
     Promise<Buffer> whole = context.promise();
     readToEnd(begin(name), Buffer.buffer((int) bytes), whole);
     return whole.future();
+  }
+
+  /** Takes a whole file through a call of the storage, which runs on the node's context. */
+  <T> Future<T> take(String name, BiFunction<StoredSnapshot, SnapshotFile, Future<T>> call) {
+    SnapshotFile file = described(name);
+    Promise<T> taken = context.promise();
+    scheduler.execute(
+        () ->
+            GuardedCalls.<T>guarded(
+                    () -> closed == null ? call.apply(snapshot, file) : Future.failedFuture(closed))
+                .onFailure(context::fail)
+                .onComplete(done -> context.execute(() -> taken.handle(done))));
+    return taken.future();
   }
 
   private CheckedFile begin(String name) {

@@ -158,6 +158,11 @@ public final class DiskSpaceGuard {
         0, Math.min(reportedBytes - floorBytes, room.usableBytes() - DiskQuota.FLOOR_BYTES));
   }
 
+  /** Returns the size of the file system at the last measurement, or the quota if it is smaller. */
+  public long volumeBytes() {
+    return Math.min(reportedTotalBytes, quota.limitBytes());
+  }
+
   /** Runs {@link DiskQuota#maintain} with the last measurement. */
   public boolean maintainQuota() {
     return quota.maintain(reportedBytes, room.low());

@@ -65,7 +65,11 @@ public final class FileTrees {
 
   /** Writes all bytes, continuing after short writes. */
   public static void write(OpenFile file, Path path, byte[] bytes) throws IOException {
-    ByteBuffer left = ByteBuffer.wrap(bytes);
+    write(file, path, ByteBuffer.wrap(bytes));
+  }
+
+  /** Writes the remaining bytes of a buffer, continuing after short writes. */
+  public static void write(OpenFile file, Path path, ByteBuffer left) throws IOException {
     while (left.hasRemaining()) {
       if (file.write(left) <= 0) {
         throw new FileSystemException(path.toString(), null, "the write made no progress");

@@ -69,6 +69,11 @@ final class DraftDirectory implements SnapshotDraft {
 
   @Override
   public Future<Void> append(String file, SnapshotChunk chunk) {
+    return write(file, SteppedTask.once(() -> content.append(file, chunk)));
+  }
+
+  /** Runs a task that adds to a file, after the earlier ones. */
+  Future<Void> write(String file, SteppedTask<Void> work) {
     if (group.isClosed()) {
       return Future.failedFuture(group.closedFailure());
     }
@@ -86,7 +91,7 @@ final class DraftDirectory implements SnapshotDraft {
     } catch (IllegalArgumentException e) {
       return Future.failedFuture(e);
     }
-    return group.submit(lane, what(), SteppedTask.once(() -> content.append(file, chunk)));
+    return group.submit(lane, what(), work);
   }
 
   @Override

@@ -33,7 +33,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DraftFiles implements Closeable {
   private static final class Growing {
     final MessageDigest digest;
+
+    /** Null if the file need not be read back. */
     final QuickChecksum quick;
+
     long bytes;
 
     /** Known once the file is complete. */
@@ -187,6 +190,7 @@ final class DraftFiles implements Closeable {
   /**
    * Adopts an existing file that has been verified.
    *
+   * @param quick null if it need not be read back
    * @param durable whether it has been synced
    */
   void adoptComplete(SnapshotFile wanted, QuickChecksum quick, boolean durable) {
@@ -234,9 +238,11 @@ final class DraftFiles implements Closeable {
     return file != null && file.sha256 != null;
   }
 
-  /** Creates the parent directory of a file that the caller moves into place. */
-  void prepare(String name) throws IOException {
-    createDirectory(SnapshotPaths.file(directory, name).getParent());
+  /** Creates the parent directory of a file that the caller puts in place, and returns its path. */
+  Path prepare(String name) throws IOException {
+    Path path = SnapshotPaths.file(directory, name);
+    createDirectory(path.getParent());
+    return path;
   }
 
   /** Returns the bytes that remain to be received. */
@@ -274,14 +280,24 @@ final class DraftFiles implements Closeable {
     }
     List<SnapshotFile> sealed = new ArrayList<>();
     growing.forEach(
-        (name, file) -> sealed.add(new SnapshotFile(name, file.bytes, FileHash.hex(file.digest))));
+        (name, file) ->
+            sealed.add(
+                new SnapshotFile(
+                    name,
+                    file.bytes,
+                    file.sha256 == null ? FileHash.hex(file.digest) : file.sha256)));
     return sealed;
   }
 
-  /** Returns the quick checksum of each sealed file, by its name. */
+  /** Returns the quick checksum of each sealed file that must be read back, by its name. */
   Map<String, Long> quickChecksums() {
     Map<String, Long> sums = new HashMap<>();
-    growing.forEach((name, file) -> sums.put(name, file.quick.value()));
+    growing.forEach(
+        (name, file) -> {
+          if (file.quick != null) {
+            sums.put(name, file.quick.value());
+          }
+        });
     return sums;
   }
 

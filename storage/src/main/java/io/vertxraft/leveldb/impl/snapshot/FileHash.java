@@ -32,8 +32,9 @@ public final class FileHash implements Closeable {
   /** Null if only the quick checksum is needed. */
   private MessageDigest digest = Digests.sha256();
 
-  private final ByteBuffer piece;
+  private ByteBuffer piece;
   private long done;
+  private boolean isClosed;
 
   /** Opens a file to hash its current content, which is also written to {@code sink}. */
   FileHash(FileCalls files, Path file, Sink sink) throws IOException {
@@ -46,7 +47,6 @@ public final class FileHash implements Closeable {
       open.close();
       throw e;
     }
-    this.piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, bytes));
   }
 
   FileHash(FileCalls files, Path file) throws IOException {
@@ -70,6 +70,7 @@ public final class FileHash implements Closeable {
 
   /** Hashes one chunk. Returns true if it was the last. */
   boolean step() throws IOException {
+    piece = piece == null ? ByteBuffer.allocate((int) Math.min(PIECE_BYTES, bytes)) : piece;
     piece.clear().limit((int) Math.min(piece.capacity(), bytes - done));
     int read = FileTrees.read(open, piece, done);
     if (read < piece.limit()) {
@@ -101,6 +102,9 @@ public final class FileHash implements Closeable {
 
   @Override
   public void close() throws IOException {
-    open.close();
+    if (!isClosed) {
+      isClosed = true;
+      open.close();
+    }
   }
 }

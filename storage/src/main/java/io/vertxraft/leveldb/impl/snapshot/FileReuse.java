@@ -1,17 +1,16 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
-import io.vertxraft.impl.bytes.QuickChecksum;
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
-import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
-import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
+import io.vertxraft.spi.StorageException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,139 +18,121 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reuses identical files of published snapshots in a received draft, so that they need not be
- * downloaded. A file is hard-linked, or copied if that fails, and is accepted only after its hash
- * has been verified.
+ * Reuses identical files of published snapshots and of the state in a received draft, so that they
+ * need not be downloaded. A file is accepted only after its hash has been verified, unless it is a
+ * trusted layer.
  */
 final class FileReuse implements Closeable {
   private static final System.Logger LOG = Logs.of(FileReuse.class);
 
+  /**
+   * A file that can be reused.
+   *
+   * @param isDurable whether it has been synced
+   * @param isTrusted whether a link needs no verification
+   */
+  private record Source(Path path, boolean isDurable, boolean isTrusted) {}
+
+  private final GroupSnapshots group;
   private final FileCalls files;
-  private final SnapshotPaths paths;
-  private final SnapshotSpaceGuard room;
   private final DraftFiles content;
+  private final Map<String, Source> sources = new HashMap<>();
 
   /** The temporary path of a file that has not been verified yet. */
   private final Path unproven;
 
-  private FileHash hash;
-  private OpenFile copy;
+  private FileLink link;
 
   /** Creates the helper for the received draft whose files are {@code content}. */
   FileReuse(GroupSnapshots group, DraftFiles content) {
+    this.group = group;
     this.files = group.files();
-    this.paths = group.paths();
-    this.room = group.room();
     this.content = content;
-    this.unproven = paths.receiving().resolve("borrowed");
+    this.unproven = group.paths().receiving().resolve("borrowed");
   }
 
-  /**
-   * Returns the steps that reuse the matching files.
-   *
-   * @param wanted the manifest of the draft
-   * @param published snapshots that are pinned until the steps are done
-   */
-  List<SteppedTask.Step> plan(SnapshotManifest wanted, List<SnapshotManifest> published) {
-    Map<String, Path> sources = new HashMap<>();
+  /** Finds the sources, given the snapshots that are pinned until all steps are done. */
+  void look(List<SnapshotManifest> published) {
+    for (WorkingFile file : group.presentWorkingFiles()) {
+      sources.put(identity(file.sha256(), file.bytes()), new Source(file.path(), false, false));
+    }
     for (SnapshotManifest snapshot : published) {
-      Path directory = paths.snapshot(snapshot.lastIndex());
+      Path directory = group.paths().snapshot(snapshot.lastIndex());
       for (SnapshotFile file : snapshot.files()) {
-        sources.put(identity(file), SnapshotPaths.file(directory, file.name()));
+        sources.put(
+            identity(file.sha256(), file.bytes()),
+            new Source(
+                SnapshotPaths.file(directory, file.name()), true, group.trusts(snapshot, file)));
       }
     }
+  }
+
+  private static String identity(String sha256, long bytes) {
+    return sha256 + bytes;
+  }
+
+  /** Returns whether a file can probably be had without reading it. */
+  boolean hasTrusted(SnapshotFile file) {
+    Source source = sources.get(identity(file.sha256(), file.bytes()));
+    return source != null && source.isTrusted();
+  }
+
+  /** Returns the steps that reuse the files of the draft's manifest. */
+  List<SteppedTask.Step> plan(SnapshotManifest wanted) {
     List<SteppedTask.Step> steps = new ArrayList<>();
     for (SnapshotFile file : wanted.files()) {
-      Path source = sources.get(identity(file));
+      Source source = sources.get(identity(file.sha256(), file.bytes()));
       if (source != null && file.bytes() > 0 && !content.isComplete(file.name())) {
-        steps.add(() -> begin(source));
         steps.add(() -> takeOver(source, file));
       }
     }
     return steps;
   }
 
-  private static String identity(SnapshotFile file) {
-    return file.sha256() + file.bytes();
-  }
-
-  private boolean begin(Path source) throws IOException {
-    if (files.kind(source) != Kind.FILE) {
-      return true;
+  private boolean takeOver(Source source, SnapshotFile wanted) throws IOException {
+    if (link == null) {
+      if (files.kind(source.path()) != Kind.FILE) {
+        return true;
+      }
+      link = new FileLink(group, source.path(), unproven, wanted, source.isTrusted());
     }
     try {
-      files.link(unproven, source);
-      hash = new FileHash(files, unproven);
-      return true;
-    } catch (UnsupportedOperationException | IOException e) {
-      LOG.log(System.Logger.Level.DEBUG, "copying a file that cannot be linked", e);
-      FileTrees.delete(files, unproven);
-    }
-    hash = new FileHash(files, source, this::copy);
-    room.require(hash.bytes());
-    copy = files.create(unproven);
-    return true;
-  }
-
-  private void copy(ByteBuffer piece) throws IOException {
-    while (piece.hasRemaining()) {
-      if (copy.write(piece) <= 0) {
-        throw new IOException("the write made no progress on " + unproven);
+      if (!link.step()) {
+        return false;
       }
-    }
-  }
-
-  private boolean takeOver(Path source, SnapshotFile wanted) throws IOException {
-    if (hash == null) {
+    } catch (StorageException e) {
+      reject(source, e);
       return true;
     }
-    String nature = "it does not match its manifest";
-    boolean good = false;
-    QuickChecksum quick = hash.quick();
-    try {
-      if (hash.bytes() == wanted.bytes()) {
-        if (!hash.step()) {
-          return false;
-        }
-        good = hash.sha256Hex().equals(wanted.sha256());
-        if (copy != null) {
-          copy.sync();
-        }
-      }
-    } catch (IOException e) {
-      if (!StorageErrors.isMediaError(e)) {
-        throw e;
-      }
-      nature = e.toString();
-    }
+    content.remove(wanted.name());
+    files.move(unproven, content.prepare(wanted.name()));
+    content.adoptComplete(wanted, link.quick(), link.isLinked() && source.isDurable());
     close();
-    if (good) {
-      content.remove(wanted.name());
-      content.prepare(wanted.name());
-      files.move(unproven, SnapshotPaths.file(paths.receiving(), wanted.name()));
-      content.adoptComplete(wanted, quick, true);
-    } else {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "snapshot file ''{0}'' is corrupt ({1}): fetching it from a peer instead."
-              + " Check the disk",
-          source,
-          nature);
-      FileTrees.delete(files, unproven);
-    }
     return true;
+  }
+
+  private void reject(Source source, StorageException cause) throws IOException {
+    if (!SnapshotErrors.isCorrupt(cause)) {
+      throw cause;
+    }
+    LOG.log(
+        System.Logger.Level.WARNING,
+        () ->
+            format(
+                "file '%s' is corrupt: fetching it from a peer instead. Check the disk",
+                source.path()),
+        cause);
+    close();
+    FileTrees.delete(files, unproven);
   }
 
   /** Closes the file that is being reused, if any. */
   @Override
   public void close() throws IOException {
-    FileHash openHash = hash;
-    OpenFile openCopy = copy;
-    hash = null;
-    copy = null;
-    try (openHash;
-        openCopy) {
-      // Closes both, even if one fails.
+    FileLink open = link;
+    link = null;
+    if (open != null) {
+      open.close();
     }
   }
 }

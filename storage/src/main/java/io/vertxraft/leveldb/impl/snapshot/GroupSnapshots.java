@@ -3,13 +3,16 @@ package io.vertxraft.leveldb.impl.snapshot;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
+import io.vertxraft.leveldb.impl.directory.Threads;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread.Lane;
 import io.vertxraft.spi.SnapshotDraft;
+import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;
@@ -30,13 +33,14 @@ import java.util.function.LongConsumer;
  * Stores the snapshots of one group as directories. Methods are called on the group's context, and
  * all file I/O runs on the {@link SnapshotThread}.
  */
-public final class GroupSnapshots implements SnapshotStorage {
+public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Source {
   private static final System.Logger LOG = Logs.of(GroupSnapshots.class);
 
   private final FileCalls files;
   private final SnapshotPaths paths;
   private final String clusterId;
   private final SnapshotThread thread;
+  private final WorkingDirectory workingDirectory;
   private final SnapshotSpaceGuard room;
   private final Function<SnapshotManifest, Future<Void>> raiseFormat;
   private final Executor context;
@@ -57,6 +61,12 @@ public final class GroupSnapshots implements SnapshotStorage {
   private DraftDirectory received;
   private boolean closed;
 
+  /** Null until it is asked for. */
+  private volatile GroupFiles working;
+
+  /** The last index of the snapshots that may share a corrupt layer. */
+  private volatile long distrustedIndex;
+
   /**
    * Creates the storage. Call {@link #look} to load the existing snapshots.
    *
@@ -68,6 +78,7 @@ public final class GroupSnapshots implements SnapshotStorage {
       SnapshotPaths paths,
       String clusterId,
       SnapshotThread thread,
+      WorkingDirectory workingDirectory,
       SnapshotSpaceGuard room,
       LongConsumer newestBytes,
       Function<SnapshotManifest, Future<Void>> raiseFormat,
@@ -78,6 +89,7 @@ public final class GroupSnapshots implements SnapshotStorage {
     this.paths = paths;
     this.clusterId = clusterId;
     this.thread = thread;
+    this.workingDirectory = workingDirectory;
     this.room = room;
     this.context = context;
     this.saving = thread.lane();
@@ -99,6 +111,7 @@ public final class GroupSnapshots implements SnapshotStorage {
     }
     for (Path child : files.list(group)) {
       long index = SnapshotPaths.index(child);
+      distrustedIndex = Math.max(distrustedIndex, SnapshotPaths.distrustedIndex(child));
       if (SnapshotPaths.isLeftover(child)) {
         tidy(child);
       } else if (index > 0) {
@@ -289,6 +302,54 @@ public final class GroupSnapshots implements SnapshotStorage {
             });
   }
 
+  @Override
+  public WorkingFiles workingFiles() {
+    if (working == null) {
+      working = new GroupFiles(this, workingDirectory, housekeeping);
+    }
+    return working;
+  }
+
+  /** Returns the files that the state has now. Thread-safe. */
+  List<WorkingFile> presentWorkingFiles() {
+    return working == null ? List.of() : working.present();
+  }
+
+  /** Returns whether a file of a snapshot may be linked without being read. Thread-safe. */
+  boolean trusts(SnapshotManifest snapshot, SnapshotFile file) {
+    return WorkingFiles.isLayer(file) && snapshot.lastIndex() > distrustedIndex;
+  }
+
+  /** Implements {@link WorkingFiles#distrustSnapshots}. */
+  void distrust() {
+    long newest = Math.max(registry.newestIndex(), Math.max(lastIndex(saved), lastIndex(received)));
+    if (newest > distrustedIndex) {
+      distrustedIndex = newest;
+      SteppedTask<Void> mark = new SteppedTask<>();
+      mark.then(() -> FileTrees.createDirectories(files, paths.distrust(newest)));
+      // Without the mark, the next process finds the corruption again.
+      submit(housekeeping, "Recording a corrupt layer", mark)
+          .onFailure(cause -> LOG.log(System.Logger.Level.WARNING, cause.getMessage()));
+    }
+  }
+
+  private static long lastIndex(DraftDirectory draft) {
+    return draft == null ? 0 : draft.manifest().lastIndex();
+  }
+
+  /** Handles a corrupt layer of a snapshot. Runs on the snapshot thread. */
+  void foundCorrupt(SnapshotFile layer, Throwable cause) {
+    boolean isInUse =
+        presentWorkingFiles().stream()
+            .anyMatch(file -> file.isShared() && file.sha256().equals(layer.sha256()));
+    onContext(isInUse ? () -> working.foundCorrupt(cause) : this::distrust);
+  }
+
+  /** Runs a task on the group's context. Thread-safe. */
+  void onContext(Runnable task) {
+    Threads.post(context, task);
+  }
+
   /** Runs a task on a lane and completes on the group's context. */
   <T> Future<T> submit(Lane lane, String what, SteppedTask<T> work) {
     if (closed) {
@@ -329,6 +390,10 @@ public final class GroupSnapshots implements SnapshotStorage {
     for (OpenSnapshot snapshot : opened) {
       lanes.add(snapshot.lane());
       cleanups.add(snapshot::release);
+    }
+    if (working != null) {
+      lanes.add(working.lane());
+      cleanups.add(working::release);
     }
     AtomicInteger left = new AtomicInteger(lanes.size());
     Runnable last = () -> lastTurn(housekeeping, () -> {}, done);

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.impl.bytes.QuickChecksum;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread.Lane;
 import io.vertxraft.spi.SnapshotChunk;
@@ -16,9 +17,15 @@ import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** A pinned, published snapshot, which is verified before it can be read. */
+/**
+ * A pinned, published snapshot, which is verified before it can be read. A trusted layer is
+ * verified by its first read instead.
+ */
 final class OpenSnapshot implements StoredSnapshot, QuickChecksum.Source {
   private final GroupSnapshots group;
   private final Lane lane;
@@ -27,10 +34,13 @@ final class OpenSnapshot implements StoredSnapshot, QuickChecksum.Source {
   private final Map<String, SnapshotFile> byName = new HashMap<>();
   private final OpenFiles open;
   private Future<Void> closed;
-  private volatile Map<String, Long> quickChecksums;
+  private final Map<String, Long> quickChecksums = new ConcurrentHashMap<>();
 
   /** Confined to the snapshot thread. */
   private boolean released;
+
+  /** The names of the layers that have not been read yet. Confined to the snapshot thread. */
+  private final Set<String> unread = new HashSet<>();
 
   /** Wraps a snapshot that the caller has pinned in {@link PublishedSnapshots}. */
   OpenSnapshot(GroupSnapshots group, Lane lane, SnapshotManifest manifest) {
@@ -50,7 +60,8 @@ final class OpenSnapshot implements StoredSnapshot, QuickChecksum.Source {
   Future<StoredSnapshot> verify() {
     Verification verification =
         new Verification(group.files(), directory, manifest)
-            .knowing(group.registry().quickChecksums(manifest.lastIndex()));
+            .knowing(group.registry().quickChecksums(manifest.lastIndex()))
+            .skipping(file -> group.trusts(manifest, file) && unread.add(file.name()));
     SteppedTask<StoredSnapshot> work =
         new SteppedTask<>() {
           @Override
@@ -65,12 +76,21 @@ final class OpenSnapshot implements StoredSnapshot, QuickChecksum.Source {
     work.repeat(verification::step);
     work.then(
         () -> {
-          quickChecksums = verification.quickChecksums();
+          quickChecksums.putAll(verification.quickChecksums());
           group.registry().verified(manifest.lastIndex(), quickChecksums);
           group.thread().opened(open);
         });
     work.result(this);
     return group.submit(lane, "Opening a snapshot", work);
+  }
+
+  /** Returns whether this process has hashed a file. */
+  boolean hasHashed(SnapshotFile file) {
+    return quickChecksums.containsKey(file.name());
+  }
+
+  Path path(SnapshotFile file) {
+    return SnapshotPaths.file(directory, file.name());
   }
 
   @Override
@@ -101,14 +121,35 @@ final class OpenSnapshot implements StoredSnapshot, QuickChecksum.Source {
                   "%d bytes at %d of '%s' are not in the snapshot at index %d",
                   bytesMax, offset, file, manifest.lastIndex())));
     }
-    SteppedTask<SnapshotChunk> work = new SteppedTask<>();
+    FileCheck check =
+        new FileCheck(group.files(), path(described), described).knowing(quickChecksums.get(file));
+    SteppedTask<SnapshotChunk> work =
+        new SteppedTask<>() {
+          @Override
+          public void failed(Throwable cause) throws IOException {
+            if (WorkingFiles.isLayer(described) && SnapshotErrors.isCorrupt(cause)) {
+              group.foundCorrupt(described, cause);
+            }
+            check.close();
+          }
+        };
+    work.repeat(() -> !unread.contains(file) || verifyLayer(file, check));
     work.then(() -> work.result(readNow(described, offset, bytesMax, deflate)));
     return group.submit(lane, "Reading a snapshot", work);
   }
 
+  private boolean verifyLayer(String file, FileCheck check) throws IOException {
+    if (!check.step()) {
+      return false;
+    }
+    unread.remove(file);
+    quickChecksums.put(file, check.quick().value());
+    return true;
+  }
+
   private SnapshotChunk readNow(SnapshotFile file, long offset, int bytesMax, boolean deflate)
       throws IOException {
-    Path path = SnapshotPaths.file(directory, file.name());
+    Path path = path(file);
     ByteBuffer piece = ByteBuffer.allocate((int) Math.min(bytesMax, file.bytes() - offset));
     if (piece.hasRemaining()) {
       try {

@@ -8,12 +8,13 @@ import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * Publishes a draft as a snapshot.
  *
- * <p>The content is synced, the directory is renamed durably, and then every byte is verified. A
- * directory with a snapshot name is therefore always complete, and only a verified snapshot is
+ * <p>The content is synced, the directory is renamed durably, and then every new byte is verified.
+ * A directory with a snapshot name is therefore always complete, and only a verified snapshot is
  * reported as published.
  */
 final class PublishTask extends SteppedTask<SnapshotManifest> {
@@ -57,10 +58,7 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
     then(() -> FileTrees.sync(files, content.directories()));
     repeat(this::claimName);
     then(this::rename);
-    then(
-        () ->
-            verification =
-                new Verification(files, target, this.manifest).knowing(content.quickChecksums()));
+    then(this::planVerification);
     repeat(() -> verification.step());
     then(() -> finish(this.manifest));
   }
@@ -91,7 +89,11 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
     if (published != null) {
       held = true;
       skipRest();
-      then(() -> verification = new Verification(files, target, published));
+      then(
+          () ->
+              verification =
+                  new Verification(files, target, published)
+                      .skipping(file -> group.trusts(published, file)));
       repeat(() -> verification.step());
       // Delete the draft only now: it may have to replace a corrupt published snapshot.
       then(() -> FileTrees.delete(files, draft));
@@ -114,6 +116,14 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
     files.move(draft, target);
     renamed = true;
     files.sync(paths.group());
+  }
+
+  private void planVerification() {
+    Map<String, Long> written = content.quickChecksums();
+    verification =
+        new Verification(files, target, manifest)
+            .knowing(written)
+            .skipping(file -> !written.containsKey(file.name()));
   }
 
   private void finish(SnapshotManifest published) {

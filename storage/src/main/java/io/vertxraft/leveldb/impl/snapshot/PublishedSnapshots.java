@@ -58,6 +58,11 @@ final class PublishedSnapshots {
     return manifests;
   }
 
+  /** Returns the highest index, even if its snapshot is being deleted; 0 if there is none. */
+  synchronized long newestIndex() {
+    return entries.isEmpty() ? 0 : entries.firstKey();
+  }
+
   synchronized void put(SnapshotManifest manifest) {
     entries.put(manifest.lastIndex(), new Entry(manifest));
     reportNewest();

@@ -21,8 +21,8 @@ import java.util.TreeMap;
  * Prepares the draft of a snapshot from a peer. Resumes an interrupted download, and reuses files
  * of published snapshots.
  *
- * <p>Every kept file is read and hashed. An incomplete file is kept only if the manifest of the
- * earlier draft describes the same file.
+ * <p>Every kept file is read and hashed, except for a layer that can be linked again. An incomplete
+ * file is kept only if the manifest of the earlier draft describes the same file.
  */
 final class ReceiveTask extends SteppedTask<SnapshotDraft> {
   private static final System.Logger LOG = Logs.of(ReceiveTask.class);
@@ -58,9 +58,10 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
     manifest.files().forEach(file -> wantedByName.put(file.name(), file));
     then(() -> group.room().requireNotLow(manifest));
     then(() -> group.thread().opened(content));
+    then(() -> reuse.look(published));
     then(this::look);
     then(this::describe);
-    then(() -> next(reuse.plan(manifest, published)));
+    then(() -> next(reuse.plan(manifest)));
     then(this::finish);
   }
 
@@ -79,7 +80,7 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
     List<Step> steps = new ArrayList<>();
     for (Map.Entry<Path, Kind> file : found.entrySet()) {
       SnapshotFile wanted = wantedByName.get(SnapshotPaths.name(root, file.getKey()));
-      if (wanted == null || file.getValue() != Kind.FILE) {
+      if (wanted == null || file.getValue() != Kind.FILE || reuse.hasTrusted(wanted)) {
         files.delete(file.getKey());
       } else {
         steps.add(() -> resume(file.getKey(), wanted));

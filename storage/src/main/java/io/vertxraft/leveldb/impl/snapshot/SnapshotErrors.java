@@ -22,6 +22,10 @@ public final class SnapshotErrors {
             file, nature));
   }
 
+  static boolean isCorrupt(Throwable cause) {
+    return cause instanceof StorageException e && e.kind() == Kind.CORRUPT;
+  }
+
   /** Returns the error for a received file that does not match its manifest. */
   static StorageException corruptDraft(Path file, String nature) {
     return new StorageException(

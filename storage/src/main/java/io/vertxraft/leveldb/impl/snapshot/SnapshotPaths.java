@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  *     receiving/                       a draft from a peer; resumed after a restart
  *     trash_.../                       a snapshot that is being deleted
  *     aside_.../                       a corrupt snapshot that a new one of its name replaced
+ *     verify_.../                      empty; the layers up to this index may be corrupt
  * </pre>
  *
  * @param home the storage directory
@@ -34,6 +35,7 @@ public record SnapshotPaths(Path home, String groupId) {
   public static final String RECEIVING = "receiving";
 
   private static final Pattern NAME = Pattern.compile("snapshot_([0-9]{20})");
+  private static final Pattern DISTRUST = Pattern.compile("verify_([0-9]{20})");
 
   /** Returns the group's snapshot directory. */
   public Path group() {
@@ -78,13 +80,27 @@ public record SnapshotPaths(Path home, String groupId) {
     return numbered("aside", lastIndex);
   }
 
+  /** Returns the mark that the snapshots up to an index are not trusted. */
+  Path distrust(long lastIndex) {
+    return numbered("verify", lastIndex);
+  }
+
   private Path numbered(String what, long index) {
     return group().resolve(String.format(Locale.ROOT, "%s_%020d", what, index));
   }
 
   /** Returns the index in the name of a published snapshot, or -1 for any other name. */
   public static long index(Path directory) {
-    Matcher name = NAME.matcher(directory.getFileName().toString());
+    return index(NAME, directory);
+  }
+
+  /** Returns the index in the name of a {@link #distrust} mark, or -1 for any other name. */
+  static long distrustedIndex(Path directory) {
+    return index(DISTRUST, directory);
+  }
+
+  private static long index(Pattern pattern, Path directory) {
+    Matcher name = pattern.matcher(directory.getFileName().toString());
     try {
       return name.matches() ? Long.parseLong(name.group(1)) : -1;
     } catch (NumberFormatException e) {

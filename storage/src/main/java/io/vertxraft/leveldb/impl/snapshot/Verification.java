@@ -1,7 +1,5 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
@@ -16,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Verifies a published snapshot against its manifest: the set of files and every byte. Works in
@@ -37,7 +36,8 @@ public final class Verification implements Closeable {
   private final Map<String, Long> proven = new HashMap<>();
 
   private ArrayDeque<SnapshotFile> left;
-  private FileHash current;
+  private Predicate<SnapshotFile> skips = file -> false;
+  private FileCheck current;
 
   /**
    * Creates a verification without reading anything.
@@ -61,7 +61,13 @@ public final class Verification implements Closeable {
     return this;
   }
 
-  /** Returns the quick checksums of all files, once they are verified. */
+  /** Checks only the length of some files. */
+  Verification skipping(Predicate<SnapshotFile> unread) {
+    skips = unread;
+    return this;
+  }
+
+  /** Returns the quick checksums of the files whose content is known to match. */
   Map<String, Long> quickChecksums() {
     return proven;
   }
@@ -87,7 +93,8 @@ public final class Verification implements Closeable {
     } else if (current == null) {
       begin(left.getFirst());
     } else if (current.step()) {
-      end(left.removeFirst());
+      proven.put(left.removeFirst().name(), current.quick().value());
+      current = null;
     }
     return left.isEmpty();
   }
@@ -134,34 +141,17 @@ public final class Verification implements Closeable {
 
   private void begin(SnapshotFile file) throws IOException {
     Path path = SnapshotPaths.file(directory, file.name());
-    current = new FileHash(files, path, visitor.begin(file));
-    if (proven.containsKey(file.name())) {
-      current.onlyQuick();
-    }
-    if (current.bytes() != file.bytes()) {
-      throw SnapshotErrors.corrupt(
-          path, format("it has %d bytes, the manifest says %d", current.bytes(), file.bytes()));
-    }
-  }
-
-  private void end(SnapshotFile file) throws IOException {
-    FileHash hash = current;
-    close();
-    Path path = SnapshotPaths.file(directory, file.name());
-    Long known = proven.putIfAbsent(file.name(), hash.quick().value());
-    String sha256 = known == null ? hash.sha256Hex() : file.sha256();
-    if (known != null && known != hash.quick().value()) {
-      throw SnapshotErrors.corrupt(path, "its content has changed since it was hashed");
-    } else if (!sha256.equals(file.sha256())) {
-      throw SnapshotErrors.corrupt(
-          path,
-          format("its content has the SHA-256 %s, the manifest says %s", sha256, file.sha256()));
+    if (skips.test(file)) {
+      new FileCheck(files, path, left.removeFirst()).requireLength();
+    } else {
+      current =
+          new FileCheck(files, path, file, visitor.begin(file)).knowing(proven.get(file.name()));
     }
   }
 
   @Override
   public void close() throws IOException {
-    FileHash open = current;
+    FileCheck open = current;
     current = null;
     if (open != null) {
       open.close();
