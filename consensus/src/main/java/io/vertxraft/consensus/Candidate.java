@@ -57,10 +57,22 @@ final class Candidate extends Role {
   /** Figure 2, candidates: after an election timeout, a new election begins, with a pre-vote. */
   @Override
   void tick(long now) {
-    if (now - deadline >= 0) {
+    if (now - deadline >= 0 && isAboutToRequestVotes()) {
+      deadline = now + state.waits().earlyWait();
+    } else if (now - deadline >= 0) {
       state.reached(Mark.VOTE_SPLIT);
       state.becomePreCandidate("election of term " + state.term() + " was not decided", now);
     }
+  }
+
+  @Override
+  boolean isAboutToRequestVotes() {
+    return !state.isTermDurable();
+  }
+
+  @Override
+  void awaitVoters(long nanos, long now) {
+    deadline = now + Math.max(deadline - now, nanos);
   }
 
   @Override

@@ -11,6 +11,9 @@ final class ElectionWaits {
   /** Limits the wait for an election to 8 to 12 election timeouts. */
   private static final int DOUBLINGS_MAX = 3;
 
+  /** A voter finishes the fsync in progress and then stores its vote; the third is a margin. */
+  private static final int WRITES_PER_VOTE = 3;
+
   private final CoreSettings settings;
   private final RandomSource random;
 
@@ -41,6 +44,17 @@ final class ElectionWaits {
    */
   long forElection() {
     return forLeader() << Math.max(0, undecidedTerms - 1);
+  }
+
+  /**
+   * Returns how long a member at least waits for an election once its term and vote are durable.
+   * The other voters' disks may be as slow as its own. The limit, of 8 to 64 election timeouts,
+   * keeps a single long stall from delaying the next campaign.
+   */
+  long forVoters(long ownWriteNanos) {
+    long limit =
+        settings.electionTimeoutNanos() << (DOUBLINGS_MAX + Math.max(0, undecidedTerms - 1));
+    return Math.min(WRITES_PER_VOTE * ownWriteNanos, limit);
   }
 
   /** Returns how long a member that has just become a follower waits before it campaigns. */

@@ -12,6 +12,11 @@ public final class Eligibility {
   /** A candidate with an outdated log retries within this many election timeouts. */
   private static final int ASKED_TIMEOUTS = 2;
 
+  /**
+   * Storage that is silent for this many stall limits is stuck, however slow the other disks are.
+   */
+  public static final int STUCK_STALLS = 32;
+
   private final CoreSettings settings;
   private final Priorities priorities;
   private final FollowerLease lease = new FollowerLease();
@@ -224,5 +229,9 @@ public final class Eligibility {
   /** Returns whether storage has exceeded the stall limit. */
   boolean isStorageStalled(long now) {
     return storageSilence(now) >= settings.storageStallNanos();
+  }
+
+  boolean isStorageStuck(long now) {
+    return storageSilence(now) / STUCK_STALLS >= settings.storageStallNanos();
   }
 }

@@ -76,6 +76,9 @@ final class Follower extends Role {
     if (campaignsAtOnce) {
       // Overriding the voters' promises is safe: this member was the leader that they protect.
       Candidate.campaign(state, true, PlannedElections.NEW_TERM, now);
+    } else if (leaderId == null && !state.isTermDurable()) {
+      // The election of this term may be waiting for the write.
+      electionDeadline = now + state.waits().earlyWait();
     } else if (mayCampaign(now)) {
       state.becomePreCandidate(
           leaderId == null
@@ -211,6 +214,13 @@ final class Follower extends Role {
   void voteGranted(String candidate, long now) {
     // Give the candidate time to win and send its first heartbeat.
     electionDeadline = now + state.waits().forElection();
+  }
+
+  @Override
+  void awaitVoters(long nanos, long now) {
+    if (leaderId == null && !campaignsAtOnce) {
+      electionDeadline = now + Math.max(electionDeadline - now, nanos);
+    }
   }
 
   /** Figure 2, AppendEntries, steps 2 to 5. {@link RaftCore#receive} has compared the terms. */

@@ -243,7 +243,7 @@ final class Leader extends Role {
       state.reached(Mark.CHECK_QUORUM_STEP_DOWN);
       state.becomeFollower(
           state.term(), null, "no quorum has answered for an election timeout", now);
-    } else if (state.eligibility().isStorageStalled(now)) {
+    } else if (transfer.isDueForStall(now)) {
       transfer.fence(now);
     } else {
       return false;
@@ -425,6 +425,7 @@ final class Leader extends Role {
     if (follower == null) {
       return;
     }
+    follower.acks().answered(reply, now);
     if (reply.accepted()) {
       onAccepted(follower, reply, now);
     } else {
@@ -548,7 +549,7 @@ final class Leader extends Role {
       } else if (needsSnapshot(follower) || offersAnyway(follower)) {
         sendOffer(follower);
       } else if (follower.state() == Progress.State.PROBE) {
-        sendProbe(follower);
+        sendProbe(follower, now);
       } else {
         sendEntries(follower, now);
       }
@@ -707,8 +708,9 @@ final class Leader extends Role {
     return lowest;
   }
 
-  private void sendProbe(Progress follower) {
+  private void sendProbe(Progress follower, long now) {
     if (!follower.probing()) {
+      follower.acks().sent(follower.nextIndex() - 1, now);
       follower.probeSent();
       state.effects().send(follower.nodeId(), build(follower.nextIndex(), List.of()));
     }

@@ -16,6 +16,9 @@ final class LeadershipTransfer {
   /** A distant target needs one round trip for the last entries and one to start its election. */
   private static final int HOLD_ROUND_TRIPS = 3;
 
+  /** A disk stands out from another if a write takes this many times as long. */
+  private static final int SLOWER_FACTOR = 3;
+
   private final MemberState state;
   private final Map<String, Progress> followers;
   private final HeartbeatRounds rounds;
@@ -237,10 +240,36 @@ final class LeadershipTransfer {
     }
   }
 
+  /**
+   * Returns whether this leader must step down for its stalled storage. It stays while its possible
+   * successors are about as slow, because an election would only add writes. Without a successor,
+   * its own previous write is the measure.
+   */
+  boolean isDueForStall(long now) {
+    Eligibility own = state.eligibility();
+    if (!own.isStorageStalled(now)) {
+      return false;
+    }
+    return own.isStorageStuck(now)
+        || (best(now) == null
+            ? isOutpacedBy(own.writes().latestNanos(), now)
+            : faster(now) != null);
+  }
+
+  /** Returns the best successor whose disk is much faster than the stalled one, or null. */
+  private Progress faster(long now) {
+    return best(
+        each -> obstacle(each, now) == null && isOutpacedBy(each.acks().nanos(now), now), now);
+  }
+
+  private boolean isOutpacedBy(long writeNanos, long now) {
+    return state.eligibility().storageSilence(now) >= SLOWER_FACTOR * writeNanos;
+  }
+
   /** Steps down immediately because storage has stalled, with or without a successor. */
   void fence(long now) {
     state.reached(Mark.STALLED_LEADER_FENCED);
-    Progress next = best(now);
+    Progress next = faster(now);
     if (next != null) {
       askToCampaign(next.nodeId());
     }

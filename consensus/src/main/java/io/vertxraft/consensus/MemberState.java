@@ -291,7 +291,11 @@ final class MemberState {
   void persisted(long seq, long now) {
     eligibility.writes().completed(seq, now);
     receiveWindow.completed(seq, now);
+    boolean wasTermDurable = isTermDurable();
     applyGate.persisted(seq);
+    if (!wasTermDurable && isTermDurable()) {
+      role.awaitVoters(waits.forVoters(eligibility.writes().latestNanos()), now);
+    }
     log.markDurable(seq);
     if (chooses(Choice.EVICT_ENTRIES)) {
       log.evictDurable(0);

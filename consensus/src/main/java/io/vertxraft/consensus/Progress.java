@@ -88,6 +88,7 @@ public final class Progress {
   private int applicationVersion = -1;
 
   private final CatchUpRounds rounds = new CatchUpRounds();
+  private final AckTimer acks = new AckTimer();
 
   /** The commit index and send time of the heartbeat whose reply is awaited. */
   private long toldCommit;
@@ -384,6 +385,10 @@ public final class Progress {
     return news;
   }
 
+  AckTimer acks() {
+    return acks;
+  }
+
   boolean probing() {
     return probing;
   }
@@ -423,6 +428,7 @@ public final class Progress {
       lastProgress = now;
     }
     inflights.add(lastIndex, bytes);
+    acks.sent(lastIndex, now);
     nextIndex = lastIndex + 1;
   }
 

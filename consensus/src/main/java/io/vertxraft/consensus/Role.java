@@ -115,8 +115,19 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
     return new CampaignOrder(state.settings().groupId(), state.term());
   }
 
+  /**
+   * Returns whether this member's campaign waits for its own disk. It then supports no later one,
+   * by which a member with a faster disk would overtake it each time.
+   */
+  boolean isAboutToRequestVotes() {
+    return false;
+  }
+
   /** Called when this member grants a pre-vote. */
   void preVoteGranted(String rival, long now) {}
+
+  /** Called when term and vote have become durable, with the time that other voters may need. */
+  void awaitVoters(long nanos, long now) {}
 
   /** Called when all writes up to {@code seq} are durable. */
   void persisted(long seq, long now) {}
@@ -170,6 +181,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
             && !leaderIsAlive
             && !state.eligibility().isDamaged()
             && state.mayVote(request.term(), request.lastLogIndex(), now)
+            && !isAboutToRequestVotes()
             && !state.chooses(Choice.REFUSE_PRE_VOTE);
     if (leaderIsAlive) {
       state.reached(Mark.PRE_VOTE_REFUSED_LEADER_ALIVE);

@@ -11,6 +11,7 @@ final class StallDetector {
 
   private final ArrayDeque<Issued> issued = new ArrayDeque<>();
   private long lastCompletedAt = Long.MIN_VALUE;
+  private long latestNanos;
 
   void issued(long seq, long now) {
     issued.add(new Issued(seq, now));
@@ -19,8 +20,13 @@ final class StallDetector {
   void completed(long seq, long now) {
     lastCompletedAt = now;
     while (!issued.isEmpty() && issued.peek().seq() <= seq) {
-      issued.poll();
+      latestNanos = now - issued.poll().at();
     }
+  }
+
+  /** Returns how long the latest completed write took; 0 before the first. */
+  long latestNanos() {
+    return latestNanos;
   }
 
   /** Returns the age of the oldest pending write; 0 if there is none. */

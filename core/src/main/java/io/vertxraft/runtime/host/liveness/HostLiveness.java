@@ -312,7 +312,7 @@ public final class HostLiveness implements NodeLiveness {
     grace.ran(now);
     absences.ran();
     if (grace.remaining(now) == 0) {
-      stall = stalls.check(now);
+      stall = stalls.check(isAnyDiskSlow(now), now);
     }
     for (PeerHost peer : peers()) {
       if (judge(peer, now)) {
@@ -323,6 +323,11 @@ public final class HostLiveness implements NodeLiveness {
     if (++pings % PINGS_PER_LIST == 0 && !peers.isEmpty()) {
       sendList(List.copyOf(peers()).get((int) (pings / PINGS_PER_LIST % peers.size())));
     }
+  }
+
+  private boolean isAnyDiskSlow(long now) {
+    return peers().stream()
+        .anyMatch(peer -> peer.isDiskSlow() && now - peer.lastContact() < timeoutNanos);
   }
 
   private void ping(PeerHost peer, long now) {
@@ -341,7 +346,8 @@ public final class HostLiveness implements NodeLiveness {
             replicas.getAsInt(),
             flags
                 | (isRestarting ? Ping.RESTARTING : 0)
-                | (catalog.room().low() ? Ping.DISK_FULL : 0),
+                | (catalog.room().low() ? Ping.DISK_FULL : 0)
+                | (stalls.isDiskSlow() ? Ping.DISK_SLOW : 0),
             (int) timing().getElectionTimeoutMs(),
             timing().getClockDriftMaxPercent(),
             nodes.get(options.getNodeId()),

@@ -81,6 +81,10 @@ public final class PeerHost {
     return last != null && (last.flags() & Ping.DISK_FULL) != 0;
   }
 
+  boolean isDiskSlow() {
+    return last != null && (last.flags() & Ping.DISK_SLOW) != 0;
+  }
+
   public boolean isDraining() {
     return last != null && (last.flags() & Ping.DRAINING) != 0;
   }

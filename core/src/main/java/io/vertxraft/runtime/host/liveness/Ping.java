@@ -16,8 +16,8 @@ import java.util.Objects;
  * @param echoEpoch the epoch of the last ping that the sender has received, or 0
  * @param echoSentAt the send time of that ping
  * @param ledHash the hash of the groups that the sender leads and the receiver replicates
- * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING}, {@link #RESTARTING} and {@link
- *     #DISK_FULL}
+ * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING}, {@link #RESTARTING}, {@link #DISK_FULL}
+ *     and {@link #DISK_SLOW}
  * @param sender the sender's address and priority
  */
 record Ping(
@@ -64,6 +64,7 @@ record Ping(
   static final int DECOMMISSIONING = 1 << 1;
   static final int RESTARTING = 1 << 2;
   static final int DISK_FULL = 1 << 3;
+  static final int DISK_SLOW = 1 << 4;
 
   private static final int FIXED_BYTES = 93;
 

@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertxraft.RaftOptions;
+import io.vertxraft.consensus.Eligibility;
 import io.vertxraft.spi.GroupCatalog;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,8 @@ final class StallWatch {
   private final GroupCatalog catalog;
   private final List<ReplicaLoop> loops;
   private final long storageNanosMax;
+  private boolean isDiskSlow;
+  private long slowUntil;
 
   StallWatch(RaftOptions timing, List<ReplicaLoop> loops, GroupCatalog catalog) {
     long stallMs = timing.getStorageStallMs();
@@ -21,10 +24,27 @@ final class StallWatch {
     this.loops = loops;
   }
 
-  /** Returns what has stalled, or null. */
-  String check(long now) {
+  /** Returns whether a write is taking, or has recently taken, a quarter of the stall limit. */
+  boolean isDiskSlow() {
+    return isDiskSlow;
+  }
+
+  /**
+   * Returns what has stalled, or null.
+   *
+   * @param isPeerSlow whether another host has a slow disk too. Elections in all idle groups would
+   *     then only add writes, so each group decides when it is next written to.
+   */
+  String check(boolean isPeerSlow, long now) {
     long storageNanos = catalog.stalledNanos();
-    if (storageNanos >= storageNanosMax) {
+    boolean isStuck = storageNanos / Eligibility.STUCK_STALLS >= storageNanosMax;
+    if (storageNanos >= storageNanosMax / 4 && !isStuck) {
+      isDiskSlow = true;
+      // Bridges the start of the next write, and lasts until the peers have finished theirs.
+      slowUntil = now + Math.max(storageNanos, storageNanosMax);
+    }
+    isDiskSlow = isDiskSlow && now - slowUntil < 0;
+    if (isStuck || (storageNanos >= storageNanosMax && !isPeerSlow)) {
       return storageNanos == Long.MAX_VALUE
           ? "its storage has failed"
           : "its storage does not finish its writes";

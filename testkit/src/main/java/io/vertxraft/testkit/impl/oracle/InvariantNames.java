@@ -56,6 +56,7 @@ final class InvariantNames {
       case "L5" -> "Quiescence";
       case "L6" -> "Service under Load";
       case "L7" -> "Progress on a Limited Disk";
+      case "L8" -> "Progress on Slow Disks";
       case "R-01" -> "Command Ordering";
       case "R-06" -> "Single Outcome";
       case "R-09" -> "At-Most-Once Append";

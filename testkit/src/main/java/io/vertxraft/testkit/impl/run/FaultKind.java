@@ -206,7 +206,12 @@ public enum FaultKind {
    * After the faults, and under load, the members restart with slow state machines and disks, and
    * transfer the leadership; value: milliseconds per batch.
    */
-  SERVE_UNDER_LOAD(null);
+  SERVE_UNDER_LOAD(null),
+  /**
+   * After the faults, all disks are slow for a while, during which the leader restarts; value:
+   * election timeouts per fsync.
+   */
+  SLOW_ALL_DISKS(null);
 
   private final FaultFamily family;
 

@@ -69,7 +69,7 @@ final class LivenessPhase {
    * Repairs the core, breaks the other members, and checks that the core works.
    *
    * @throws Violation L2 if it does not, L3 if a membership change does not end, L6 if it fails
-   *     under load, I14 if work stays in flight permanently
+   *     under load, L8 if it fails on slow disks, I14 if work stays in flight permanently
    */
   void run() {
     cluster.nodes().forEach(this::finishOperations);
@@ -103,6 +103,12 @@ final class LivenessPhase {
     if (plan.has(FaultKind.SERVE_UNDER_LOAD)) {
       new ReplayTrial(run, clock, core).play();
       converge();
+    }
+    for (Fault fault : plan.faults()) {
+      if (fault.kind() == FaultKind.SLOW_ALL_DISKS) {
+        new SlowDiskTrial(run, clock, core, fault.value()).play();
+        converge();
+      }
     }
     workload.settle(core);
   }

@@ -67,6 +67,9 @@ final class OperationDraw {
     if (draw.chance(0.5)) {
       add(plan.ms(), FaultKind.SERVE_UNDER_LOAD, draw.between(50, 200), Fault.LEADER);
     }
+    if (draw.chance(0.3)) {
+      add(plan.ms(), FaultKind.SLOW_ALL_DISKS, draw.between(2, 6), Fault.LEADER);
+    }
     faults.sort(Comparator.comparingLong(Fault::atMs));
     return new SimulationPlan(
         plan.seed(),

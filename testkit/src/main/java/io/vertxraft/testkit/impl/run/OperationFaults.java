@@ -65,7 +65,7 @@ final class OperationFaults {
       case BREAK_STATE_MACHINE -> node.deployment().breakOnce();
       case FORM_SECOND_GROUP -> formSecondGroup();
       case FIGURE_EIGHT -> new FigureEight(run).play();
-      case SERVE_UNDER_LOAD -> {
+      case SERVE_UNDER_LOAD, SLOW_ALL_DISKS -> {
         // The liveness phase runs this.
       }
       default -> {

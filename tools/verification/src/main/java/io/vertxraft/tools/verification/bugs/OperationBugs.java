@@ -145,6 +145,28 @@ final class OperationBugs {
                   .forEach(load -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, load, "n1"))),
           "I36");
 
+  private static final PlantedBug SLOW_LEADER_STEPS_DOWN =
+      new PlantedBug(
+          "slow-leader-steps-down",
+          SOURCE,
+          "A leader steps down for its slow disk although the others are as slow.",
+          List.of(
+              consensus(
+                  "Leader",
+                  "transfer.isDueForStall(now)",
+                  "state.eligibility().isStorageStalled(now)")),
+          () -> play(false, at(0, FaultKind.SLOW_ALL_DISKS, 3, "n1")),
+          "L8");
+
+  private static final PlantedBug CAMPAIGN_OUTRUNS_VOTES =
+      new PlantedBug(
+          "campaign-outruns-votes",
+          SOURCE,
+          "A candidate does not allow its voters the time that its own disk took.",
+          List.of(consensus("ElectionWaits", "WRITES_PER_VOTE = 3;", "WRITES_PER_VOTE = 0;")),
+          () -> play(false, at(0, FaultKind.SLOW_ALL_DISKS, 10, "n1")),
+          "L8");
+
   private OperationBugs() {}
 
   static List<PlantedBug> all() {
@@ -156,6 +178,8 @@ final class OperationBugs {
             WAITING_READS_FORGOTTEN,
             FAILED_MEMBER_PROMOTED,
             REPLAYING_MEMBER_CHOSEN,
+            SLOW_LEADER_STEPS_DOWN,
+            CAMPAIGN_OUTRUNS_VOTES,
             SESSION_LIMIT_AFTER_THE_LOG)
         .map(bug -> bug.among(Profile.OPERATIONS))
         .toList();

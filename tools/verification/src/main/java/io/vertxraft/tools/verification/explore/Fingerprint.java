@@ -65,6 +65,7 @@ final class Fingerprint {
           "Progress.roundTripNanos",
           "Progress.clockDrift",
           "Progress.rounds",
+          "Progress.acks",
           "Eligibility.writes",
           "HeartbeatRounds.lastSentAt",
           "HeartbeatRounds.startedAt",
