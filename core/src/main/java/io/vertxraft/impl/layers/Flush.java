@@ -26,7 +26,7 @@ public final class Flush {
   /** The changes to write. */
   public interface Source {
     /** Returns those from one key up to, but excluding, another; null is no bound. */
-    Changes between(byte[] low, byte[] high);
+    ChangeCursor between(byte[] low, byte[] high);
   }
 
   /**
@@ -78,7 +78,7 @@ public final class Flush {
     }
   }
 
-  private Changes changes(int from, int to) {
+  private ChangeCursor changes(int from, int to) {
     return source.between(
         from == 0 ? null : old.get(from).low(), to == old.size() ? null : old.get(to).low());
   }
@@ -109,7 +109,7 @@ public final class Flush {
     List<Layer> layers = segment.layers();
     long bytes = 0;
     long entries = segment.size();
-    for (Changes each = changes(at, at + 1); each.key() != null; each.next()) {
+    for (ChangeCursor each = changes(at, at + 1); each.key() != null; each.next()) {
       bytes += LayerWriter.OVERHEAD_BYTES + each.key().length + each.value().length;
       entries += each.weight();
     }
@@ -135,9 +135,9 @@ public final class Flush {
 
   private void addOnTop(int at, Plan plan) throws IOException {
     List<Layer> layers = plan.segment().layers();
-    List<Changes> inputs = new ArrayList<>(List.of(changes(at, at + 1)));
+    List<ChangeCursor> inputs = new ArrayList<>(List.of(changes(at, at + 1)));
     layers.subList(0, plan.absorbed()).forEach(layer -> inputs.add(layer.scan()));
-    Changes merged = Changes.merge(inputs, false);
+    ChangeCursor merged = ChangeCursor.merge(inputs, false);
     List<Layer> next = new ArrayList<>();
     if (LayerWriter.skipCancelled(merged)) {
       next.add(LayerWriter.write(store, merged, Long.MAX_VALUE, lookup));
@@ -148,11 +148,11 @@ public final class Flush {
 
   /** Each new segment begins at its first entry, so no removed key survives as a low key. */
   private void rewrite(int from, int to, long bytes) throws IOException {
-    List<Changes> inputs = new ArrayList<>(List.of(changes(from, to)));
+    List<ChangeCursor> inputs = new ArrayList<>(List.of(changes(from, to)));
     for (Segment segment : old.subList(from, to)) {
       segment.layers().forEach(layer -> inputs.add(layer.scan()));
     }
-    Changes merged = Changes.merge(inputs, false);
+    ChangeCursor merged = ChangeCursor.merge(inputs, false);
     long parts = Math.max(1, (bytes + segmentBytes / SMALL_PART) / segmentBytes);
     while (LayerWriter.skipCancelled(merged)) {
       byte[] low = merged.key();

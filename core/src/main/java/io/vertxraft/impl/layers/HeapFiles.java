@@ -48,6 +48,11 @@ public final class HeapFiles implements StateFiles {
     }
   }
 
+  /** Returns a file that takes over an array. */
+  public static StateFile fileOf(byte[] content) {
+    return new File(content);
+  }
+
   @Override
   public Output create() {
     ByteArrayOutputStream content = new ByteArrayOutputStream();

@@ -6,8 +6,8 @@ import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.state.BlockCache;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 
 /**
  * A file of sorted changes: its {@link Block}s, the pages of its {@link Filter}, and its {@link
@@ -30,7 +30,6 @@ public final class Layer {
   private final int weight;
   private final BlockCache.Entry[] headSlot = new BlockCache.Entry[1];
   private final AtomicInteger references = new AtomicInteger(1);
-  private final BooleanSupplier isDeleted = () -> references.get() == 0;
 
   /** Takes over a file whose weights have a sum. The caller has the first reference. */
   public Layer(LayerStore store, StateFile file, int weight) {
@@ -67,6 +66,10 @@ public final class Layer {
     }
   }
 
+  private boolean isDeleted() {
+    return references.get() == 0;
+  }
+
   /** Depends on the offset, so that a part which the disk returns for another does not pass. */
   static int checksum(byte[] part, int length, long offset) {
     return Digests.crc32c(part, 0, length) + (int) offset;
@@ -99,7 +102,7 @@ public final class Layer {
           readPart(Head.intAt(store.read(file, offsetAt, Integer.BYTES), 0), file.bytes());
       entry =
           new BlockCache.Entry(
-              isDeleted, headSlot, 0, bytes, new BlockCache.Entry[Head.partsIn(bytes)]);
+              this::isDeleted, headSlot, 0, bytes, new BlockCache.Entry[Head.partsIn(bytes)]);
       store.cache().add(entry);
     }
     entry.use();
@@ -116,7 +119,9 @@ public final class Layer {
     }
     byte[] bytes = readPart(head.offset(number), head.offset(number + 1));
     if (caches) {
-      store.cache().add(new BlockCache.Entry(isDeleted, head.parts(), number, bytes, NO_PARTS));
+      store
+          .cache()
+          .add(new BlockCache.Entry(this::isDeleted, head.parts(), number, bytes, NO_PARTS));
     }
     return bytes;
   }
@@ -149,16 +154,21 @@ public final class Layer {
   }
 
   /** Returns the changes from a key on, or in reverse those below it; null is no bound. */
-  Changes changes(byte[] from, boolean isReversed) {
+  ChangeCursor changes(byte[] from, boolean isReversed) {
     return new Cursor(from, isReversed, true);
   }
 
   /** Returns all changes, and leaves the cached blocks as they are. */
-  public Changes scan() {
+  ChangeCursor scan() {
     return new Cursor(null, false, false);
   }
 
-  private final class Cursor extends Changes {
+  /** Like {@link #scan()}, for the sum of layers, newest first. */
+  public static ChangeCursor scan(List<Layer> layers) {
+    return ChangeCursor.merge(layers.stream().map(layer -> layer.scan()).toList(), false);
+  }
+
+  private final class Cursor extends ChangeCursor {
     private final Head head = head();
     private final int direction;
     private final boolean caches;

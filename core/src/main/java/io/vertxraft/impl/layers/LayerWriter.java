@@ -39,7 +39,7 @@ public final class LayerWriter {
   }
 
   /** Writes all changes, in layers of about a segment's size without filters. */
-  public static List<Layer> writeAll(LayerStore store, Changes changes) throws IOException {
+  public static List<Layer> writeAll(LayerStore store, ChangeCursor changes) throws IOException {
     List<Layer> layers = new ArrayList<>();
     try {
       while (skipCancelled(changes)) {
@@ -53,7 +53,7 @@ public final class LayerWriter {
   }
 
   /** Passes the removals of entries that the same changes add; returns whether more follow. */
-  static boolean skipCancelled(Changes changes) {
+  static boolean skipCancelled(ChangeCursor changes) {
     while (changes.key() != null && changes.isRemoval() && changes.weight() == 0) {
       changes.next();
     }
@@ -65,7 +65,7 @@ public final class LayerWriter {
    *
    * @param lookup what the filter holds; null for no filter
    */
-  static Layer write(LayerStore store, Changes changes, long bytesMax, Lookup lookup)
+  static Layer write(LayerStore store, ChangeCursor changes, long bytesMax, Lookup lookup)
       throws IOException {
     try (StateFiles.Output out = store.files().create()) {
       LayerWriter writer = new LayerWriter(out, store.sizes().blockBytes(), lookup);

@@ -125,7 +125,7 @@ public final class Segments {
    *
    * @param term null, or the {@linkplain Lookup#TERM term} of all entries in the range
    */
-  public Changes changes(byte[] low, byte[] high, boolean isReversed, byte[] term) {
+  public ChangeCursor changes(byte[] low, byte[] high, boolean isReversed, byte[] term) {
     byte[] from = isReversed ? high : low;
     byte[] to = isReversed ? low : high;
     long hash = term == null ? 0 : Lookup.hash(term, term.length);
@@ -133,12 +133,12 @@ public final class Segments {
         from, startOf(to, !isReversed), isReversed, layer -> term == null || layer.mayHave(hash));
   }
 
-  private final class Cursor extends Changes {
+  private final class Cursor extends ChangeCursor {
     private final int last;
     private final boolean isReversed;
     private final Predicate<Layer> matters;
     private int at;
-    private Changes inner;
+    private ChangeCursor inner;
 
     Cursor(byte[] from, int last, boolean isReversed, Predicate<Layer> matters) {
       this.last = last;
@@ -150,7 +150,7 @@ public final class Segments {
     }
 
     private void open(byte[] from) {
-      List<Changes> layers = new ArrayList<>();
+      List<ChangeCursor> layers = new ArrayList<>();
       for (Layer layer : all[at].layers()) {
         if (matters.test(layer)) {
           layers.add(layer.changes(from, isReversed));

@@ -130,6 +130,21 @@ public final class RetainedRows<V> {
     return !holds.isEmpty();
   }
 
+  /** Returns the bytes that all readers together retain. */
+  public long totalBytes() {
+    return totalBytes;
+  }
+
+  /** Cancels all queries. */
+  public void cancelQueries() {
+    for (Hold hold : List.copyOf(holds)) {
+      if (hold.cancel != null) {
+        hold.release();
+        hold.cancel.run();
+      }
+    }
+  }
+
   /**
    * Records that a current row is overwritten or removed.
    *

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Reads the row files of one snapshot, in order. They hold the rows of each container of the {@link
- * RowIndex} in turn, sorted by key.
+ * RowIndex} that has no layers in turn, sorted by key.
  */
 public final class RowFiles {
   /** The longest encoded value: {@value}. */
@@ -41,7 +41,10 @@ public final class RowFiles {
 
   /** Creates a reader that is before the first file. */
   public RowFiles(RowIndex index, Sink sink) {
-    this.containers = index.containers().stream().filter(each -> each.rows() > 0).iterator();
+    this.containers =
+        index.containers().stream()
+            .filter(each -> each.rows() > 0 && each.layers().isEmpty())
+            .iterator();
     this.sink = sink;
   }
 

@@ -7,11 +7,12 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The content of {@link #FILE}, which says what the row files of a row state hold.
+ * The content of {@link #FILE}, which says what the row files and layers of a row state hold.
  *
  * @param containers in the order of their rows
  * @param types the kind of value at each path, such as {@code .accounts[*].balance}
@@ -46,27 +47,48 @@ public record RowIndex(List<Container> containers, Map<String, String> types) {
 
   private static final int FORMAT = 1;
 
+  /** The format if a container has layers, so that an earlier release refuses the snapshot. */
+  private static final int FORMAT_WITH_LAYERS = 2;
+
   /**
    * A map, or a value, whose only row has an empty key.
    *
    * @param keyParts the name of each part of a key that is a record, such as {@code bin.sku};
    *     otherwise empty
+   * @param layers present if the rows are in layers instead of row files
    */
-  public record Container(String name, long rows, List<String> keyParts) {}
+  public record Container(
+      String name, long rows, List<String> keyParts, Optional<StoredTable> layers) {
+    /** Describes a container in the row files. */
+    public Container(String name, long rows, List<String> keyParts) {
+      this(name, rows, keyParts, Optional.empty());
+    }
+
+    private JsonObject toJson() {
+      JsonObject json = JsonObject.of("name", name, "rows", rows, "keyParts", keyParts);
+      layers.ifPresent(table -> json.put("layers", table.toJson()));
+      return json;
+    }
+
+    private static Container of(JsonObject json) {
+      return new Container(
+          json.getString("name"),
+          json.getLong("rows"),
+          JsonLists.strings(json.getJsonArray("keyParts")),
+          Optional.ofNullable(json.getJsonObject("layers")).map(StoredTable::of));
+    }
+  }
+
+  /** Returns the containers whose rows are in layers. */
+  public List<Container> layered() {
+    return containers.stream().filter(each -> each.layers().isPresent()).toList();
+  }
 
   /** Returns the content of the file. */
   public Buffer toBuffer() {
     return new JsonObject()
-        .put("format", FORMAT)
-        .put(
-            "containers",
-            JsonLists.array(
-                containers,
-                each ->
-                    new JsonObject()
-                        .put("name", each.name())
-                        .put("rows", each.rows())
-                        .put("keyParts", each.keyParts())))
+        .put("format", layered().isEmpty() ? FORMAT : FORMAT_WITH_LAYERS)
+        .put("containers", JsonLists.array(containers, Container::toJson))
         .put("types", JsonLists.object(new TreeMap<>(types)))
         .toBuffer();
   }
@@ -78,20 +100,15 @@ public record RowIndex(List<Container> containers, Map<String, String> types) {
    */
   public static RowIndex parse(Buffer file) {
     JsonObject json = file.toJsonObject();
-    if (json.getInteger("format") != FORMAT) {
+    int version = json.getInteger("format");
+    if (version != FORMAT && version != FORMAT_WITH_LAYERS) {
       throw new IllegalArgumentException(
           format(
-              "%s has format %d, but this release reads only format %d: upgrade vertx-raft",
-              FILE, json.getInteger("format"), FORMAT));
+              "%s has format %d, but this release reads only formats up to %d: upgrade vertx-raft",
+              FILE, version, FORMAT_WITH_LAYERS));
     }
     return new RowIndex(
-        JsonLists.objects(
-            json.getJsonArray("containers"),
-            each ->
-                new Container(
-                    each.getString("name"),
-                    each.getLong("rows"),
-                    JsonLists.strings(each.getJsonArray("keyParts")))),
+        JsonLists.objects(json.getJsonArray("containers"), Container::of),
         JsonLists.texts(json.getJsonObject("types")));
   }
 }

@@ -81,8 +81,8 @@ class IndexSimulationTest {
       textBlock =
           """
           index.IndexTree | next = next.minus(term, key); | next = after == null ? next.minus(term, key) : next;
-          state.ManagedState | tables[i].indexedLike(built[i].indexes()) | new Table(tables[i].rows(), tables[i].bytes(), tables[i].padding(), tables[i].checksum(), built[i].indexes())
-          state.Table     | EMPTY.indexedLike(indexes)    | new Table(EMPTY.rows(), 0, 0, 0, indexes)
+          state.ManagedState | tables[i].indexedLike(built[i].indexes(), build) | new Table(tables[i].rows(), tables[i].bytes(), tables[i].checksum(), built[i].indexes())
+          state.Table     | indexes.cleared()    | indexes
           """)
   void theSimulationFindsAnInjectedBug(String type, String snippet, String replacement)
       throws Exception {

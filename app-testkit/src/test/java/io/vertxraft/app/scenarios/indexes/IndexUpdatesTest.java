@@ -8,7 +8,9 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.Index;
 import io.vertxraft.app.StateIndex;
 import io.vertxraft.app.StateMap;
+import io.vertxraft.app.impl.index.IndexBuild;
 import io.vertxraft.app.impl.index.IndexTree;
+import io.vertxraft.app.impl.index.TableIndexes;
 import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.Table;
@@ -86,7 +88,14 @@ class IndexUpdatesTest {
       Table table = rows.table("posts");
       assertThat(contentOf(table))
           .as("step %d", step)
-          .isEqualTo(contentOf(table.indexedLike(table.indexes())));
+          .isEqualTo(
+              contentOf(
+                  new Table(
+                      table.rows(),
+                      table.bytes(),
+                      table.checksum(),
+                      IndexBuild.onHeap()
+                          .complete(TableIndexes.NONE, table.indexes(), table.rows()))));
     }
   }
 

@@ -66,7 +66,8 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
    */
   public JsonObject containers(Collection<String> taskTags) {
     JsonArray all = new JsonArray();
-    for (ObservedState.Container each : TaskView.of(state, 0).countedIn(state, taskTags)) {
+    for (ObservedState.Container each :
+        TaskView.sizesOf(state, TaskView.of(state, 0).counts(taskTags))) {
       IndexTree index = index(each.name());
       if (index == null) {
         all.add(describe(each, keysOf(each.name()), each.name()));
@@ -181,7 +182,7 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
     if (cursor != null) {
       bounds = filter.isReversed() ? bounds.until(cursor) : bounds.from(Bounds.after(cursor));
     }
-    RowTree<T>.Range rest = (filter.isReversed() ? bounds.reversed() : bounds).of(order);
+    RowTree.Range<T> rest = (filter.isReversed() ? bounds.reversed() : bounds).of(order);
     JsonArray page = new JsonArray();
     int bytes = 0;
     for (Map.Entry<byte[], T> entry : rest) {

@@ -25,7 +25,10 @@ public enum ModelCapability {
   TASK_OPTIONS(5),
 
   /** Every leader reads exact idempotency keys, and erases replies. Before, one may do neither. */
-  EXACT_KEYS(5);
+  EXACT_KEYS(5),
+
+  /** Every member applies freezes, and loads snapshots with layers. Before, one may do neither. */
+  LAYERS(5);
 
   /** The newest format version. */
   public static final int FORMAT_VERSION = values()[values().length - 1].formatVersion;

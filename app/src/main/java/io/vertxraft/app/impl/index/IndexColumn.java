@@ -191,6 +191,10 @@ public final class IndexColumn {
     return type;
   }
 
+  ColumnReader reader() {
+    return reader;
+  }
+
   boolean isMultiValued() {
     return isMultiValued;
   }

@@ -3,9 +3,9 @@ package io.vertxraft.app.impl.index;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.rows.RowTree;
+import io.vertxraft.app.impl.rows.ValueForm;
 import io.vertxraft.impl.rows.InvalidData;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -21,9 +21,8 @@ public record IndexTree(
   /** Each element of a collection repeats the other components and the key. */
   private static final int ROW_BYTES_MAX = 8 * 1024 * 1024;
 
-  /** Builds an index from its entries, which it sorts. */
-  static IndexTree of(IndexDefinition definition, List<Map.Entry<byte[], Integer>> entries) {
-    entries.sort(Map.Entry.comparingByKey(RowTree.ORDER));
+  /** Counts the bytes and duplicates of an index. */
+  static IndexTree of(IndexDefinition definition, RowTree<Integer> entries) {
     long bytes = 0;
     int duplicates = 0;
     byte[] previous = {};
@@ -37,7 +36,12 @@ public record IndexTree(
       bytes += entry.getKey().length;
       previous = entry.getKey();
     }
-    return new IndexTree(definition, RowTree.ofSorted(entries), bytes, duplicates);
+    return new IndexTree(definition, entries, bytes, duplicates);
+  }
+
+  /** See {@link RowTree#frozen}. */
+  IndexTree frozen(boolean rewrites) {
+    return new IndexTree(definition, entries.frozen(ValueForm.TERMS, rewrites), bytes, duplicates);
   }
 
   /**
@@ -71,7 +75,7 @@ public record IndexTree(
 
   private IndexTree minus(byte[] term, byte[] key) {
     byte[] entry = IndexDefinition.join(term, key);
-    RowTree<Integer> rest = entries.with(entry, null);
+    RowTree<Integer> rest = entries.with(entry, term.length, null);
     boolean wasDuplicate = duplicates > 0 && definition.isUnique(term) && has(rest, term);
     return new IndexTree(
         definition, rest, bytes - entry.length, duplicates - (wasDuplicate ? 1 : 0));
@@ -85,30 +89,25 @@ public record IndexTree(
     byte[] entry = IndexDefinition.join(term, key);
     return new IndexTree(
         definition,
-        entries.with(entry, term.length),
+        entries.with(entry, null, term.length),
         bytes + entry.length,
         duplicates + (isDuplicate ? 1 : 0));
   }
 
   /** Returns the key of the only row with a term, or null if there is none. */
   public byte[] find(byte[] term) {
-    int rank = entries.rank(term);
-    byte[] first = entries.keyAt(rank);
-    if (!startsWith(first, term)) {
+    byte[] first = entries.firstKeyOfTerm(term, term);
+    if (first == null) {
       return null;
     }
     if ((duplicates > 0 || !definition.isUnique(term))
-        && startsWith(entries.keyAt(rank + 1), term)) {
+        && entries.firstKeyOfTerm(term, Arrays.copyOf(first, first.length + 1)) != null) {
       throw Duplicates.ofFind(definition);
     }
     return Arrays.copyOfRange(first, term.length, first.length);
   }
 
   private static boolean has(RowTree<Integer> entries, byte[] term) {
-    return startsWith(entries.keyAt(entries.rank(term)), term);
-  }
-
-  private static boolean startsWith(byte[] entry, byte[] term) {
-    return entry != null && Arrays.mismatch(entry, term) == term.length;
+    return entries.firstKeyOfTerm(term, term) != null;
   }
 }

@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.index;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.types.JsonReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,32 +31,18 @@ public record TableIndexes(List<IndexTree> trees, Set<String> properties) {
             .map(IndexColumn::property)
             .collect(Collectors.toSet());
     return new TableIndexes(
-        definitions.stream().map(each -> IndexTree.of(each, new ArrayList<>())).toList(),
+        definitions.stream().map(each -> IndexTree.of(each, RowTree.ofSorted(List.of()))).toList(),
         properties.contains(null) ? null : properties);
   }
 
-  /** Returns the same indexes of other rows. */
-  public TableIndexes of(Iterable<Map.Entry<byte[], byte[]>> rows) {
-    if (trees.isEmpty()) {
-      return this;
-    }
-    List<List<Map.Entry<byte[], Integer>>> entries = new ArrayList<>();
-    trees.forEach(tree -> entries.add(new ArrayList<>()));
-    for (Map.Entry<byte[], byte[]> row : rows) {
-      Object json = parse(row.getValue());
-      for (int i = 0; i < trees.size(); i++) {
-        IndexDefinition index = trees.get(i).definition();
-        RowTerms terms = new RowTerms(index, null, index.valuesOf(row.getKey(), json));
-        for (byte[] term : terms.added()) {
-          entries.get(i).add(Map.entry(IndexDefinition.join(term, row.getKey()), term.length));
-        }
-      }
-    }
-    List<IndexTree> built = new ArrayList<>();
-    for (int i = 0; i < trees.size(); i++) {
-      built.add(IndexTree.of(trees.get(i).definition(), entries.set(i, null)));
-    }
-    return new TableIndexes(built, properties);
+  /** Returns the same indexes without entries. */
+  public TableIndexes cleared() {
+    return empty(trees.stream().map(IndexTree::definition).toList());
+  }
+
+  /** See {@link RowTree#frozen}. */
+  public TableIndexes frozen(boolean rewrites) {
+    return new TableIndexes(trees.stream().map(tree -> tree.frozen(rewrites)).toList(), properties);
   }
 
   /** Returns the indexes after a change of one row; see {@link IndexTree#with}. */

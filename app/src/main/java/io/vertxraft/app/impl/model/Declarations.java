@@ -53,11 +53,11 @@ final class Declarations {
     return out.finish(fork.revisions(), Buffer.buffer(0));
   }
 
-  /** Returns the effects of the next entry, or null if there is nothing to do. */
-  byte[] next(int entryBytesMax) {
+  /** Returns the effects of the next entry of a running deletion, or null if there is none. */
+  byte[] nextOfDeletion(int entryBytesMax) {
     DiscardedValues deletion = rows.runningDeletion();
     if (deletion == null) {
-      return beforeCall();
+      return null;
     }
     EffectsWriter out = EffectsWriter.unlimited(TAG);
     if (deletion.hasExaminedAll()) {

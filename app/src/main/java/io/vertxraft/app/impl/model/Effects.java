@@ -26,7 +26,8 @@ public final class Effects {
     ADD_TIMER(3),
     REMOVE_TIMER(4),
     EMIT(5),
-    DECLARE(6);
+    DECLARE(6),
+    FREEZE(7);
 
     private static final Operation[] BY_CODE = values();
 
@@ -91,6 +92,7 @@ public final class Effects {
         case ADD_TIMER -> sink.addTimer(number(), number(), text(), array());
         case REMOVE_TIMER -> sink.removeTimer(number());
         case EMIT -> sink.emit(number(), text(), array());
+        case FREEZE -> sink.freeze(text(), number() != 0);
         default -> sink.declare(text(), text());
       }
     }

@@ -5,9 +5,11 @@ import io.vertxraft.Command;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Applies the effects of one call to a replica. It runs no code of the application. */
 final class EffectsApplication implements Effects.Sink {
@@ -16,6 +18,7 @@ final class EffectsApplication implements Effects.Sink {
   private final long index;
   private final boolean changesRows;
   private final StartCheck check;
+  private final Consumer<Table> onFrozen;
 
   /** Null unless a snapshot or a long query reads the rows. */
   private final RowChanges counter;
@@ -24,12 +27,17 @@ final class EffectsApplication implements Effects.Sink {
   private Map<String, String> declared;
 
   private EffectsApplication(
-      Replica<?> replica, long index, boolean changesRows, StartCheck check) {
+      Replica<?> replica,
+      long index,
+      boolean changesRows,
+      StartCheck check,
+      Consumer<Table> onFrozen) {
     this.replica = replica;
     this.rows = replica.managed();
     this.index = index;
     this.changesRows = changesRows;
     this.check = check;
+    this.onFrozen = onFrozen;
     this.counter = changesRows ? rows.readers().counter() : rows.readers().counterBeforeAdoption();
   }
 
@@ -38,12 +46,17 @@ final class EffectsApplication implements Effects.Sink {
    *
    * @param evaluated the rows after the call if this member has evaluated it, so that its state and
    *     its fork keep sharing their memory; otherwise null
+   * @param onFrozen takes each container that the call freezes
    * @throws ConversionFailure if this member's classes do not fit the types that are declared
    */
   static Buffer apply(
-      Replica<?> replica, Command command, ManagedState.Version evaluated, StartCheck check) {
+      Replica<?> replica,
+      Command command,
+      ManagedState.Version evaluated,
+      StartCheck check,
+      Consumer<Table> onFrozen) {
     EffectsApplication effects =
-        new EffectsApplication(replica, command.index(), evaluated == null, check);
+        new EffectsApplication(replica, command.index(), evaluated == null, check, onFrozen);
     if (evaluated != null) {
       replica.managed().adopt(evaluated);
     }
@@ -68,6 +81,20 @@ final class EffectsApplication implements Effects.Sink {
     if (changesRows) {
       rows.clear(container, low, high);
     }
+  }
+
+  /**
+   * The entry changes the container no further, so a leader's adopted rows have this base on top.
+   */
+  @Override
+  public void freeze(String container, boolean rewrites) {
+    if (counter != null) {
+      counter.freeze(container, rewrites);
+    }
+    if (changesRows) {
+      rows.freeze(container, rewrites);
+    }
+    onFrozen.accept(rows.table(container));
   }
 
   @Override

@@ -60,6 +60,11 @@ final class EffectsWriter implements RowChanges {
     begin(Operation.CLEAR).text(container).array(low).array(high).requireRoom();
   }
 
+  @Override
+  public void freeze(String container, boolean rewrites) {
+    begin(Operation.FREEZE).text(container).number(rewrites ? 1 : 0).requireRoom();
+  }
+
   void addTimer(Timer timer) {
     begin(Operation.ADD_TIMER).number(timer.id()).number(timer.dueMs()).text(timer.tag());
     array(timer.payload()).requireRoom();

@@ -18,7 +18,6 @@ import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
-import io.vertxraft.impl.state.StateAccount;
 import java.lang.System.Logger;
 import java.util.function.UnaryOperator;
 
@@ -40,6 +39,7 @@ final class Evaluator<S> {
   private final Fork<S> fork;
   private final Replica<S> replica;
   private final Declarations declarations;
+  private final Freezes freezes;
   private final KeyedWrites keyedWrites;
   private final TaskRecords<S> taskRecords;
   private final TaskDispatch dispatch;
@@ -52,9 +52,10 @@ final class Evaluator<S> {
   /** Describes that timer; null if there is none. */
   private volatile String deferral;
 
-  Evaluator(Replica<S> applied, StateAccount account, TaskFeed feed) {
+  Evaluator(Replica<S> applied, Freezes freezes, TaskFeed feed) {
     this.applied = applied;
-    this.fork = new Fork<>(applied, account, feed);
+    this.fork = new Fork<>(applied, freezes, feed);
+    this.freezes = freezes;
     this.replica = fork.replica();
     this.declarations = new Declarations(replica);
     IdempotencyKeys keys = new IdempotencyKeys(replica.managed());
@@ -112,10 +113,15 @@ final class Evaluator<S> {
     return replica.managed().runningDeletion();
   }
 
-  /** Returns the next of the {@link Declarations}, or removes expired rows; or returns null. */
+  /**
+   * Returns the next of the {@link Declarations}, freezes, or removes expired rows; or returns
+   * null.
+   */
   Buffer evaluateBackground(Moment at) {
     enter(at);
-    byte[] effects = declarations.next(at.entryBytesMax());
+    byte[] effects = declarations.beforeCall();
+    effects = effects == null ? freezes.next(replica) : effects;
+    effects = effects == null ? declarations.nextOfDeletion(at.entryBytesMax()) : effects;
     effects = effects == null ? expiry.next(at) : effects;
     return effects == null ? null : fork.pending(effects);
   }
@@ -123,14 +129,12 @@ final class Evaluator<S> {
   /** Returns a declaration that must precede a call, or else does what is due; or returns null. */
   Buffer evaluateDue(Moment at) {
     enter(at);
-    byte[] declaration = declarations.beforeCall();
-    if (declaration != null) {
-      return fork.pending(declaration);
-    }
-    byte[] removal = keyRemovals.next(at);
-    removal = removal == null ? expiry.next(at) : removal;
-    if (removal != null) {
-      return fork.pending(removal);
+    byte[] effects = declarations.beforeCall();
+    effects = effects == null ? freezes.next(replica) : effects;
+    effects = effects == null ? keyRemovals.next(at) : effects;
+    effects = effects == null ? expiry.next(at) : effects;
+    if (effects != null) {
+      return fork.pending(effects);
     }
     Timer timer = replica.timers().pollDue(at.timeMs());
     return timer == null ? null : fork.pending(fire(timer, at));

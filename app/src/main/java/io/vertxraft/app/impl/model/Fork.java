@@ -12,9 +12,9 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.StateSize.Room;
 import io.vertxraft.app.impl.service.Tasks;
 import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
-import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.Thrown;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -76,12 +76,12 @@ final class Fork<S> {
 
   private volatile String tag = "";
 
-  Fork(Replica<S> applied, StateAccount account, TaskFeed feed) {
+  Fork(Replica<S> applied, Freezes freezes, TaskFeed feed) {
     this.applied = applied;
     this.replica = applied.fork();
     this.feed = feed;
     this.tasks = new Tasks(replica.managed(), feed::concurrencyPerKey);
-    this.size = new StateSize(replica, applied.events().bytes(), account);
+    this.size = new StateSize(replica, applied.events().bytes(), freezes);
     this.latest = replica.managed().version();
   }
 
@@ -187,6 +187,8 @@ final class Fork<S> {
         applied.endedChains().ran(tag, out.hasScheduledItself());
         return new Outcome(ByteBuffer.wrap(effects), null);
       }
+    } catch (ReadFailure endsTheMember) {
+      throw endsTheMember;
     } catch (Throwable thrown) {
       if (isCommitting) {
         // A partial commit cannot be undone, so this fork must not be used again.

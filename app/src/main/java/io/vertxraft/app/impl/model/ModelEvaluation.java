@@ -11,6 +11,7 @@ import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import io.vertxraft.impl.state.EvaluatingState;
 import io.vertxraft.impl.state.TimedState;
 import io.vertxraft.impl.state.WorkerRecords;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,7 +22,8 @@ public final class ModelEvaluation implements EvaluatingState, TimedState {
   private final ModelStateMachine<?> machine;
   private final Model<?> model;
   private final StartCheck startCheck;
-  private final TaskFeed tasks = new TaskFeed(this::evaluateRecord);
+  private final StateLayers layers;
+  private final TaskFeed tasks;
 
   /** Null unless this member has evaluated the latest entries. */
   private volatile Evaluator<?> evaluator;
@@ -29,10 +31,22 @@ public final class ModelEvaluation implements EvaluatingState, TimedState {
   /** The earliest deadline of a row. */
   private volatile long nextDeadlineMs = Long.MAX_VALUE;
 
-  ModelEvaluation(ModelStateMachine<?> machine, Model<?> model, StartCheck startCheck) {
+  ModelEvaluation(
+      ModelStateMachine<?> machine, Model<?> model, StartCheck startCheck, StateLayers layers) {
     this.machine = machine;
     this.model = model;
     this.startCheck = startCheck;
+    this.layers = layers;
+    this.tasks = new TaskFeed(this::evaluateRecord, newReport(List.of()), newReport(List.of()));
+  }
+
+  <T> TaskReport<T> newReport(T first) {
+    return new TaskReport<>(layers, this::appliedTasks, first);
+  }
+
+  private TaskView appliedTasks() {
+    ManagedState<?> rows = machine.replica().managed();
+    return rows == null ? TaskView.EMPTY : TaskView.of(rows, tasks.view().timeMs());
   }
 
   /** Returns the committed tasks; may be called on any thread. */
@@ -75,7 +89,9 @@ public final class ModelEvaluation implements EvaluatingState, TimedState {
     Evaluator<?> current = evaluator;
     ManagedState<?> rows = replica.managed();
     return (current != null && current.deletion() != null)
-        || (rows != null && !Declarations.due(rows).isEmpty());
+        || (rows != null && !Declarations.due(rows).isEmpty())
+        || (rows != null
+            && layers.freezes().due(rows, replica.revisions().formatVersion()).isPresent());
   }
 
   /** A release that does not fit the state must not delete from it. */
@@ -91,21 +107,27 @@ public final class ModelEvaluation implements EvaluatingState, TimedState {
 
   @Override
   public Buffer evaluate(Moment at, long sessionId, Buffer command, int bytesMax) {
-    return evaluator.evaluate(at, sessionId, command, bytesMax);
+    return ifIntact(evaluator.evaluate(at, sessionId, command, bytesMax));
   }
 
   @Override
   public Buffer evaluateDue(Moment at) {
-    return evaluator.evaluateDue(at);
+    return ifIntact(evaluator.evaluateDue(at));
   }
 
   @Override
   public Buffer evaluateBackground(Moment at) {
-    return evaluator.evaluateBackground(at);
+    return ifIntact(evaluator.evaluateBackground(at));
   }
 
   private Buffer evaluateRecord(Moment at) {
-    return evaluator.evaluateRecord(at);
+    return ifIntact(evaluator.evaluateRecord(at));
+  }
+
+  /** A handler may have caught a failed read, which must not decide its outcome. */
+  private Buffer ifIntact(Buffer effects) {
+    layers.requireIntact();
+    return effects;
   }
 
   @Override
@@ -161,7 +183,7 @@ public final class ModelEvaluation implements EvaluatingState, TimedState {
       // Another member leads, and the fork would keep old rows on the heap.
       evaluator = null;
     }
-    return EffectsApplication.apply(replica, command, rows, startCheck);
+    return EffectsApplication.apply(replica, command, rows, startCheck, machine::flush);
   }
 
   /** Shows the deadlines and tasks of a transactional replica to other threads. */

@@ -2,13 +2,16 @@ package io.vertxraft.app.impl.model;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.app.impl.index.IndexBuild;
 import io.vertxraft.app.impl.service.Expiry;
+import io.vertxraft.app.impl.service.TaskView;
 import io.vertxraft.app.impl.state.DiscardedValues;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.StateLoad;
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -20,6 +23,8 @@ public final class ModelReports implements ObservedState {
   private final ModelEvaluation evaluation;
   private final Model<?> model;
   private final StartCheck startCheck;
+  private final TaskReport<List<Container>> taskCounts;
+  private volatile Optional<IndexBuild> build = Optional.empty();
 
   /** Names the fields that the calls of the running model omit, or is null. */
   private volatile String loss;
@@ -30,6 +35,11 @@ public final class ModelReports implements ObservedState {
     this.evaluation = evaluation;
     this.model = model;
     this.startCheck = check;
+    this.taskCounts = evaluation.newReport(List.of());
+  }
+
+  void builds(Optional<IndexBuild> running) {
+    build = running;
   }
 
   void runs(Model<?> running) {
@@ -82,13 +92,18 @@ public final class ModelReports implements ObservedState {
   @Override
   public List<Container> containers() {
     ManagedState<?> rows = applied.get().managed();
-    return rows == null ? List.of() : evaluation.tasks().view().countedIn(rows, model.taskTags());
+    return rows == null
+        ? List.of()
+        : TaskView.sizesOf(
+            rows,
+            taskCounts.of(evaluation.tasks().view(), tasks -> tasks.counts(model.taskTags())));
   }
 
   @Override
   public String notice() {
     Replica<?> replica = applied.get();
     List<String> notices = new ArrayList<>(evaluation.tasks().notices());
+    build.map(IndexBuild::progress).ifPresent(notices::add);
     if (replica.model().isTransactional()) {
       notices.addAll(noticesOfTransactions(replica));
     }

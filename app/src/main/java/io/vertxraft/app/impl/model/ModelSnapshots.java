@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Saves and loads a replica, whether its state has rows or the model's own format. */
-record ModelSnapshots(Worker worker) {
+record ModelSnapshots(Worker worker, StateLayers layers) {
   /**
    * Captures a replica and writes it.
    *
@@ -34,7 +34,7 @@ record ModelSnapshots(Worker worker) {
     Details details = Details.of(replica, writer.applicationVersion());
     if (model.hasRows()) {
       Head head = Head.of(replica);
-      return new RowSnapshots(worker)
+      return new RowSnapshots(worker, layers)
           .save(replica, writer)
           .compose(saved -> saveDetails(details, writer))
           .compose(saved -> saveHead(head, writer));
@@ -154,7 +154,7 @@ record ModelSnapshots(Worker worker) {
       Model<S> model, int writtenBy, SnapshotReader reader, Consumer<Timer> timers) {
     boolean hasRows = reader.files().contains(RowIndex.FILE);
     if (hasRows && model.hasRows()) {
-      return new RowSnapshots(worker)
+      return new RowSnapshots(worker, layers)
           .load(model, writtenBy, reader, timers)
           .map(rows -> new Replica.State<>(model, rows.state(), rows));
     } else if (hasRows) {

@@ -9,12 +9,19 @@ import io.vertxraft.Changes;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandValidator;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.format.ModelCapability;
+import io.vertxraft.app.impl.index.IndexBuild;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.rows.FileHold;
 import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.Table;
+import io.vertxraft.impl.layers.LayeredState;
+import io.vertxraft.impl.layers.ReadFailure;
+import io.vertxraft.impl.layers.StateFiles;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ComposedState;
 import io.vertxraft.impl.state.ConvertingState;
@@ -24,12 +31,14 @@ import io.vertxraft.impl.state.StateAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
  * Runs a model as a state machine: applies the log, answers queries, and saves, loads and converts
  * the state. {@link ModelEvaluation} has the work of a leader, and {@link ModelReports} the alarms.
+ * {@code StateLayers} keeps the files of a state that exceeds the heap.
  *
  * <p>Unless the state has rows, snapshots, checksums and large replies read much of it, so they run
  * on the worker. The next batch waits for them, which keeps the state consistent without a copy.
@@ -43,14 +52,20 @@ import java.util.concurrent.Callable;
  * @param <S> the type of the state
  */
 public final class ModelStateMachine<S>
-    implements StateMachine, ComposedState, CountedState, ConvertingState, PublishedState {
+    implements StateMachine,
+        ComposedState,
+        CountedState,
+        ConvertingState,
+        LayeredState,
+        PublishedState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
   private final Model<S> model;
-  private final Worker worker;
+  private final StateLayers layers = new StateLayers(() -> replica().managed());
   private final StartCheck startCheck = new StartCheck();
   private final ModelEvaluation evaluation;
   private final ModelReports reports;
+  private Worker worker;
   private volatile Replica<?> replica;
 
   /**
@@ -81,7 +96,7 @@ public final class ModelStateMachine<S>
   public ModelStateMachine(Model<S> model, Worker worker) {
     this.model = model;
     this.worker = worker;
-    this.evaluation = new ModelEvaluation(this, model, startCheck);
+    this.evaluation = new ModelEvaluation(this, model, startCheck, layers);
     this.reports = new ModelReports(this::replica, evaluation, model, startCheck);
     Replica<?> initial = Replica.initial(model.at(0));
     if (initial.managed() != null) {
@@ -110,6 +125,7 @@ public final class ModelStateMachine<S>
   }
 
   private void publish() {
+    layers.changed();
     if (publishes() && running() == model && !lacksIndexes()) {
       published = PublishedRows.of(replica, loads);
     }
@@ -124,28 +140,42 @@ public final class ModelStateMachine<S>
 
   /** Builds missing indexes on the worker. Call it only while core waits with the next batch. */
   private Future<Void> buildIndexes() {
-    return lacksIndexes()
-        ? worker
-            .run(replica.managed()::indexed)
-            .map(
-                indexed -> {
-                  useIndexes(indexed);
-                  return null;
-                })
-        : Future.succeededFuture();
+    if (!lacksIndexes()) {
+      return Future.succeededFuture();
+    }
+    ManagedState<?> rows = replica.managed();
+    FileHold hold = rows.holdFiles();
+    return layers
+        .write(worker, store -> indexed(rows), () -> replica.managed() == rows)
+        .<Void>map(
+            indexed -> {
+              useIndexes(indexed);
+              return null;
+            })
+        .andThen(ended -> hold.release());
+  }
+
+  private ManagedState.Version indexed(ManagedState<?> rows) {
+    IndexBuild build = layers.newIndexBuild();
+    reports.builds(Optional.of(build));
+    try {
+      return rows.indexed(build);
+    } finally {
+      reports.builds(Optional.empty());
+    }
   }
 
   /** Builds missing indexes at once, for a caller that ends no replay, such as the testkit. */
   private void requireIndexes() {
     if (lacksIndexes()) {
-      useIndexes(replica.managed().indexed());
+      useIndexes(indexed(replica.managed()));
     }
   }
 
   private void useIndexes(ManagedState.Version indexed) {
     if (lacksIndexes()) {
       replica.managed().adoptIndexed(indexed);
-      account.loaded(heapBytes());
+      countLoaded();
       publish();
     }
   }
@@ -189,6 +219,7 @@ public final class ModelStateMachine<S>
   @Override
   public void countIn(StateAccount newAccount) {
     account = newAccount;
+    layers.countIn(newAccount);
     newAccount.partsFrom(() -> PartSizes.of(replica));
   }
 
@@ -197,8 +228,40 @@ public final class ModelStateMachine<S>
     return running().hasRows();
   }
 
-  private long heapBytes() {
-    return replica.storedBytes() + replica.events().bytes();
+  private void countLoaded() {
+    account.loaded(replica.storedBytes() + replica.events().bytes());
+    account.total(replica.totalBytes() + replica.events().bytes());
+  }
+
+  /** A leader counts its fork instead, which is ahead. */
+  private void countChanges() {
+    if (evaluation.evaluator() == null) {
+      account.changed(replica.storedBytes() + replica.events().bytes());
+      account.total(replica.totalBytes() + replica.events().bytes());
+    }
+  }
+
+  /** Sets when rows move to files; call before the first command. */
+  public ModelStateMachine<S> layering(Layering layering) {
+    layers.use(layering);
+    return this;
+  }
+
+  @Override
+  public void storeIn(StateFiles files) {
+    layers.storeIn(files);
+  }
+
+  @Override
+  public void runOn(LayeredState.Context context) {
+    layers.runOn(context);
+    worker = worker.on(context);
+  }
+
+  /** Writes the files of a container that the current command has frozen. */
+  void flush(Table frozen) {
+    countChanges();
+    layers.flush(frozen, worker);
   }
 
   /** Returns the model whose handlers run: the given one, or a predecessor. */
@@ -244,7 +307,8 @@ public final class ModelStateMachine<S>
       // Checked for each command, because a small one may replace many rows.
       ManagedState<?> rows = replica.managed();
       Future<Void> room = rows == null ? null : rows.readers().whenWithinLimit();
-      if (room != null && !room.isComplete()) {
+      room = room == null || room.isComplete() ? layers.obstacle() : room;
+      if (room != null) {
         return room.compose(within -> applyRest(batch, replies));
       } else if (convertsAt(command.applicationVersion())) {
         return convert(command.applicationVersion(), command.formatVersion())
@@ -268,10 +332,7 @@ public final class ModelStateMachine<S>
       }
     }
     publish();
-    // A leader counts its fork, which is ahead.
-    if (evaluation.evaluator() == null) {
-      account.changed(heapBytes());
-    }
+    countChanges();
     return Future.succeededFuture(replies);
   }
 
@@ -347,7 +408,7 @@ public final class ModelStateMachine<S>
   /** Returns an evaluator on a new fork of the applied state. */
   Evaluator<?> fork(TaskFeed tasks) {
     requireIndexes();
-    return new Evaluator<>(replica, account, tasks);
+    return new Evaluator<>(replica, layers.freezes(), tasks);
   }
 
   @Override
@@ -358,10 +419,23 @@ public final class ModelStateMachine<S>
     requireIndexes();
     QueryCall<?> call = new QueryCall<>(replica, query, running() == model, lastIndex);
     if (running().hasRows()) {
-      return call.answerFromRows(worker);
+      Future<Buffer> reply = call.answerFromRows(worker);
+      return layers.isUsed() ? reply.transform(ended -> ifIntact(reply)) : reply;
     }
     Reply reply = call.answer();
     return reply.isLarge() ? read(reply::encode) : Future.succeededFuture(reply.encode());
+  }
+
+  /** A handler may have caught a failed read. Its caller can ask another member. */
+  private Future<Buffer> ifIntact(Future<Buffer> reply) {
+    try {
+      layers.requireIntact();
+      return reply;
+    } catch (ReadFailure e) {
+      return Future.failedFuture(
+          new Rejected(
+              Rejected.Reason.SHUTTING_DOWN, e.getMessage() + ": retry on another member", null));
+    }
   }
 
   @Override
@@ -492,7 +566,7 @@ public final class ModelStateMachine<S>
 
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
-    return new ModelSnapshots(worker).save(replica, writer, this::read);
+    return new ModelSnapshots(worker, layers).save(replica, writer, this::read);
   }
 
   @Override
@@ -500,16 +574,17 @@ public final class ModelStateMachine<S>
     published = null;
     loads++;
     replica.dropState();
+    layers.replaced();
     evaluation.discardWork();
 
-    return new ModelSnapshots(worker)
+    return new ModelSnapshots(worker, layers)
         .load(model, reader)
         .compose(
             loaded -> {
               lastIndex = reader.lastIndex();
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
               use(loaded);
-              account.loaded(heapBytes());
+              countLoaded();
               startCheck.changed(transactionalRows());
               startCheck.declared(transactionalRows());
               publish();

@@ -57,6 +57,11 @@ public final class Payloads implements Effects.Sink {
   }
 
   @Override
+  public void freeze(String container, boolean rewrites) {
+    add("freeze", container, "rewritesFiles", rewrites);
+  }
+
+  @Override
   public void addTimer(long id, long dueMs, String tag, byte[] payload) {
     add("schedule", Long.toString(id), tag, json(payload));
   }

@@ -101,7 +101,9 @@ public record PublishedRows<S>(Model<S> model, ManagedState<S> rows, long revisi
     ReadBudget budget = ReadBudget.ofShortQuery();
     Buffer bytes;
     try {
-      Object value = type.handler().handle(rows.fork(budget).state(), query.get(), null);
+      Object value =
+          budget.fromCache(
+              () -> type.handler().handle(rows.fork(budget).state(), query.get(), null));
       if (plain != null && !budget.isExhausted()) {
         return plain.apply(value);
       }

@@ -8,6 +8,7 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.rows.FileHold;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.ReadBudget;
 import io.vertxraft.impl.process.OutOfMemory;
@@ -55,31 +56,48 @@ final class QueryCall<S> {
   }
 
   /**
-   * Answers from the current rows of a row state. A query that exhausts its budget starts again on
-   * a worker thread, so a short one pays for no thread switch.
+   * Answers from the current rows of a row state. A query that exhausts its budget or needs a file
+   * starts again on a worker thread, so a short one pays for no thread switch.
    */
   Future<Buffer> answerFromRows(Worker worker) {
     ReadBudget budget = ReadBudget.ofShortQuery();
-    ManagedState<S> rows = replica.managed().fork(budget);
-    try {
-      Reply reply = answer(rows.state(), budget);
-      Buffer bytes = budget.isExhausted() || reply.isLarge() ? null : reply.encode();
-      if (bytes != null && !budget.isExhausted()) {
-        return Future.succeededFuture(bytes);
-      }
-    } catch (ReadBudget.Exhausted repeatedBelow) {
-      // The handler has no effects.
-    }
-    return answerOn(worker);
+    Buffer bytes = budget.fromCache(() -> answerIfShort(replica.managed(), budget));
+    return bytes == null ? answerOn(worker, budget.hasMissed()) : Future.succeededFuture(bytes);
   }
 
-  private Future<Buffer> answerOn(Worker worker) {
+  /** Returns null if the query exhausts the budget. */
+  private Buffer answerIfShort(ManagedState<S> rows, ReadBudget budget) {
+    try {
+      Reply reply = answer(rows.fork(budget).state(), budget);
+      Buffer bytes = budget.isExhausted() || reply.isLarge() ? null : reply.encode();
+      return budget.isExhausted() ? null : bytes;
+    } catch (ReadBudget.Exhausted repeated) {
+      // The handler has no effects.
+      return null;
+    }
+  }
+
+  /** A query that has only missed the cache does not wait behind the long ones. */
+  private Future<Buffer> answerOn(Worker worker, boolean mayBeShort) {
     ReadBudget budget = ReadBudget.ofLongQuery();
     ManagedState<S> rows = replica.managed().fork(budget);
     RetainedRows<ManagedState<?>>.Hold hold = replica.managed().readers().holdForQuery(rows);
-    return worker
-        .runQuery(() -> answerUnlessRevoked(rows.state(), budget))
-        .andThen(ended -> hold.release());
+    FileHold files = rows.holdFiles();
+    Future<Buffer> ifShort =
+        mayBeShort
+            ? worker.runColdQuery(() -> answerIfShort(rows, budget.ofShortAttempt()))
+            : Future.succeededFuture();
+    return ifShort
+        .compose(
+            bytes ->
+                bytes == null
+                    ? worker.runQuery(() -> answerUnlessRevoked(rows.state(), budget))
+                    : Future.succeededFuture(bytes))
+        .andThen(
+            ended -> {
+              hold.release();
+              files.release();
+            });
   }
 
   private Buffer answerUnlessRevoked(S state, ReadBudget budget) {
@@ -93,8 +111,8 @@ final class QueryCall<S> {
     }
     throw new Rejected(
         Rejected.Reason.OVERLOADED,
-        "writes have replaced more rows during a long query than it may keep on the heap: read"
-            + " fewer rows, retry later, or raise -Xmx",
+        "writes have replaced more rows during a long query than it may keep on the heap, or on a"
+            + " full disk: read fewer rows, retry later, or raise -Xmx",
         null);
   }
 

@@ -195,6 +195,12 @@ final class Replica<S> {
     return (rows == null ? 0 : rows.heapBytes()) + timers.heapBytes();
   }
 
+  /** Like {@link #storedBytes}, with the rows and index entries in files. */
+  long totalBytes() {
+    ManagedState<S> rows = managed;
+    return (rows == null ? 0 : rows.totalBytes()) + timers.heapBytes();
+  }
+
   /** Returns when the next idempotency key is removed, or {@link Long#MAX_VALUE}. */
   long nextKeyDueMs() {
     ManagedState<S> rows = managed;

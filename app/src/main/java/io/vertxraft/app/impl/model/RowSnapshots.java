@@ -12,12 +12,13 @@ import io.vertxraft.impl.rows.KeyBytes;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.rows.RowFiles;
 import io.vertxraft.impl.rows.RowIndex;
+import io.vertxraft.impl.rows.StoredTable;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Saves and loads the rows and timers of a row state, on the worker. */
-record RowSnapshots(Worker worker) {
+record RowSnapshots(Worker worker, StateLayers layers) {
   /** Captures the replica before it returns, in constant time. */
   Future<Void> save(Replica<?> replica, SnapshotWriter writer) {
     Collection<Timer> timers = replica.timers().capture();
@@ -32,6 +33,8 @@ record RowSnapshots(Worker worker) {
                             new KeyBytes().add(timer.id()).toArray(), SnapshotFiles.toRow(timer)))
                 .iterator());
     RetainedRows<ManagedState<?>>.Hold hold = replica.managed().readers().holdForSnapshot(writer);
+    Future<Map<String, StoredTable>> layered =
+        new LayerSnapshots(layers, worker).save(rows.layered(), writer);
     return EntryFiles.save(
             RowFiles.LAYOUT,
             rows,
@@ -41,8 +44,9 @@ record RowSnapshots(Worker worker) {
                 worker
                     .runAside(slice::get)
                     .onSuccess(encoded -> hold.advance(encoded.bytes().length())))
+        .compose(saved -> layered)
         .andThen(ended -> hold.release())
-        .compose(saved -> writer.write(RowIndex.FILE, rows.index().toBuffer()));
+        .compose(files -> writer.write(RowIndex.FILE, rows.index(files).toBuffer()));
   }
 
   /** Reads one file at a time, and passes the timers to a consumer on the worker. */
@@ -72,7 +76,7 @@ record RowSnapshots(Worker worker) {
                 state.row(container, key, value);
               }
             });
-    Future<?> read = Future.succeededFuture();
+    Future<?> read = new LayerSnapshots(layers, worker).load(index, reader, state);
     for (String name : RowFiles.among(reader.files())) {
       read =
           read.compose(previous -> reader.read(name))

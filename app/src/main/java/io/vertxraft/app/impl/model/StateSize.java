@@ -11,6 +11,9 @@ import io.vertxraft.impl.state.StateAccount;
  *
  * <p>A call that frees rows or timers always passes, whatever it emits. Otherwise a full state
  * could refuse the deletion that is its remedy. The retention of the model bounds the events.
+ *
+ * <p>The heap limits what cannot move to files, and the volumes limit the total. Changing or
+ * removing a row in a file takes heap until the next flush, and may use the reserve.
  */
 final class StateSize {
   /**
@@ -45,15 +48,19 @@ final class StateSize {
 
   private final Replica<?> fork;
   private final StateAccount account;
+  private final Freezes freezes;
   private long storedBytes;
+  private long totalBytes;
 
   /** A fork has no events, so it counts those that the applied replica will retain. */
   private long eventBytes;
 
-  StateSize(Replica<?> fork, long eventBytes, StateAccount account) {
+  StateSize(Replica<?> fork, long eventBytes, Freezes freezes) {
     this.fork = fork;
     this.eventBytes = eventBytes;
-    this.account = account;
+    this.freezes = freezes;
+    this.account = freezes.account();
+    fork.managed().limitRemovals(batchBytes());
     count(0);
   }
 
@@ -76,20 +83,46 @@ final class StateSize {
   }
 
   private CommandRefusedException refusal(Room room, long furtherBytes, long emittedBytes) {
+    if (Double.isInfinite(room.excess())) {
+      return null;
+    }
     long stored = fork.storedBytes() - storedBytes + furtherBytes + room.copyBytes();
+    long total = fork.totalBytes() - totalBytes + furtherBytes + room.copyBytes();
     long growth = stored + retained(emittedBytes) - eventBytes;
+    double excess = stored > 0 && total <= 0 ? Room.RESERVE.excess() : room.excess();
     String problem =
-        stored < 0 || growth == 0 || Double.isInfinite(room.excess())
-            ? null
-            : account.refusal(growth - room.creditBytes(), room.excess());
+        stored < 0 || growth == 0 ? null : heapRefusal(growth - room.creditBytes(), excess, stored);
+    if (problem == null && total > 0) {
+      problem = account.totalRefusal(total - room.creditBytes(), room.excess());
+    }
     return problem == null ? null : new CommandRefusedException(FULL, problem, MARK);
+  }
+
+  /** A freeze can come only between batches, so what it will free counts as room already. */
+  private String heapRefusal(long growth, double excess, long ownBytes) {
+    String problem = account.refusal(growth, excess);
+    if (problem == null) {
+      return null;
+    }
+    int formatVersion = fork.revisions().formatVersion();
+    long freeable = freezes.freeableBytes(fork.managed(), formatVersion) - ownBytes;
+    return freeable > 0
+            && account.refusal(growth - Math.min(freeable, batchBytes()), excess) == null
+        ? null
+        : problem + freezes.remedy(formatVersion);
+  }
+
+  private long batchBytes() {
+    return Layering.batchBytes(Long.MAX_VALUE, account);
   }
 
   /** Accepts the changes since the last count. */
   void count(long emittedBytes) {
     storedBytes = fork.storedBytes();
     eventBytes = retained(emittedBytes);
+    totalBytes = fork.totalBytes();
     account.changed(storedBytes + eventBytes);
+    account.total(totalBytes + eventBytes);
   }
 
   private long retained(long emittedBytes) {

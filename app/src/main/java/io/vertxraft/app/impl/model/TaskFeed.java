@@ -22,6 +22,8 @@ public final class TaskFeed implements WorkerRecords {
   private static final long LATE_MS = 60_000;
 
   private final Function<Moment, Buffer> records;
+  private final TaskReport<List<String>> lateTags;
+  private final TaskReport<List<String>> waitingTags;
   private final AtomicBoolean isDue = new AtomicBoolean();
 
   /** What follows from the records in the batch that is being applied. */
@@ -36,7 +38,12 @@ public final class TaskFeed implements WorkerRecords {
   private long nextDueMs = Long.MAX_VALUE;
 
   /** Takes what makes the next record on the current fork. */
-  TaskFeed(Function<Moment, Buffer> records) {
+  TaskFeed(
+      Function<Moment, Buffer> records,
+      TaskReport<List<String>> lateTags,
+      TaskReport<List<String>> waitingTags) {
+    this.lateTags = lateTags;
+    this.waitingTags = waitingTags;
     this.records = records;
   }
 
@@ -112,10 +119,9 @@ public final class TaskFeed implements WorkerRecords {
 
   @Override
   public String lateness(long timeMs) {
-    TaskView late = view.at(timeMs - LATE_MS);
     List<String> tags =
         leads && timeMs >= LATE_MS
-            ? late.waitingTags().stream().filter(late::hasUnserved).toList()
+            ? lateTags.of(view, tasks -> tasks.at(timeMs - LATE_MS).unservedTags())
             : List.of();
     return tags.isEmpty()
         ? null
@@ -136,7 +142,7 @@ public final class TaskFeed implements WorkerRecords {
               "%s has %d failed tasks, which hold up any later ones of their keys: correct the cause, and retry or remove them",
               RowIndex.FAILED_TASKS, tasks.failed().rows().size()));
     }
-    List<String> unserved = new ArrayList<>(tasks.waitingTags());
+    List<String> unserved = new ArrayList<>(waitingTags.of(tasks, TaskView::waitingTags));
     attempts.ifPresent(each -> unserved.removeAll(each.tags()));
     if (leads && !unserved.isEmpty()) {
       notices.add(

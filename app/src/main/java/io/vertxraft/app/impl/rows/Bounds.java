@@ -46,7 +46,7 @@ public final class Bounds {
   }
 
   /** Returns this range of a tree, in logarithmic time. */
-  public <T> RowTree<T>.Range of(RowTree<T> all) {
+  public <T> RowTree.Range<T> of(RowTree<T> all) {
     return all.range(low, high, isReversed);
   }
 }

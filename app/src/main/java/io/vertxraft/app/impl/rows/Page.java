@@ -3,7 +3,7 @@ package io.vertxraft.app.impl.rows;
 import java.util.Arrays;
 
 /**
- * A node of a {@link RowTree}. Immutable; a change returns a copy that shares the other pages.
+ * A node of a {@link HeapTree}. Immutable; a change returns a copy that shares the other pages.
  *
  * <p>Invariant: all leaves have the same depth, and every page but the root has between {@link
  * #SLOTS_MIN} and {@link #SLOTS_MAX} slots. In an inner page, each key but the first is above all

@@ -7,4 +7,11 @@ public interface RowChanges {
 
   /** Removes the rows from one key up to, but excluding, another; null is no bound. */
   void clear(String container, byte[] low, byte[] high);
+
+  /**
+   * Moves the rows and index entries that are on the heap to files. It changes no row.
+   *
+   * @param rewrites whether all files are written again, without replaced and removed rows
+   */
+  default void freeze(String container, boolean rewrites) {}
 }

@@ -3,7 +3,6 @@ package io.vertxraft.app.impl.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertxraft.app.impl.rows.RowChanges;
-import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
@@ -133,8 +132,7 @@ public final class IdempotencyKeys implements DueRows {
   }
 
   private byte[] firstOf(String prefix, byte[] from) {
-    RowTree<byte[]> rows = outcomes.table().rows();
-    byte[] next = rows.keyAt(rows.rank(from));
+    byte[] next = outcomes.table().rows().firstKey(from);
     return next != null && TextRows.textOf(next).startsWith(prefix) ? next : null;
   }
 
@@ -155,7 +153,7 @@ public final class IdempotencyKeys implements DueRows {
   }
 
   private String first() {
-    byte[] key = expiries.table().rows().keyAt(0);
+    byte[] key = expiries.table().rows().firstKey(null);
     return key == null ? null : TextRows.textOf(key);
   }
 

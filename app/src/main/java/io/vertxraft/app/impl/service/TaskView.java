@@ -99,10 +99,10 @@ public record TaskView(Table waiting, Table queue, Table turns, Table failed, lo
 
   private static List<String> tagsIn(RowTree<byte[]> rows) {
     List<String> tags = new ArrayList<>();
-    for (byte[] key = rows.keyAt(0); key != null; ) {
+    for (byte[] key = rows.firstKey(null); key != null; ) {
       String tag = Tasks.tagIn(TextRows.textOf(key));
       tags.add(tag);
-      key = rows.keyAt(rows.rank(end(tag)));
+      key = rows.firstKey(end(tag));
     }
     return tags;
   }
@@ -110,6 +110,11 @@ public record TaskView(Table waiting, Table queue, Table turns, Table failed, lo
   /** Returns the rows of the queue that have a tag and are due, in their order. */
   public Iterable<Map.Entry<byte[], byte[]>> due(String tag) {
     return queue.rows().range(start(tag), endOfDue(tag), false);
+  }
+
+  /** Returns the tags that have a due task which is not running. */
+  public List<String> unservedTags() {
+    return waitingTags().stream().filter(this::hasUnserved).toList();
   }
 
   /** Returns whether a due task of a tag is not running. */
@@ -136,7 +141,7 @@ public record TaskView(Table waiting, Table queue, Table turns, Table failed, lo
   public long nextDueMs() {
     long dueMs = Long.MAX_VALUE;
     for (String tag : waitingTags()) {
-      byte[] key = queue.rows().keyAt(queue.rows().rank(endOfDue(tag)));
+      byte[] key = queue.rows().firstKey(endOfDue(tag));
       String next = key == null ? null : TextRows.textOf(key);
       if (next != null && Tasks.tagIn(next).equals(tag)) {
         dueMs = Math.min(dueMs, TextRows.timeIn(next, tag.length() + 1));
@@ -160,17 +165,22 @@ public record TaskView(Table waiting, Table queue, Table turns, Table failed, lo
         .map(row -> taskOf(TextRows.textOf(row.getKey()), row.getValue(), areFailed));
   }
 
-  /** Returns the sizes of a state, with its tasks counted by their tags and the given ones. */
-  public List<ObservedState.Container> countedIn(ManagedState<?> state, Collection<String> tags) {
-    List<ObservedState.Container> sizes = new ArrayList<>(state.sizes());
-    sizes.removeIf(each -> RowIndex.WITH_TASKS.contains(each.name()));
+  /** Returns the waiting and the failed tasks, counted by their tags and the given ones. */
+  public List<ObservedState.Container> counts(Collection<String> tags) {
     Set<String> all = new TreeSet<>(tags);
     all.addAll(waitingTags());
     all.addAll(tagsIn(failed.rows()));
-    if (!all.isEmpty()) {
-      sizes.add(count(RowIndex.TASKS, waiting, all));
-      sizes.add(count(RowIndex.FAILED_TASKS, failed, all));
-    }
+    return all.isEmpty()
+        ? List.of()
+        : List.of(count(RowIndex.TASKS, waiting, all), count(RowIndex.FAILED_TASKS, failed, all));
+  }
+
+  /** Returns the sizes of a state, with the {@link #counts} of its tasks. */
+  public static List<ObservedState.Container> sizesOf(
+      ManagedState<?> state, List<ObservedState.Container> counts) {
+    List<ObservedState.Container> sizes = new ArrayList<>(state.sizes());
+    sizes.removeIf(each -> RowIndex.WITH_TASKS.contains(each.name()));
+    sizes.addAll(counts);
     return sizes;
   }
 
@@ -178,10 +188,11 @@ public record TaskView(Table waiting, Table queue, Table turns, Table failed, lo
     RowTree<byte[]> rows = tasks.rows();
     List<ObservedState.Tasks> counts = new ArrayList<>();
     for (String tag : tags) {
-      int first = rows.rank(start(tag));
-      int count = rows.rank(end(tag)) - first;
+      int count = rows.range(start(tag), end(tag), false).size();
       long oldestAtMs =
-          count == 0 ? 0 : Tasks.enqueuedAtMs(Tasks.idIn(TextRows.textOf(rows.keyAt(first))));
+          count == 0
+              ? 0
+              : Tasks.enqueuedAtMs(Tasks.idIn(TextRows.textOf(rows.firstKey(start(tag)))));
       counts.add(new ObservedState.Tasks(tag, count, oldestAtMs));
     }
     return new ObservedState.Container(name, rows.size(), tasks.bytes(), null, counts);

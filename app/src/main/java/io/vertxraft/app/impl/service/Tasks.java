@@ -8,6 +8,10 @@ import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.impl.rows.InvalidData;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
 
@@ -123,7 +127,7 @@ public final class Tasks {
     }
   }
 
-  private RowTree<byte[]>.Range turnsOf(String tag, String key) {
+  private RowTree.Range<byte[]> turnsOf(String tag, String key) {
     String prefix = KeyTurn.prefixOf(tag, key);
     return turns.table().rows().range(TextRows.keyOf(prefix), TextRows.keyOf(prefix + '~'), false);
   }
@@ -133,12 +137,15 @@ public final class Tasks {
     if (row.key() == null) {
       return;
     }
-    RowTree<byte[]> all = turns.table().rows();
-    int first = all.rank(TextRows.keyOf(KeyTurn.prefixOf(tag, row.key())));
-    int count = Math.min(turnsOf(tag, row.key()).size(), concurrencyPerKey.applyAsInt(tag));
-    for (int rank = first + count - 1; rank >= first; rank--) {
-      byte[] name = all.keyAt(rank);
-      KeyTurn turn = KeyTurn.parse(all.get(name));
+    int count = concurrencyPerKey.applyAsInt(tag);
+    Deque<Map.Entry<byte[], byte[]>> lastFirst = new ArrayDeque<>();
+    Iterator<Map.Entry<byte[], byte[]>> rest = turnsOf(tag, row.key()).iterator();
+    while (lastFirst.size() < count && rest.hasNext()) {
+      lastFirst.push(rest.next());
+    }
+    for (Map.Entry<byte[], byte[]> each : lastFirst) {
+      byte[] name = each.getKey();
+      KeyTurn turn = KeyTurn.parse(each.getValue());
       if (turn.isAdmitted()) {
         return;
       }

@@ -9,9 +9,9 @@ import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.IndexValues.Value;
 import io.vertxraft.app.impl.rows.Bounds;
-import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,11 +72,12 @@ final class DistinctValues<T> {
   /** Returns the first run at or after a position, or null. */
   private Run runFrom(byte[] low) {
     rows.state().budget().lookUp();
-    RowTree<Integer>.Range rest = Bounds.ALL.within(prefix).from(low).of(tree.entries());
-    if (rest.size() == 0) {
+    Iterator<Map.Entry<byte[], Integer>> rest =
+        Bounds.ALL.within(prefix).from(low).of(tree.entries()).iterator();
+    if (!rest.hasNext()) {
       return null;
     }
-    Map.Entry<byte[], Integer> first = rest.iterator().next();
+    Map.Entry<byte[], Integer> first = rest.next();
     byte[] columns = Arrays.copyOfRange(first.getKey(), prefix.length, first.getValue());
     rows.state().budget().decode(columns);
     List<Object> parts = KeyBytes.parts(columns).subList(0, column.type().partCount());

@@ -102,7 +102,7 @@ public class ManagedRange<K, V> implements StateRange<K, V> {
   // --- rows -------------------------------------------------------------------------------------
 
   private Stream<Map.Entry<byte[], ?>> encoded(Table table) {
-    RowTree<?>.Range range = bounds.of(order(table));
+    RowTree.Range<?> range = bounds.of(order(table));
     return StreamSupport.stream(
             Spliterators.<Map.Entry<byte[], ?>>spliterator(
                 range.iterator(), range.size(), Spliterator.ORDERED),
@@ -128,8 +128,8 @@ public class ManagedRange<K, V> implements StateRange<K, V> {
   @Override
   public Map.Entry<K, V> first() {
     Table table = rows.table();
-    RowTree<?>.Range range = bounds.of(order(table));
-    return range.size() == 0 ? null : decode(range.iterator().next(), table);
+    Iterator<? extends Map.Entry<byte[], ?>> range = bounds.of(order(table)).iterator();
+    return range.hasNext() ? decode(range.next(), table) : null;
   }
 
   @Override

@@ -7,9 +7,11 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.evolution.RecordedExpiries;
 import io.vertxraft.app.impl.evolution.StateProbe;
 import io.vertxraft.app.impl.evolution.StoredTypes;
+import io.vertxraft.app.impl.index.IndexBuild;
 import io.vertxraft.app.impl.index.IndexDefinition;
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.TableIndexes;
+import io.vertxraft.app.impl.rows.FileHold;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.CallerClasses;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.pcollections.TreePMap;
 
@@ -94,6 +97,7 @@ public final class ManagedState<S> implements RowChanges {
   private final Use[] uses;
 
   private boolean lacksIndexes;
+  private long removalBytesMax = Long.MAX_VALUE / 2;
 
   /** Creates an empty state. */
   public ManagedState(Schema<S> schema) {
@@ -111,7 +115,7 @@ public final class ManagedState<S> implements RowChanges {
 
   private static Table[] emptyTables(Schema<?> schema) {
     return schema.containers().stream()
-        .map(container -> Table.EMPTY.indexedLike(schema.indexes().emptyOf(container)))
+        .map(container -> new Table(Table.EMPTY.rows(), 0, 0, schema.indexes().emptyOf(container)))
         .toArray(Table[]::new);
   }
 
@@ -175,7 +179,7 @@ public final class ManagedState<S> implements RowChanges {
     lacksIndexes |= !indexes().isEmpty();
     tables =
         Arrays.stream(tables)
-            .map(table -> table.indexedLike(TableIndexes.NONE))
+            .map(table -> table.indexedLike(TableIndexes.NONE, IndexBuild.onHeap()))
             .toArray(Table[]::new);
   }
 
@@ -184,10 +188,10 @@ public final class ManagedState<S> implements RowChanges {
     return lacksIndexes;
   }
 
-  /** Returns the rows with newly built indexes; on any thread, while the rows do not change. */
-  public Version indexed() {
+  /** Returns the rows with all their indexes; on any thread, while the rows do not change. */
+  public Version indexed(IndexBuild build) {
     Table[] built = emptyTables(schema);
-    Arrays.setAll(built, i -> tables[i].indexedLike(built[i].indexes()));
+    Arrays.setAll(built, i -> tables[i].indexedLike(built[i].indexes(), build));
     return new Version(built, unknown);
   }
 
@@ -267,7 +271,43 @@ public final class ManagedState<S> implements RowChanges {
 
   @Override
   public void clear(String container, byte[] low, byte[] high) {
-    replace(container, table(container).without(low, high));
+    replace(container, table(container).without(low, high, Long.MAX_VALUE));
+  }
+
+  @Override
+  public void freeze(String container, boolean rewrites) {
+    replace(container, table(container).frozen(rewrites));
+  }
+
+  /**
+   * Has all files written again without replaced and removed rows, as part of the current entry.
+   */
+  public void rewriteFiles(RowChanges effects) {
+    byName()
+        .forEach(
+            (name, table) -> {
+              if (table.hasFiles()) {
+                effects.freeze(name, true);
+                freeze(name, true);
+              }
+            });
+  }
+
+  /** Keeps the files of the current rows and indexes. */
+  public FileHold holdFiles() {
+    FileHold hold = new FileHold();
+    byName().values().forEach(table -> table.trees().forEach(hold::add));
+    return hold;
+  }
+
+  /** Limits the heap that the removals of one write may take in a container with files. */
+  public void limitRemovals(long bytesMax) {
+    removalBytesMax = bytesMax;
+  }
+
+  /** Returns the heap that a container may take after the removals of the current write. */
+  long heapBytesMax(int position) {
+    return beforeWrite.tables[position].heapBytes() + removalBytesMax;
   }
 
   /** Returns the application's record. */
@@ -400,12 +440,22 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Returns the approximate memory of all rows and indexes. */
   public long heapBytes() {
+    return sum(Table::heapBytes);
+  }
+
+  /** See {@link Table#totalBytes}. */
+  public long totalBytes() {
+    return sum(Table::totalBytes);
+  }
+
+  /** Returns a sum over all containers; may be called on any thread. */
+  public long sum(ToLongFunction<Table> part) {
     long sum = 0;
     for (Table table : tables) {
-      sum += table.heapBytes();
+      sum += part.applyAsLong(table);
     }
     for (Table table : unknown.values()) {
-      sum += table.heapBytes();
+      sum += part.applyAsLong(table);
     }
     return sum;
   }
@@ -454,10 +504,10 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Sets all rows of a container, and builds its indexes unless they are dropped. */
   void load(String name, Table rows) {
-    replace(name, rows.indexedLike(table(name).indexes()));
+    replace(name, rows.indexedLike(table(name).indexes(), IndexBuild.onHeap()));
   }
 
-  private void replace(String name, Table table) {
+  void replace(String name, Table table) {
     int position = schema.positionOf(name);
     if (position >= 0) {
       replace(position, table);

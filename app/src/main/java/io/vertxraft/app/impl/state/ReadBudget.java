@@ -1,5 +1,8 @@
 package io.vertxraft.app.impl.state;
 
+import io.vertxraft.impl.layers.LayerStore;
+import java.util.function.Supplier;
+
 /**
  * Limits how much a query may read on an event loop. It counts work instead of time, so that a
  * simulation is reproducible. The unit is about the time to decode one byte.
@@ -26,7 +29,11 @@ public final class ReadBudget {
 
   private final boolean isLimited;
   private long left = UNITS;
+  private boolean hasMissed;
   private volatile boolean isRevoked;
+
+  /** The budget whose revocation ends this one: itself, or that of a long query. */
+  private ReadBudget whole = this;
 
   private ReadBudget(boolean isLimited) {
     this.isLimited = isLimited;
@@ -42,9 +49,32 @@ public final class ReadBudget {
     return new ReadBudget(false);
   }
 
+  /** Returns the budget of a short attempt at this long query. */
+  public ReadBudget ofShortAttempt() {
+    ReadBudget attempt = ofShortQuery();
+    attempt.whole = this;
+    return attempt;
+  }
+
   /** Returns whether reads throw {@link Exhausted}, which the handler may have caught. */
   public boolean isExhausted() {
-    return left < 0 || isRevoked;
+    return left < 0 || whole.isRevoked;
+  }
+
+  /** Runs a short query, which ends as soon as it needs a file that is not cached. */
+  public <T> T fromCache(Supplier<T> query) {
+    return LayerStore.fromCache(this::miss, query);
+  }
+
+  private void miss() {
+    hasMissed |= !isExhausted();
+    left = -1;
+    throw new Exhausted();
+  }
+
+  /** Returns whether it was exhausted by the need for a file. */
+  public boolean hasMissed() {
+    return hasMissed;
   }
 
   /** Ends the query at its next read; may be called on any thread. */

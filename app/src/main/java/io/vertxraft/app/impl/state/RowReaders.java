@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.state;
 
 import io.vertx.core.Future;
 import io.vertxraft.SnapshotWriter;
-import io.vertxraft.app.impl.rows.ArraySpace;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.impl.rows.RetainedRows;
@@ -48,6 +47,16 @@ public final class RowReaders {
         });
   }
 
+  /** Returns the approximate memory of the rows that only the readers keep. */
+  public long retainedBytes() {
+    return retained.totalBytes();
+  }
+
+  /** Cancels the long queries, which may keep replaced files. */
+  public void cancelQueries() {
+    retained.cancelQueries();
+  }
+
   /** Returns a future that completes when the next write may be applied, usually at once. */
   public Future<Void> whenWithinLimit() {
     return retained.hasReaders() ? retained.whenWithinLimit(live.heapBytes()) : NO_WAIT;
@@ -88,7 +97,7 @@ public final class RowReaders {
 
     @Override
     public void put(String container, byte[] key, byte[] value) {
-      byte[] current = before.table(container).rows().get(key);
+      byte[] current = before.table(container).rows().onHeap(key);
       if (current != null) {
         count(container, key, current);
       }
@@ -98,12 +107,7 @@ public final class RowReaders {
     public void clear(String container, byte[] low, byte[] high) {
       Table current = before.table(container);
       if (low == null && high == null) {
-        // An upper bound, so that clearing a container still takes constant time.
-        long bytes = current.heapBytes();
-        charges.execute(
-            () ->
-                retained.cleared(
-                    container, held -> Math.min(held.table(container).heapBytes(), bytes)));
+        countAll(container);
         return;
       }
       for (Map.Entry<byte[], byte[]> row : current.rows().range(low, high, false)) {
@@ -111,14 +115,28 @@ public final class RowReaders {
       }
     }
 
+    /** An earlier version keeps its own changes, which no flush replaces. */
+    @Override
+    public void freeze(String container, boolean rewrites) {
+      countAll(container);
+    }
+
+    /** Counts an upper bound, in constant time. */
+    private void countAll(String container) {
+      long bytes = before.table(container).heapBytes();
+      charges.execute(
+          () ->
+              retained.cleared(
+                  container, held -> Math.min(held.table(container).heapBytes(), bytes)));
+    }
+
     @SuppressWarnings({"ReferenceEquality", "ArrayEquals"}) // whether the versions share the row
     private void count(String container, byte[] key, byte[] row) {
       Table current = before.table(container);
       long entries = current.indexHeapBytes() / current.rows().size();
-      long bytes =
-          entries + key.length + row.length + ArraySpace.padding(row) + RowTree.OVERHEAD_BYTES;
+      long bytes = entries + RowTree.heapBytesOf(key, row);
       charges.execute(
-          () -> retained.replaced(bytes, held -> held.table(container).rows().get(key) == row));
+          () -> retained.replaced(bytes, held -> held.table(container).rows().onHeap(key) == row));
     }
   }
 }

@@ -110,9 +110,10 @@ public record Rows(ManagedState<?> state, int position) {
     if (state.probe() != null) {
       state.probe().remove(container(), low, high);
     }
+    Table rest = state.table(position).without(low, high, state.heapBytesMax(position));
     if (state.recorder() != null) {
       state.recorder().clear(container().name(), low, high);
     }
-    state.replace(position, state.table(position).without(low, high));
+    state.replace(position, rest);
   }
 }

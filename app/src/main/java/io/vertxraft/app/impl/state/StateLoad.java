@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.app.impl.index.TableIndexes;
 import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.Container;
 import io.vertxraft.impl.rows.KeyBytes;
@@ -91,7 +92,21 @@ public final class StateLoad<S> implements RowFiles.Sink {
         });
   }
 
-  /** Returns the state with all rows so far, and without its indexes. */
+  /** Returns the indexes that this release declares for a container. */
+  public TableIndexes indexesOf(String name) {
+    int position = state.schema().positionOf(name);
+    return position < 0
+        ? TableIndexes.NONE
+        : state.schema().indexes().emptyOf(state.container(position));
+  }
+
+  /** Adds a container that has files, with any of its indexes. */
+  public StateLoad<S> with(String name, Table table) {
+    state.replace(name, table);
+    return this;
+  }
+
+  /** Returns the state with all rows so far, and with only the stored indexes. */
   public ManagedState<S> finish() {
     if (!rows.isEmpty()) {
       Table table = Table.ofSorted(rows);

@@ -1,10 +1,15 @@
 package io.vertxraft.app.impl.state;
 
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.app.impl.index.IndexBuild;
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.TableIndexes;
-import io.vertxraft.app.impl.rows.ArraySpace;
 import io.vertxraft.app.impl.rows.RowTree;
+import io.vertxraft.app.impl.rows.ValueForm;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.rows.InvalidData;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -13,31 +18,44 @@ import java.util.zip.CRC32C;
  * The rows of one container at one time. Immutable.
  *
  * @param bytes the length of all keys and values
- * @param padding the sum of the values' {@link ArraySpace#padding}
  * @param checksum the sum of the rows' hashes, so it does not depend on the order of the writes
  * @param indexes those of this release, which are no part of the bytes or the checksum
  */
-public record Table(
-    RowTree<byte[]> rows, long bytes, long padding, long checksum, TableIndexes indexes) {
-  public static final Table EMPTY =
-      new Table(RowTree.ofSorted(List.of()), 0, 0, 0, TableIndexes.NONE);
+public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexes indexes) {
+  public static final Table EMPTY = ofSorted(List.of());
 
   /** Builds a table without indexes in linear time from rows that are in order. */
   static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
     long bytes = 0;
-    long padding = 0;
     long checksum = 0;
     for (Map.Entry<byte[], byte[]> row : rows) {
       bytes += size(row.getKey(), row.getValue());
-      padding += ArraySpace.padding(row.getValue());
       checksum += hash(row.getKey(), row.getValue());
     }
-    return new Table(RowTree.ofSorted(rows), bytes, padding, checksum, TableIndexes.NONE);
+    return new Table(RowTree.ofSorted(rows), bytes, checksum, TableIndexes.NONE);
   }
 
-  /** Returns these rows with indexes like the given ones, which it builds. */
-  public Table indexedLike(TableIndexes other) {
-    return new Table(rows, bytes, padding, checksum, other.of(rows));
+  /** Returns these rows with indexes like the given ones, and builds those that it lacks. */
+  Table indexedLike(TableIndexes other, IndexBuild build) {
+    return new Table(rows, bytes, checksum, build.complete(indexes, other, rows));
+  }
+
+  /** See {@link RowTree#frozen}. */
+  Table frozen(boolean rewrites) {
+    return new Table(
+        rows.frozen(ValueForm.ROWS, rewrites), bytes, checksum, indexes.frozen(rewrites));
+  }
+
+  /** Returns whether it has been frozen since it was last cleared. */
+  public boolean hasFiles() {
+    return rows.base().isPresent();
+  }
+
+  /** Returns the tree of the rows, and those of the indexes. */
+  public List<RowTree<?>> trees() {
+    List<RowTree<?>> all = new ArrayList<>(List.of(rows));
+    indexes.trees().forEach(index -> all.add(index.entries()));
+    return all;
   }
 
   /**
@@ -57,33 +75,55 @@ public record Table(
 
   private Table with(byte[] key, byte[] current, byte[] next, boolean isChecked) {
     return new Table(
-        rows.with(key, next),
+        rows.with(key, current, next),
         bytes - size(key, current) + size(key, next),
-        padding - ArraySpace.padding(current) + ArraySpace.padding(next),
         checksum - hash(key, current) + hash(key, next),
         indexes.with(key, current, next, isChecked));
   }
 
-  /** Returns the table without a {@linkplain RowTree#range range}; this one if that is empty. */
-  Table without(byte[] low, byte[] high) {
-    RowTree<byte[]>.Range some = rows.range(low, high, false);
-    if (some.size() > 0 && some.size() == rows.size()) {
-      return EMPTY.indexedLike(indexes);
+  /**
+   * Returns the table without a {@linkplain RowTree#range range}; this one if that is empty.
+   *
+   * @param heapBytesMax limits the result if it has files, because each removal then takes heap
+   * @throws InvalidData if it would exceed that
+   */
+  Table without(byte[] low, byte[] high, long heapBytesMax) {
+    RowTree.Range<byte[]> some = rows.range(low, high, false);
+    int count = some.size();
+    if (count > 0 && count == rows.size()) {
+      return new Table(EMPTY.rows, 0, 0, indexes.cleared());
     }
+    long leastBytes = (long) count * RowTree.OVERHEAD_BYTES;
     Table rest = this;
     for (Map.Entry<byte[], byte[]> row : some) {
       rest = rest.with(row.getKey(), row.getValue(), null);
+      if (hasFiles() && Math.max(leastBytes, rest.heapBytes()) > heapBytesMax) {
+        throw new InvalidData(
+            format(
+                "clearing %d rows of a map on disk takes more heap than one call may use: clear"
+                    + " smaller ranges in several calls, or the whole map",
+                count));
+      }
     }
     return rest;
   }
 
   /** Returns the approximate memory of the rows and their indexes. */
   public long heapBytes() {
-    return bytes + padding + (long) rows.size() * RowTree.OVERHEAD_BYTES + indexHeapBytes();
+    return rows.heapBytes() + indexHeapBytes();
   }
 
   long indexHeapBytes() {
     long sum = 0;
+    for (IndexTree index : indexes.trees()) {
+      sum += index.entries().heapBytes();
+    }
+    return sum;
+  }
+
+  /** Returns the size of the rows and their indexes, counted as on the heap wherever they are. */
+  public long totalBytes() {
+    long sum = bytes + (long) rows.size() * RowTree.OVERHEAD_BYTES;
     for (IndexTree index : indexes.trees()) {
       sum += index.bytes() + (long) index.entries().size() * RowTree.OVERHEAD_BYTES;
     }

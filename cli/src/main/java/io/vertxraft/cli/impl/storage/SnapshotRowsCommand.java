@@ -9,6 +9,7 @@ import io.vertxraft.cli.impl.RowFilterOptions;
 import io.vertxraft.cli.impl.output.FailureText;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StandardStreams;
+import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.rows.RowFiles;
 import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
@@ -93,12 +94,12 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
           && !RowIndex.WITH_TASKS.contains(container)) {
         throw usageError(
             format(
-                "there is no container '%s': use one of %s; a snapshot holds no indexes",
+                "there is no container '%s': use one of %s; indexes cannot be listed",
                 container, PlainText.text(names)));
       }
       OutputStream out = new BufferedOutputStream(streams.out(), BUFFER_BYTES);
       RowSelection selection = new RowSelection(rows, container, filter, line -> write(out, line));
-      print(snapshot, new RowFiles(rows, selection::accept), selection, out);
+      print(snapshot, rows, selection, out);
       return ExitCodes.OK;
     } catch (OutputFailure e) {
       // A reader such as head closes the pipe when it has enough.
@@ -151,12 +152,18 @@ public final class SnapshotRowsCommand implements Callable<Integer> {
   }
 
   private void print(
-      VerifiedSnapshot snapshot, RowFiles files, RowSelection selection, OutputStream out)
+      VerifiedSnapshot snapshot, RowIndex rows, RowSelection selection, OutputStream out)
       throws IOException {
+    RowFiles files = new RowFiles(rows, selection::accept);
+    LayerRows layers = new LayerRows(rows, container, selection::accept);
     try {
       snapshot.read(name -> !RowFiles.among(List.of(name)).isEmpty(), files::read);
       files.end();
-    } catch (IllegalArgumentException e) {
+      if (!rows.layered().isEmpty()) {
+        snapshot.read(layers::wants, layers::read);
+        layers.end();
+      }
+    } catch (IllegalArgumentException | ReadFailure e) {
       throw VerifiedSnapshot.corrupt(e.getMessage(), e);
     }
     String next = selection.end();

@@ -26,8 +26,8 @@ import java.util.zip.ZipInputStream;
  * files can be read repeatedly, and only one of them is in memory at a time.
  */
 sealed interface VerifiedSnapshot extends Closeable {
-  /** Above the size of any row file, which ends at 16 MiB plus one row. */
-  int FILE_BYTES_MAX = 32 * 1024 * 1024;
+  /** Above the size of any row file or layer, which ends below 30 MiB plus one row. */
+  int FILE_BYTES_MAX = 64 * 1024 * 1024;
 
   /** Holds the snapshot's files, in a directory and in an archive. */
   String FILES = "files/";

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the tree with a {@link TreeMap}, also in versions that later changes have shared. */
-class RowTreeTest {
+class HeapTreeTest {
   private static final int SEEDS = Integer.getInteger("tree.seeds", 4);
 
-  private record Version(RowTree<Integer> tree, NavigableMap<byte[], Integer> expected) {}
+  private record Version(HeapTree<Integer> tree, NavigableMap<byte[], Integer> expected) {}
 
   private Random random;
 
@@ -41,7 +41,7 @@ class RowTreeTest {
       while (expected.size() < initialSize) {
         expected.put(anyKey(), random.nextInt());
       }
-      RowTree<Integer> tree = RowTree.ofSorted(new ArrayList<>(expected.entrySet()));
+      HeapTree<Integer> tree = HeapTree.of(new ArrayList<>(expected.entrySet()));
       List<Version> kept = new ArrayList<>();
       // The tree grows, and then shrinks until it is empty.
       for (int step = 0; step < 4_000 || !expected.isEmpty(); step++) {
@@ -54,7 +54,7 @@ class RowTreeTest {
           byte[] present = expected.ceilingKey(key);
           key = present == null ? expected.firstKey() : present;
         }
-        tree = tree.with(key, value);
+        tree = tree.with(key, expected.get(key), value);
         expected.compute(key, (same, old) -> value);
       }
       kept.add(new Version(tree, expected));
@@ -63,14 +63,14 @@ class RowTreeTest {
   }
 
   private void compare(Version version) {
-    RowTree<Integer> tree = version.tree();
+    HeapTree<Integer> tree = version.tree();
     NavigableMap<byte[], Integer> expected = version.expected();
     assertThat(text(tree)).isEqualTo(text(expected.entrySet()));
     requireBalance(tree.root(), true);
     for (int i = 0; i < 20; i++) {
       byte[] key = anyKey();
       assertThat(tree.get(key)).isEqualTo(expected.get(key));
-      assertThat(tree.keyAt(tree.rank(key))).isEqualTo(expected.ceilingKey(key));
+      assertThat(tree.firstKey(key)).isEqualTo(expected.ceilingKey(key));
     }
     byte[] low = anyKey();
     byte[] high = anyKey();

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A position among sorted changes, which begins at the first. Not thread-safe. */
-public abstract class Changes {
+public abstract class ChangeCursor {
   private byte[] key;
   private int weight;
   private boolean isRemoval;
@@ -37,26 +37,26 @@ public abstract class Changes {
   }
 
   /** Returns the sum of changes: each key has its newest value, and the sum of its weights. */
-  public static Changes merge(List<Changes> newestFirst, boolean isReversed) {
+  public static ChangeCursor merge(List<ChangeCursor> newestFirst, boolean isReversed) {
     return newestFirst.size() == 1
         ? newestFirst.get(0)
-        : new Merged(newestFirst.toArray(Changes[]::new), isReversed);
+        : new Merged(newestFirst.toArray(ChangeCursor[]::new), isReversed);
   }
 
   /** Compares all inputs in each step, which is faster than a heap for so few. */
-  private static final class Merged extends Changes {
-    private final Changes[] inputs;
+  private static final class Merged extends ChangeCursor {
+    private final ChangeCursor[] inputs;
     private final int direction;
 
     /** The inputs at the current key, newest first. They move on only when this does. */
-    private final Changes[] current;
+    private final ChangeCursor[] current;
 
     private int count;
 
-    Merged(Changes[] inputs, boolean isReversed) {
+    Merged(ChangeCursor[] inputs, boolean isReversed) {
       this.inputs = inputs;
       this.direction = isReversed ? -1 : 1;
-      this.current = new Changes[inputs.length];
+      this.current = new ChangeCursor[inputs.length];
       next();
     }
 
@@ -71,7 +71,7 @@ public abstract class Changes {
         current[--count].next();
       }
       int sum = 0;
-      for (Changes each : inputs) {
+      for (ChangeCursor each : inputs) {
         if (each.key == null) {
           continue;
         }

@@ -1,0 +1,78 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertxraft.app.impl.format.ModelCapability;
+import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.Table;
+import io.vertxraft.impl.state.StateAccount;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * Decides when a leader moves the changes of a container to files. The decision is a log entry, so
+ * all members freeze at the same index. Thread-safe.
+ */
+record Freezes(Layering layering, StateAccount account) {
+  private static final String TAG = "(freeze)";
+
+  /** A large container collects this part of its size, so that a flush still fills its layers. */
+  private static final int PART_OF_CONTAINER = 200;
+
+  /** Fewer changes than this part of the smallest container are not worth a flush. */
+  private static final int PART_OF_SMALLEST = 4;
+
+  private boolean isAllowed(int formatVersion) {
+    return ModelCapability.LAYERS.isIn(formatVersion)
+        && (layering.isEager() || account.allowsFiles());
+  }
+
+  /** Returns the end of the message about a full heap. */
+  String remedy(int formatVersion) {
+    return !ModelCapability.LAYERS.isIn(formatVersion) && account.allowsFiles()
+        ? "; rows can move to disk from " + ModelCapability.LAYERS.remedy()
+        : "";
+  }
+
+  /** Returns the heap that freezes could free. */
+  long freeableBytes(ManagedState<?> rows, int formatVersion) {
+    return isAllowed(formatVersion) ? rows.sum(this::freeableBytes) : 0;
+  }
+
+  private long freeableBytes(Table table) {
+    long bytes = table.heapBytes();
+    long least = layering.containerBytesMin() / (table.hasFiles() ? PART_OF_SMALLEST : 1);
+    return bytes > least ? bytes : 0;
+  }
+
+  private long dueBytes(Table table) {
+    if (!table.hasFiles() && !layering.isEager()) {
+      return 0;
+    }
+    long wanted = Math.max(layering.changesBytesMax(), table.totalBytes() / PART_OF_CONTAINER);
+    return table.heapBytes() >= Layering.batchBytes(wanted, account) ? freeableBytes(table) : 0;
+  }
+
+  /** Returns the container to freeze next, if any. */
+  Optional<String> due(ManagedState<?> rows, int formatVersion) {
+    ToLongFunction<Table> urgency = account.isCrowded() ? this::freeableBytes : this::dueBytes;
+    if (rows.sum(urgency) == 0 || !isAllowed(formatVersion)) {
+      return Optional.empty();
+    }
+    return rows.byName().entrySet().stream()
+        .max(Map.Entry.comparingByValue(Comparator.comparingLong(urgency)))
+        .map(Map.Entry::getKey);
+  }
+
+  /** Freezes a container of a fork and returns the effects, or returns null if none is due. */
+  byte[] next(Replica<?> fork) {
+    Optional<String> container = due(fork.managed(), fork.revisions().formatVersion());
+    if (container.isEmpty()) {
+      return null;
+    }
+    EffectsWriter out = EffectsWriter.unlimited(TAG);
+    out.freeze(container.get(), false);
+    fork.managed().freeze(container.get(), false);
+    return out.finish(fork.revisions(), Fork.NO_REPLY);
+  }
+}
