@@ -1,5 +1,7 @@
 package io.vertxraft.runtime;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
@@ -12,6 +14,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.runtime.admin.AdminRequests;
 import io.vertxraft.runtime.admin.StuckMember;
@@ -22,6 +25,7 @@ import io.vertxraft.runtime.context.BootstrapRequest;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StateFeatures;
 import io.vertxraft.runtime.context.StateMachineCalls;
 import io.vertxraft.runtime.context.VertxScheduler;
@@ -38,6 +42,7 @@ import io.vertxraft.runtime.recovery.CoreFactory;
 import io.vertxraft.runtime.recovery.MemberRecovery;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
+import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -119,7 +124,7 @@ public final class GroupMember {
         new BootstrapRequest(options.getNodeId(), "group", storage.bootstrapFile(), scheduler),
         events,
         new Alarms(options, scheduler, events, calls.shared().isHosted()),
-        lifecycle,
+        this::failed,
         probe,
         calls.shared());
   }
@@ -337,6 +342,31 @@ public final class GroupMember {
   }
 
   // --- failures ---------------------------------------------------------------------------------
+
+  private void failed(Throwable cause) {
+    ReadFailure.in(cause).ifPresentOrElse(this::stateCorrupt, () -> lifecycle.accept(cause));
+  }
+
+  /** Replaces a state that has a corrupt file, or ends the member if nothing can. Idempotent. */
+  private void stateCorrupt(ReadFailure cause) {
+    if (!systems.applier().loseState()) {
+      lifecycle.accept(cause);
+    } else if (!systems.replicas().refill(cause)) {
+      lifecycle.accept(
+          new StorageException(
+              StorageException.Kind.CORRUPT,
+              format(
+                  "%s. No other voter has a state to replace it: check the disk and restart '%s'. If its snapshots share the corruption, keep its directory and restore a backup into a new one",
+                  cause.getMessage(), core.nodeId()),
+              cause));
+    } else {
+      systems.snapshots().stateCorrupt(cause);
+      calls.reads().failAll(Rejections.isolated(core));
+      calls.proposals().appliedUpTo(core.log().lastIndex());
+      calls.proposals().flush();
+      hosted.wake(WakeCause.FAULT);
+    }
+  }
 
   private void storageFailed(Throwable cause) {
     parts.storageFailed(cause);

@@ -1,6 +1,8 @@
 package io.vertxraft.impl.layers;
 
-import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A file of the state is corrupt or unreadable. It is an error, so that ordinary handlers let it
@@ -9,7 +11,19 @@ import java.io.IOException;
 public final class ReadFailure extends Error {
   private static final long serialVersionUID = 1L;
 
-  ReadFailure(IOException cause) {
+  /** Bounds the search, because causes may form a cycle. */
+  private static final int CAUSES_MAX = 16;
+
+  public ReadFailure(Throwable cause) {
     super("a file of the state cannot be read: " + cause.getMessage(), cause);
+  }
+
+  /** Returns the failure among a throwable and its causes, if there is one. */
+  public static Optional<ReadFailure> in(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(CAUSES_MAX)
+        .filter(ReadFailure.class::isInstance)
+        .map(ReadFailure.class::cast)
+        .findFirst();
   }
 }

@@ -12,6 +12,6 @@ public interface StateFile {
   /** Fills an array from a position on. Blocks, and does not verify the bytes. */
   void read(long position, byte[] target) throws IOException;
 
-  /** Deletes the file, unless a snapshot shares it. Neither blocks nor fails. Call it once. */
+  /** Deletes the file, unless a snapshot shares it. Neither blocks nor fails. Idempotent. */
   void delete();
 }

@@ -44,6 +44,9 @@ public interface StateFiles {
    */
   Future<Void> whenWritable(IOException cause);
 
-  /** Reports that a file is corrupt or unreadable, which ends this replica's state. */
+  /**
+   * Reports that a file is corrupt or unreadable, which ends this replica's state. The member uses
+   * no further result, and loads another member's snapshot into the same state machine, or stops.
+   */
   void unreadable(StateFile file, IOException cause);
 }

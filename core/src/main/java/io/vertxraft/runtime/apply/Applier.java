@@ -15,6 +15,7 @@ import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.context.VertxExecutor;
+import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.state.ConvertingState;
 import io.vertxraft.impl.state.Thrown;
 import io.vertxraft.protocol.AppendEntries;
@@ -60,7 +61,10 @@ public final class Applier {
     /** Reports that the state machine has failed; nothing more is applied. */
     void stuck(StuckEntry where, Throwable cause);
 
-    /** Reports a failure that is fatal to the member; nothing more is applied. */
+    /**
+     * Reports a failure that is fatal to the member, or with a {@link ReadFailure} to its state;
+     * nothing more is applied.
+     */
     void failed(Throwable cause);
   }
 
@@ -174,6 +178,9 @@ public final class Applier {
   /** Whether applying entries is suspended; snapshots are still loaded. */
   private boolean paused;
 
+  /** Whether the state has a corrupt file. Nothing uses it until a snapshot replaces it. */
+  private boolean isStateLost;
+
   private final Rehearsal rehearsal;
 
   /** Creates the applier of one member. */
@@ -233,9 +240,17 @@ public final class Applier {
           try {
             wakeAtMs = stateMachine.wakeAtMs();
           } catch (Throwable t) {
-            scheduler.execute(() -> fail(StateMachineFailures.redact("wakeAtMs", index, t)));
+            scheduler.execute(() -> wakeTimeFailed(index, t));
           }
         });
+  }
+
+  private void wakeTimeFailed(long index, Throwable cause) {
+    if (ReadFailure.in(cause).isPresent()) {
+      listener.failed(cause);
+    } else {
+      fail(StateMachineFailures.redact("wakeAtMs", index, cause));
+    }
   }
 
   private void requireSupportedVersion() {
@@ -263,7 +278,40 @@ public final class Applier {
   }
 
   public boolean isPaused() {
-    return paused;
+    return paused || isStateLost;
+  }
+
+  /**
+   * Stops applying until a snapshot is loaded, and drops the outcome of the call in flight.
+   *
+   * @return false if the applier has ended, and so loads no snapshot
+   */
+  public boolean loseState() {
+    isStateLost = true;
+    return !hasEnded();
+  }
+
+  /** Returns whether the state is lost, and no load has begun since. */
+  public boolean isStateLost() {
+    return isStateLost;
+  }
+
+  /** Returns whether a call of the state machine has failed only because the state is lost. */
+  private boolean isLoss(Throwable cause) {
+    return isStateLost || ReadFailure.in(cause).isPresent();
+  }
+
+  /** Ends such a call. No entry is to blame, so the member is not stuck. */
+  private void lost(Throwable cause) {
+    listener.failed(ReadFailure.in(cause).orElseGet(() -> new ReadFailure(cause)));
+    dropCall();
+  }
+
+  private void dropCall() {
+    batchBytes = 0;
+    enter(Activity.IDLE);
+    runQueries();
+    next();
   }
 
   /** Returns the session table, which matches the applied index only between batches. */
@@ -473,7 +521,7 @@ public final class Applier {
   }
 
   private void next() {
-    if (activity != Activity.IDLE) {
+    if (activity != Activity.IDLE || (isStateLost && !isLoading())) {
       return;
     }
     if (isLoading()) {
@@ -491,6 +539,7 @@ public final class Applier {
 
   private void load(long index) {
     enter(Activity.LOADING);
+    isStateLost = false;
     loader
         .load(index, index > stateIndex)
         .onComplete(done -> loaded(index, done.result(), done.cause()));
@@ -498,6 +547,11 @@ public final class Applier {
 
   private void loaded(long index, SessionTable table, Throwable cause) {
     if (hasEnded()) {
+      return;
+    }
+    if (cause != null && isLoss(cause)) {
+      restoreIndex = restoreIndex == index ? 0 : restoreIndex;
+      guarded(() -> lost(cause));
       return;
     }
     if (cause != null) {
@@ -593,7 +647,7 @@ public final class Applier {
   /** Applies entries read from storage, unless a decision to skip one has arrived meanwhile. */
   private void applyRead(List<LogEntry> entries) {
     long last = entries.get(entries.size() - 1).index();
-    if (skips.appliesUpTo(appliedIndex + 1, applicableIndex()) < last) {
+    if (isStateLost || skips.appliesUpTo(appliedIndex + 1, applicableIndex()) < last) {
       enter(Activity.IDLE);
       next();
     } else {
@@ -706,6 +760,10 @@ public final class Applier {
     if (hasEnded()) {
       return;
     }
+    if (isStateLost) {
+      dropCall();
+      return;
+    }
     int commands = batch.commands().size();
     if (replies == null || replies.size() != commands) {
       stuck(
@@ -753,7 +811,9 @@ public final class Applier {
 
   /** Stops after a state machine failure, which invalidates the state but not the log. */
   private void stuck(List<Command> batch, Throwable cause) {
-    if (!hasEnded()) {
+    if (!hasEnded() && isLoss(cause)) {
+      guarded(() -> lost(cause));
+    } else if (!hasEnded()) {
       enter(Activity.STOPPED);
       listener.stuck(StuckEntry.in(batch, cause, options.getGroupId()), cause);
     }

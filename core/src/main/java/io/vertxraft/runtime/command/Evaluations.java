@@ -7,6 +7,7 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.VertxExecutor;
+import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState;
@@ -445,6 +446,10 @@ final class Evaluations implements EvaluationStage {
       onProgress.run();
       LOG.log(Logger.Level.WARNING, Rejections.outOfMemory(core.nodeId()).getMessage(), cause);
     } else {
+      if (ReadFailure.in(cause).isPresent()) {
+        // The member goes on without its state, and the next leader takes these commands.
+        abandon();
+      }
       parts.failed().accept(cause);
     }
   }

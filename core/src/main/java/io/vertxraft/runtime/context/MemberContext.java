@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * @param bootstrap the request to create the group
  * @param events publishes events
  * @param alarms tracks lasting problems
- * @param failed ends the member because of an error
+ * @param failed ends the member because of an error, or only its state after a failed read of it
  * @param probe the hook for tests
  * @param shared the services of the host, if there is one
  */

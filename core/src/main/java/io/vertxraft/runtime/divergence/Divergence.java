@@ -44,6 +44,9 @@ final class Divergence {
   private boolean isolated;
   private boolean repairing;
 
+  /** The text of the alarm while the state has a corrupt file, or null. */
+  private String corruption;
+
   /**
    * Creates the state of one member.
    *
@@ -121,6 +124,24 @@ final class Divergence {
     updateCore();
   }
 
+  /** Isolates the member, without recording it, because its state has a corrupt file. */
+  void corrupt(String text) {
+    corruption = text;
+    updateCore();
+    alarm(text);
+  }
+
+  /** Ends the isolation of {@link #corrupt}. */
+  void intact() {
+    corruption = null;
+    if (Comparison.differs(verdict)) {
+      publish();
+    } else {
+      updateCore();
+      alarm(null);
+    }
+  }
+
   /** Ends the difference after a repair; completes when that is durable. */
   Future<Void> repaired() {
     return end(ReplicaVerdict.UNVERIFIED);
@@ -139,7 +160,7 @@ final class Divergence {
     disputes.clear();
     isolated = false;
     updateCore();
-    alarm(null);
+    alarm(corruption);
     return recorded;
   }
 
@@ -148,7 +169,9 @@ final class Divergence {
   }
 
   private void updateCore() {
-    parts.host().step(raft -> raft.leadership().isolated(isolated || repairing));
+    parts
+        .host()
+        .step(raft -> raft.leadership().isolated(isolated || repairing || corruption != null));
   }
 
   private void publish() {

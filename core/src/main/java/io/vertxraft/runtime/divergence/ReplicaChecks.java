@@ -53,6 +53,7 @@ public final class ReplicaChecks {
 
   private final MemberReports reports;
   private final ReplicaRepair repair;
+  private final Refill refill;
   private RaftScheduler.Timer timer;
 
   /** Whether the state was rebuilt or loaded, and no check has followed. */
@@ -84,6 +85,7 @@ public final class ReplicaChecks {
     this.divergence = new Divergence(parts, onDivergence);
     this.reports = new MemberReports(parts, this::ownStatus);
     this.repair = new ReplicaRepair(parts, applier, snapshots, reports, divergence, this::append);
+    this.refill = new Refill(parts, applier, reports, divergence, repair);
     this.replayedIndex = core.log().lastIndex();
     this.replayedTerm = core.log().termAt(replayedIndex);
     this.unchecked = replayedIndex > 0;
@@ -102,6 +104,7 @@ public final class ReplicaChecks {
       timer.cancel();
     }
     reports.stop();
+    refill.stop();
     repair.stop(cause);
   }
 
@@ -205,6 +208,7 @@ public final class ReplicaChecks {
     own.loaded(index);
     open.clear();
     unchecked = true;
+    refill.loaded();
     repair.loaded(index);
   }
 
@@ -305,6 +309,11 @@ public final class ReplicaChecks {
     }
     return repair.run(
         () -> source == null ? check().map(this::healthy) : Future.succeededFuture(source));
+  }
+
+  /** Has a state with a corrupt file replaced; returns false if no other member can do that. */
+  public boolean refill(Throwable cause) {
+    return refill.begin(cause);
   }
 
   /** Prefers a follower, which spares the leader a snapshot; null if no member is healthy. */

@@ -85,6 +85,13 @@ final class ReplicaRepair {
     }
   }
 
+  /** The state has a corrupt file, which may have ended the load that a repair waits for. */
+  void stateLost() {
+    if (current != null && current.step == Step.LOADING && !applier.isLoading()) {
+      current.abort("the snapshot has a corrupt file");
+    }
+  }
+
   void stop(Throwable cause) {
     if (current != null) {
       Attempt stopped = current;
@@ -172,7 +179,7 @@ final class ReplicaRepair {
     private void requestIfFollower() {
       if (core.isLeader()
           || core.leaderId() == null
-          || !core.isRecovered()
+          || !(core.isRecovered() || applier.isStateLost())
           || applier.isLoading()) {
         return;
       }

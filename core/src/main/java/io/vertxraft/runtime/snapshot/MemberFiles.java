@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
+import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.layers.StateFile;
 import io.vertxraft.impl.layers.StateFiles;
 import io.vertxraft.impl.layers.WorkingFiles;
@@ -31,9 +32,6 @@ final class MemberFiles implements StateFiles {
 
     /** Frees whatever disk space can be freed. */
     void lacksSpace();
-
-    /** Ends the state, which has a corrupt file. */
-    void corrupt(Throwable cause);
   }
 
   private static final System.Logger LOG = Logs.of(MemberFiles.class);
@@ -50,6 +48,7 @@ final class MemberFiles implements StateFiles {
 
   // Confined to the node's context.
   private final List<Promise<Void>> waiting = new ArrayList<>();
+  private final List<StateFile> ofUnfinishedLoad = new ArrayList<>();
   private RaftScheduler.Timer retry;
   private long retryNanos;
   private long retriedAt;
@@ -81,7 +80,11 @@ final class MemberFiles implements StateFiles {
 
   @Override
   public Future<StateFile> load(SnapshotReader reader, String name) {
-    return owner.reader().take(name, working::load);
+    return owner
+        .reader()
+        .take(
+            name,
+            (snapshot, file) -> working.load(snapshot, file).onSuccess(ofUnfinishedLoad::add));
   }
 
   @Override
@@ -139,12 +142,19 @@ final class MemberFiles implements StateFiles {
 
   private void corrupt(Throwable cause) {
     if (stopped == null) {
-      owner.corrupt(cause);
+      parts.failed().accept(new ReadFailure(cause));
     }
   }
 
-  /** Verifies the files that a load has linked, one at a time. */
-  void verifyLoaded() {
+  /** Deletes the files of a load that has failed, which no state owns. */
+  void discardUnfinishedLoad() {
+    ofUnfinishedLoad.forEach(StateFile::delete);
+    ofUnfinishedLoad.clear();
+  }
+
+  /** Leaves the files of a load to the state, and verifies them one at a time. */
+  void loaded() {
+    ofUnfinishedLoad.clear();
     if (!isVerifying) {
       isVerifying = true;
       verifyNext();

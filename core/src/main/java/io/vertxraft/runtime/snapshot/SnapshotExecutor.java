@@ -147,11 +147,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     public void lacksSpace() {
       saveIfDue();
     }
-
-    @Override
-    public void corrupt(Throwable cause) {
-      parts.storageFailed(cause);
-    }
   }
 
   /** Starts serving and taking snapshots. */
@@ -227,6 +222,17 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       save = null;
     }
     requests.fail(why);
+  }
+
+  /** Ends the save or the failed load of a state that has a corrupt file. */
+  public void stateCorrupt(Throwable cause) {
+    if (save != null && !save.isPublishing()) {
+      save.giveUp(new Preempted(cause.getMessage()));
+    }
+    if (!applier.isLoading()) {
+      installer.notRestored();
+      files.ifPresent(MemberFiles::discardUnfinishedLoad);
+    }
   }
 
   // --- saving -----------------------------------------------------------------------------------
@@ -507,12 +513,12 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     saveIfDue();
   }
 
-  /** Aborts a local save in favour of the leader's snapshot. */
+  /** Aborts a local save of a state that another member's snapshot will replace. */
   private static final class Preempted extends VertxException {
     private static final long serialVersionUID = 1L;
 
-    Preempted(String leader) {
-      super(format("it is superseded by the snapshot that %s offers", leader), true);
+    Preempted(String why) {
+      super(why, true);
     }
   }
 
@@ -588,7 +594,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   @Override
   public void beginning(String leader) {
     if (save != null && !save.isPublishing()) {
-      save.giveUp(new Preempted(leader));
+      save.giveUp(new Preempted(format("it is superseded by the snapshot that %s offers", leader)));
     }
   }
 
@@ -622,7 +628,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   /** Records that the snapshot ending at {@code index} is loaded. */
   public void restored(long index) {
-    files.ifPresent(MemberFiles::verifyLoaded);
+    files.ifPresent(MemberFiles::loaded);
     if (installer.restored(index)) {
       report.installed(index);
       triggers.taken(index, applier.sizes().total());

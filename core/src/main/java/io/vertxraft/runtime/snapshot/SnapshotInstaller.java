@@ -336,6 +336,14 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
     failRepair(cause);
   }
 
+  /** Records that a downloaded snapshot, if there is one, could not be loaded. */
+  void notRestored() {
+    if (installing > 0) {
+      installing = 0;
+      releaseSlot();
+    }
+  }
+
   /** Records that a snapshot is loaded, and returns whether it was a downloaded one. */
   boolean restored(long index) {
     if (index != installing) {
