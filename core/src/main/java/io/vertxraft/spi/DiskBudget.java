@@ -7,8 +7,8 @@ package io.vertxraft.spi;
  *
  * @param spareBytes the bytes that can be written before the space is nearly {@linkplain Room#low()
  *     low}; negative beyond that point
- * @param snapshotBytes the size of the directory's largest snapshot, for whose successor space is
- *     kept free
+ * @param snapshotBytes the size of the directory's largest snapshot without shared files, for whose
+ *     successor space is kept free
  * @param gainBytesMin what a group must be able to free for a snapshot to be worth taking
  */
 public record DiskBudget(long spareBytes, long snapshotBytes, long gainBytesMin) {

@@ -3,6 +3,7 @@ package io.vertxraft.impl.layers;
 import io.vertx.core.Future;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotFile;
+import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StoredSnapshot;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -32,6 +33,14 @@ public interface WorkingFiles {
     return file.name().startsWith(LAYER_PREFIX);
   }
 
+  /** Returns the size of a snapshot's layers. */
+  static long layerBytes(SnapshotManifest snapshot) {
+    return snapshot.files().stream()
+        .filter(WorkingFiles::isLayer)
+        .mapToLong(SnapshotFile::bytes)
+        .sum();
+  }
+
   /**
    * Begins a file. Blocks, on any thread but an event loop. If the disk is full, the cause of this
    * method's or the output's exception is a {@link StorageException} of that kind.
@@ -43,6 +52,12 @@ public interface WorkingFiles {
 
   /** Returns a new working file with the content of a file of an open snapshot. */
   Future<StateFile> load(StoredSnapshot snapshot, SnapshotFile file);
+
+  /**
+   * Returns the size of a snapshot's files that the state does not share now. Cheap while neither
+   * the snapshot nor the working files change.
+   */
+  long unsharedBytes(SnapshotManifest snapshot);
 
   /** Verifies one loaded file that this process has not read yet; returns false if none is left. */
   Future<Boolean> verifyNext();

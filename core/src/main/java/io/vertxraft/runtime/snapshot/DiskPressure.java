@@ -9,8 +9,9 @@ import io.vertxraft.spi.Room;
  * group with 200 MiB of new log and an older snapshot of 150 MiB deletes that snapshot. With the
  * headroom then at 450 MiB, it saves when its log has grown to 325 MiB.
  *
- * @param snapshotBytes the size of the newest snapshot
- * @param logBytes the size of the entries after it, which only another snapshot frees
+ * @param snapshotBytes the size of the newest snapshot, without the files that the state shared
+ * @param logBytes the size of the entries after it and of the shared files replaced since, which
+ *     only another snapshot frees
  * @param expendableBytes the size of the older snapshots and of the entries before the newest
  * @param freeingBytes what the group has just given up, which the measured space may not show yet
  */

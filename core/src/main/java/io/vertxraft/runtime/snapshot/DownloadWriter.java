@@ -9,7 +9,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.SilenceTimer;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotManifest;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Writes a snapshot download to a draft. Storage calls time out after {@code
@@ -68,7 +67,7 @@ final class DownloadWriter {
     this.silence =
         new SilenceTimer(
             parts.scheduler(),
-            TimeUnit.MILLISECONDS.toNanos(timeoutMs),
+            Timeouts.nanosFor(manifest, timeoutMs),
             () -> underWay > 0,
             this::nothingIsAnswered);
   }

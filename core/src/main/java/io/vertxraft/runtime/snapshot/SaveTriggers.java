@@ -115,7 +115,7 @@ final class SaveTriggers {
    * Returns why a snapshot is due at {@code appliedIndex}, or null if none is or a backoff applies.
    *
    * @param owed why one is needed regardless of the options, or null
-   * @param newestBytes the size of the newest snapshot
+   * @param newestBytes the size of the newest snapshot, without the files that the state shared
    */
   String reason(long appliedIndex, String owed, long newestBytes, Room room) {
     if (stopped || retry != null) {

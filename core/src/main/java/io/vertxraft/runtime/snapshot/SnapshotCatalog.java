@@ -1,15 +1,19 @@
 package io.vertxraft.runtime.snapshot;
 
 import io.vertx.core.Future;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.runtime.calls.GuardedCalls;
+import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StoredSnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Tracks a member's snapshots and which of them are usable. Confined to the node's context.
@@ -28,6 +32,12 @@ final class SnapshotCatalog {
   private List<SnapshotManifest> readable = List.of();
   private long newestBytes;
   private long olderBytes;
+
+  private Optional<WorkingFiles> working = Optional.empty();
+  private long ownBytes;
+
+  /** The hashes of the newest snapshot's layers, if snapshots share them. */
+  private Set<String> sharedLayers = Set.of();
 
   /** The snapshot that this process has last read back and verified. */
   private long verifiedIndex;
@@ -56,9 +66,71 @@ final class SnapshotCatalog {
             manifest.lastIndex() < repairedIndex
                 || unreadable.contains(manifest.lastIndex())
                 || publishing.contains(manifest.lastIndex()));
+    long before = newestIndex();
     readable = List.copyOf(found);
     newestBytes = found.isEmpty() ? 0 : found.get(0).bytes();
-    olderBytes = found.stream().skip(1).mapToLong(SnapshotManifest::bytes).sum();
+    if (newestIndex() != before) {
+      measureNewest();
+    } else {
+      measureOlder();
+    }
+  }
+
+  /** Counts the files that snapshots share with a state only once. */
+  void shareWith(WorkingFiles files) {
+    working = Optional.of(files);
+  }
+
+  /** Measures the newest snapshot against the state that has just been saved as it, or loaded. */
+  void measureNewest() {
+    ownBytes = unsharedBytes();
+    sharedLayers = ownBytes == newestBytes ? Set.of() : layersOf(newest());
+    measureOlder();
+  }
+
+  private long unsharedBytes() {
+    return working.isEmpty() || readable.isEmpty()
+        ? newestBytes
+        : working.get().unsharedBytes(newest());
+  }
+
+  private static Set<String> layersOf(SnapshotManifest snapshot) {
+    return snapshot.files().stream()
+        .filter(WorkingFiles::isLayer)
+        .map(SnapshotFile::sha256)
+        .collect(Collectors.toSet());
+  }
+
+  private void measureOlder() {
+    olderBytes = 0;
+    for (int i = 1; i < readable.size(); i++) {
+      // A layer belongs to consecutive snapshots.
+      olderBytes +=
+          bytesBeyond(
+              sharedLayers.isEmpty() ? Set.of() : layersOf(readable.get(i - 1)), readable.get(i));
+    }
+  }
+
+  private static long bytesBeyond(Set<String> layers, SnapshotManifest snapshot) {
+    return snapshot.files().stream()
+        .filter(file -> !layers.contains(file.sha256()))
+        .mapToLong(SnapshotFile::bytes)
+        .sum();
+  }
+
+  /** Returns the part of a snapshot that the newest does not share. */
+  long bytesBeyondNewest(SnapshotManifest snapshot) {
+    return bytesBeyond(sharedLayers, snapshot);
+  }
+
+  /** Returns what it took to write the newest snapshot, which excludes the state's own files. */
+  long ownBytes() {
+    return ownBytes;
+  }
+
+  /** Returns the size of the files that the state has replaced since the newest snapshot. */
+  long replacedBytes() {
+    return Math.max(0, unsharedBytes() - ownBytes);
   }
 
   /** Returns the usable snapshots, newest first. */
@@ -81,7 +153,7 @@ final class SnapshotCatalog {
     return newestBytes;
   }
 
-  /** Returns the size of the other usable snapshots; in constant time. */
+  /** Returns what deleting the other usable snapshots frees; in constant time. */
   long olderBytes() {
     return olderBytes;
   }

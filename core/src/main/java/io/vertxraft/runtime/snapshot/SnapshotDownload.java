@@ -68,6 +68,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
   private DownloadWriter draft;
   private SnapshotPiece.Source pieces;
   private long bytesDone;
+  private long bytesTotal;
   private long receivedBytes;
 
   /** Incremented to ignore the replies to earlier requests. */
@@ -195,7 +196,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
   }
 
   long bytesTotal() {
-    return manifest == null ? 0 : manifest.bytes();
+    return manifest == null ? 0 : bytesTotal;
   }
 
   /** Returns the number of bytes received over the network. */
@@ -288,6 +289,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
       return;
     }
     encodedManifest = null;
+    bytesTotal = manifest.bytes();
     if (manifest.lastIndex() < minIndex && manifests < MANIFESTS_MAX) {
       // It was recent enough when requested, but the leader now needs a newer one.
       askManifest();

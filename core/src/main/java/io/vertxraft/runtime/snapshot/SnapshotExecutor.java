@@ -127,6 +127,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       return Optional.empty();
     }
     MemberFiles created = new MemberFiles(parts, source.workingFiles(), new FilesOwner());
+    catalog.shareWith(source.workingFiles());
     state.storeIn(created);
     return Optional.of(created);
   }
@@ -145,6 +146,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
     @Override
     public void lacksSpace() {
+      reclaimer.freeExpendable();
       saveIfDue();
     }
   }
@@ -311,7 +313,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (save != null || (misfit != null && misfit.wouldRepeat(applier.appliedIndex(), room))) {
       return;
     }
-    String why = triggers.reason(savableIndex(), owed(), catalog.newestBytes(), room);
+    String why = triggers.reason(savableIndex(), owed(), catalog.ownBytes(), room);
     if (why == null
         || (owed() == null && !triggers.isWanted() && reclaimer.protectsDownload(room))) {
       return;
@@ -347,7 +349,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     reclaimer.observe(room);
     return reclaimer
         .pressure(room, triggers.logBytes() + unappliedBytes)
-        .pausesLog(Math.max(0, catalog.newestBytes() - (save == null ? 0 : save.bytesDone())));
+        .pausesLog(Math.max(0, catalog.ownBytes() - (save == null ? 0 : save.bytesDone())));
   }
 
   /** Returns why a snapshot is needed regardless of the options, or null. */
@@ -379,7 +381,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     // The budget keeps space for one snapshot.
     save.start(
         budgets.saves(),
-        budget != null && (misfit != null || budget.headroomBytes() < catalog.newestBytes()));
+        budget != null && (misfit != null || budget.headroomBytes() < catalog.ownBytes()));
   }
 
   /**
@@ -496,7 +498,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (gapAlarm != null) {
       alarm(gapAlarm);
     } else if (misfit != null) {
-      alarm(misfit.describe(catalog.newestBytes()));
+      alarm(misfit.describe(catalog.ownBytes()));
     } else if (!(cause instanceof Preempted
         || cause instanceof SnapshotPostponedException
         || cause instanceof StorageException)) {
@@ -506,7 +508,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       triggers.failed();
     }
     if (misfit != null && ended.roomAtStart().low()) {
-      String why = misfit.describe(catalog.newestBytes());
+      String why = misfit.describe(catalog.ownBytes());
       requests.answer(report.skipped(SnapshotOutcome.SKIPPED_NO_ROOM, why));
     }
     requests.fail(cause);
@@ -618,6 +620,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   public void notFetched(String source, Throwable cause) {
     String what = "no snapshot was fetched: " + cause.getMessage();
     report.failed(source, what);
+    if (files.isPresent() && SnapshotCatalog.isFull(cause)) {
+      // The budget keeps no space for a whole state in files.
+      reclaimer.freeExpendable();
+    }
     saveIfDue();
   }
 
@@ -629,6 +635,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   /** Records that the snapshot ending at {@code index} is loaded. */
   public void restored(long index) {
     files.ifPresent(MemberFiles::loaded);
+    catalog.measureNewest();
     if (installer.restored(index)) {
       report.installed(index);
       triggers.taken(index, applier.sizes().total());

@@ -82,6 +82,14 @@ public final class SnapshotLoader implements Applier.Loader {
     }
   }
 
+  private long timeoutNanos(long index) {
+    return storage.list().stream()
+        .filter(manifest -> manifest.lastIndex() == index)
+        .findFirst()
+        .map(manifest -> Timeouts.nanosFor(manifest, timeoutMs))
+        .orElse(TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+  }
+
   /** One snapshot being loaded. */
   private final class Load {
     private final long index;
@@ -98,7 +106,7 @@ public final class SnapshotLoader implements Applier.Loader {
       this.stateToo = stateToo;
       this.timer =
           scheduler.schedule(
-              TimeUnit.MILLISECONDS.toNanos(timeoutMs),
+              timeoutNanos(index),
               () ->
                   end(
                       new VertxException(

@@ -17,6 +17,7 @@ import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StoredSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,11 +44,18 @@ final class SnapshotServer {
     long usedAt;
     int reads;
 
-    /** Known once it is open. */
+    /** The files by name, once it is open. */
+    final Map<String, SnapshotFile> files = new HashMap<>();
+
+    /** What closing it frees once it is deleted, and the newest snapshot for which that holds. */
     long bytes;
+
+    long measuredAt = -1;
 
     Pin(Future<StoredSnapshot> opening) {
       this.opening = opening;
+      opening.onSuccess(
+          open -> open.manifest().files().forEach(file -> files.put(file.name(), file)));
     }
   }
 
@@ -99,7 +107,15 @@ final class SnapshotServer {
 
   /** Returns the size of the snapshots that are deleted, but take space while they are open. */
   long supersededBytes() {
-    return pins.isEmpty() ? 0 : superseded().stream().mapToLong(i -> pins.get(i).bytes).sum();
+    return pins.isEmpty() ? 0 : superseded().stream().map(pins::get).mapToLong(this::bytes).sum();
+  }
+
+  private long bytes(Pin pin) {
+    if (pin.opening.succeeded() && pin.measuredAt != catalog.newestIndex()) {
+      pin.measuredAt = catalog.newestIndex();
+      pin.bytes = catalog.bytesBeyondNewest(pin.opening.result().manifest());
+    }
+    return pin.bytes;
   }
 
   /** Closes those snapshots, if no peer has used them for a time. */
@@ -234,14 +250,14 @@ final class SnapshotServer {
   }
 
   private Future<SnapshotReply> read(Reader reader, StoredSnapshot open, SnapshotRequest request) {
-    SnapshotFile file = open.manifest().file(request.file());
+    Pin pin = pins.get(request.lastIndex());
+    if (pin == null || !pin.opening.succeeded()) {
+      return refused(request, "the snapshot was closed meanwhile");
+    }
+    SnapshotFile file = pin.files.get(request.file());
     if (file == null || request.offset() < 0 || request.offset() > file.bytes()) {
       return refused(
           request, format("there is no byte %d of '%s'", request.offset(), request.file()));
-    }
-    Pin pin = pins.get(request.lastIndex());
-    if (pin == null) {
-      return refused(request, "the snapshot was closed meanwhile");
     }
     if (request.offset() + bytesMax(request) >= file.bytes()) {
       reader.finishedIndex = request.lastIndex();
@@ -275,7 +291,6 @@ final class SnapshotServer {
     if (pin != null && failed) {
       pins.remove(index);
     } else if (pin != null) {
-      pin.bytes = pin.opening.succeeded() ? pin.opening.result().manifest().bytes() : 0;
       pin.usedAt = scheduler.nanoTime();
     }
   }

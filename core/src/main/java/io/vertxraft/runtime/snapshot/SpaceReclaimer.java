@@ -120,6 +120,16 @@ final class SpaceReclaimer {
     return left.needsSnapshot();
   }
 
+  /** Deletes what precedes the newest snapshot, because a write of many files lacks space. */
+  void freeExpendable() {
+    long newest = catalog.newestIndex();
+    if (newest > 0 && catalog.isVerified(newest)) {
+      runOnce(Step.SPARE_FOLLOWERS, newest);
+    } else if (newest > 0) {
+      verify(newest);
+    }
+  }
+
   /** Takes note of a measurement of the disk. Call it before {@link #pressure}. */
   void observe(Room room) {
     freed.observe(room.usableBytes());
@@ -128,7 +138,11 @@ final class SpaceReclaimer {
   /** Returns what the budget requires of this group now. */
   DiskPressure pressure(Room room, long logBytes) {
     return new DiskPressure(
-        room, catalog.newestBytes(), logBytes, expendableBytes(), freed.pendingBytes());
+        room,
+        catalog.ownBytes(),
+        logBytes + catalog.replacedBytes(),
+        expendableBytes(),
+        freed.pendingBytes());
   }
 
   /**

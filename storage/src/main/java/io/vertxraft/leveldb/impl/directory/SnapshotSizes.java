@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The sizes of the newest snapshots of a directory's open groups. Thread-safe. */
+/**
+ * The sizes of the newest snapshots of a directory's open groups, without the files that they share
+ * with the state. Thread-safe.
+ */
 public final class SnapshotSizes {
   private final Map<String, Long> byGroup = new HashMap<>();
 

@@ -67,6 +67,15 @@ final class FileReuse implements Closeable {
     }
   }
 
+  /** Adds a file of an earlier download as a source, if it is complete. */
+  void offer(SnapshotFile file, Path path) throws IOException {
+    try (FileCalls.OpenFile open = files.read(path)) {
+      if (open.bytes() == file.bytes()) {
+        sources.put(identity(file.sha256(), file.bytes()), new Source(path, false, false));
+      }
+    }
+  }
+
   private static String identity(String sha256, long bytes) {
     return sha256 + bytes;
   }

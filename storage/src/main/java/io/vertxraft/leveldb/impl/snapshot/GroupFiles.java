@@ -10,6 +10,7 @@ import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread.Lane;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotFile;
+import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StoredSnapshot;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The working files of one group, and their links with its snapshots. The state's own threads write
@@ -30,13 +32,18 @@ final class GroupFiles implements WorkingFiles {
   private final Lane deletions;
   private final Lane verifications;
 
-  /** Guarded by this, like the next two. */
+  /** Guarded by this, like the next four. */
   private final Set<WorkingFile> present = new LinkedHashSet<>();
 
   /** The loaded files that this process has not read. */
   private final Set<WorkingFile> unverified = new LinkedHashSet<>();
 
   private boolean isReleased;
+
+  /** The snapshot for which {@link #unsharedBytes} is known, or null. */
+  private SnapshotManifest measured;
+
+  private long unsharedBytes;
 
   /** Confined to the group's context. */
   private Consumer<Throwable> corruptionHandler = cause -> {};
@@ -95,10 +102,35 @@ final class GroupFiles implements WorkingFiles {
     return List.copyOf(present);
   }
 
+  private synchronized void share(WorkingFile file) {
+    file.share();
+    measured = null;
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // Comparing the files would cost as much as measuring.
+  public synchronized long unsharedBytes(SnapshotManifest snapshot) {
+    if (measured != snapshot) {
+      Set<String> shared =
+          present.stream()
+              .filter(WorkingFile::isShared)
+              .map(WorkingFile::sha256)
+              .collect(Collectors.toSet());
+      unsharedBytes =
+          snapshot.files().stream()
+              .filter(file -> !shared.contains(file.sha256()))
+              .mapToLong(SnapshotFile::bytes)
+              .sum();
+      measured = snapshot;
+    }
+    return unsharedBytes;
+  }
+
   /** Has a file deleted on the snapshot thread. */
   synchronized void remove(WorkingFile file) {
     unverified.remove(file);
     if (present.remove(file)) {
+      measured = null;
       boolean unused =
           deletions.add(
               cancelled -> {
@@ -145,7 +177,7 @@ final class GroupFiles implements WorkingFiles {
       if (!link.isUnread()) {
         sync();
       }
-      file.setShared(true);
+      share(file);
       content.adoptComplete(described, null, true);
     }
 
@@ -193,7 +225,9 @@ final class GroupFiles implements WorkingFiles {
     private WorkingFile adopt(SnapshotFile source, boolean isHashed) throws IOException {
       synchronized (GroupFiles.this) {
         WorkingFile file = add(path, source.bytes(), source.sha256());
-        file.setShared(link.isLinked());
+        if (link.isLinked()) {
+          share(file);
+        }
         if (link.isUnread() && !isHashed) {
           unverified.add(file);
         }

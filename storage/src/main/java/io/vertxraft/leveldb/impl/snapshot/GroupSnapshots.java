@@ -70,7 +70,8 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
   /**
    * Creates the storage. Call {@link #look} to load the existing snapshots.
    *
-   * @param newestBytes takes the size of the newest snapshot whenever that changes; on any thread
+   * @param newestBytes takes the size of the newest snapshot without its shared files, whenever
+   *     that changes; on any thread
    * @param raiseFormat completes on the context once the directory's format allows for a manifest
    */
   public GroupSnapshots(
@@ -313,6 +314,11 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
   /** Returns the files that the state has now. Thread-safe. */
   List<WorkingFile> presentWorkingFiles() {
     return working == null ? List.of() : working.present();
+  }
+
+  /** Returns the size of a snapshot's files that the state does not share. Thread-safe. */
+  long unsharedBytes(SnapshotManifest snapshot) {
+    return working == null ? snapshot.bytes() : working.unsharedBytes(snapshot);
   }
 
   /** Returns whether a file of a snapshot may be linked without being read. Thread-safe. */

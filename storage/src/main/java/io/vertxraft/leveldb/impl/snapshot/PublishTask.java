@@ -130,6 +130,9 @@ final class PublishTask extends SteppedTask<SnapshotManifest> {
     if (renamed) {
       group.registry().put(published, verification.quickChecksums());
     }
+    if (renamed && !received) {
+      group.registry().saved(published.lastIndex(), group.unsharedBytes(published));
+    }
     unreserve();
     content.published();
     result(published);

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.spi.SnapshotManifest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,12 +26,17 @@ final class PublishedSnapshots {
   private static final class Entry {
     final SnapshotManifest manifest;
     Map<String, Long> quickChecksums = Map.of();
+
+    /** What the next snapshot is expected to write. */
+    long ownBytes;
+
     int holders;
     boolean unwanted;
     boolean leaving;
 
     Entry(SnapshotManifest manifest) {
       this.manifest = manifest;
+      this.ownBytes = manifest.bytes() - WorkingFiles.layerBytes(manifest);
     }
   }
 
@@ -44,7 +50,7 @@ final class PublishedSnapshots {
   }
 
   private void reportNewest() {
-    newestBytes.accept(entries.isEmpty() ? 0 : entries.firstEntry().getValue().manifest.bytes());
+    newestBytes.accept(entries.isEmpty() ? 0 : entries.firstEntry().getValue().ownBytes);
   }
 
   /** Returns the snapshots that have not been deleted, newest first. */
@@ -72,6 +78,12 @@ final class PublishedSnapshots {
   synchronized void put(SnapshotManifest manifest, Map<String, Long> quickChecksums) {
     put(manifest);
     verified(manifest.lastIndex(), quickChecksums);
+  }
+
+  /** Records how much of a snapshot that was just saved is not shared with the state. */
+  synchronized void saved(long lastIndex, long unsharedBytes) {
+    entries.get(lastIndex).ownBytes = unsharedBytes;
+    reportNewest();
   }
 
   /** Returns the quick checksums of a pinned snapshot; none until this process has verified it. */

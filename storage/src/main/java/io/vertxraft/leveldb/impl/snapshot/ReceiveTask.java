@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
@@ -13,8 +14,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -36,6 +39,7 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
   private final FileReuse reuse;
   private final DraftDirectory result;
   private final Map<String, SnapshotFile> wantedByName = new HashMap<>();
+  private final Set<String> wantedHashes = new HashSet<>();
   private final Map<String, SnapshotFile> begunByName = new HashMap<>();
   private boolean described;
   private FileHash hash;
@@ -56,6 +60,7 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
     this.reuse = new FileReuse(group, content);
     this.result = result;
     manifest.files().forEach(file -> wantedByName.put(file.name(), file));
+    manifest.files().forEach(file -> wantedHashes.add(file.sha256()));
     then(() -> group.room().requireNotLow(manifest));
     then(() -> group.thread().opened(content));
     then(() -> reuse.look(published));
@@ -80,7 +85,13 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
     List<Step> steps = new ArrayList<>();
     for (Map.Entry<Path, Kind> file : found.entrySet()) {
       SnapshotFile wanted = wantedByName.get(SnapshotPaths.name(root, file.getKey()));
-      if (wanted == null || file.getValue() != Kind.FILE || reuse.hasTrusted(wanted)) {
+      SnapshotFile begun = begunByName.get(SnapshotPaths.name(root, file.getKey()));
+      if (file.getValue() == Kind.FILE && isRenamedLayer(begun)) {
+        Path aside = renamed().resolve(begun.sha256());
+        FileTrees.createDirectories(files, renamed());
+        files.move(file.getKey(), aside);
+        reuse.offer(begun, aside);
+      } else if (wanted == null || file.getValue() != Kind.FILE || reuse.hasTrusted(wanted)) {
         files.delete(file.getKey());
       } else {
         steps.add(() -> resume(file.getKey(), wanted));
@@ -88,6 +99,20 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
     }
     next(steps);
     FileTrees.prune(files, root);
+  }
+
+  /** Returns whether a file of the earlier draft, if there is one, is needed under another name. */
+  private boolean isRenamedLayer(SnapshotFile begun) {
+    return begun != null
+        && WorkingFiles.isLayer(begun)
+        && !begun.equals(wantedByName.get(begun.name()))
+        && wantedHashes.contains(begun.sha256())
+        && !reuse.hasTrusted(begun);
+  }
+
+  /** Returns the directory that has those files until they are reused. */
+  private Path renamed() {
+    return draft.resolve("renamed");
   }
 
   private void readEarlierManifest() throws IOException {
@@ -150,6 +175,7 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
 
   private void finish() throws IOException {
     release();
+    FileTrees.delete(files, renamed());
     content.beginEmpty();
     group.room().require(content.missingBytes());
     result(result);

@@ -53,8 +53,8 @@ final class WorkingFile implements StateFile {
     return isShared;
   }
 
-  void setShared(boolean shared) {
-    isShared = shared;
+  void share() {
+    isShared = true;
   }
 
   boolean isDeleted() {
