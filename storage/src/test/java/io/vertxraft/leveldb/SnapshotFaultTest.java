@@ -24,6 +24,7 @@ import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.spi.StoredSnapshot;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -96,30 +97,36 @@ class SnapshotFaultTest {
     return HexFormat.of().formatHex(digest.digest(content.getBytes()));
   }
 
+  /** Opens the snapshots of a group on a disk. */
+  static GroupSnapshots open(ModelDisk disk, SnapshotThread thread) throws IOException {
+    LevelDbOptions options = new LevelDbOptions().setDirectory(HOME.toString());
+    GroupSnapshots snapshots =
+        new GroupSnapshots(
+            disk,
+            new SnapshotPaths(HOME, "g1"),
+            "c",
+            thread,
+            new WorkingDirectory(disk, HOME),
+            new SnapshotSpaceGuard(
+                HOME,
+                options.settings(),
+                home -> Long.MAX_VALUE,
+                TestLog.noQuota(HOME),
+                () -> Room.UNLIMITED),
+            bytes -> {},
+            manifest -> Future.succeededFuture(),
+            Runnable::run);
+    snapshots.look();
+    return snapshots;
+  }
+
   /** A life of the storage on a disk. */
   private static final class Life implements AutoCloseable {
     final SnapshotThread thread = new SnapshotThread("snapshots of a test", new Vitals());
     final GroupSnapshots snapshots;
 
     Life(ModelDisk disk) throws Exception {
-      LevelDbOptions options = new LevelDbOptions().setDirectory(HOME.toString());
-      snapshots =
-          new GroupSnapshots(
-              disk,
-              new SnapshotPaths(HOME, "g1"),
-              "c",
-              thread,
-              new WorkingDirectory(disk, HOME),
-              new SnapshotSpaceGuard(
-                  HOME,
-                  options.settings(),
-                  home -> Long.MAX_VALUE,
-                  TestLog.noQuota(HOME),
-                  () -> Room.UNLIMITED),
-              bytes -> {},
-              manifest -> Future.succeededFuture(),
-              Runnable::run);
-      snapshots.look();
+      snapshots = open(disk, thread);
     }
 
     void append(SnapshotDraft draft, long index) throws Exception {
@@ -220,7 +227,7 @@ class SnapshotFaultTest {
       knowledge.confirmed = deed == Deed.SAVE || deed == Deed.RECEIVE;
     } catch (StorageException e) {
       knowledge.failure = e;
-    } catch (java.io.IOException e) {
+    } catch (IOException e) {
       knowledge.failure = SnapshotErrors.of("Starting", HOME, e);
     }
     knowledge.deleted = deed == Deed.DELETE;
@@ -244,7 +251,7 @@ class SnapshotFaultTest {
   }
 
   /** If it is not the power that fails first, the worst of them will do. */
-  private static Set<Aftermath> aftermaths(Fault fault) {
+  static Set<Aftermath> aftermaths(Fault fault) {
     return fault == Fault.POWER_CUT || fault == Fault.LOST_SYNC
         ? EnumSet.allOf(Aftermath.class)
         : EnumSet.of(Aftermath.LOST, Aftermath.INNER_ONLY);
