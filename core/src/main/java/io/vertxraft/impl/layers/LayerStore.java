@@ -46,6 +46,11 @@ public final class LayerStore {
     return cache;
   }
 
+  /** Returns the store for a state that replaces this one's, without its failure. */
+  public LayerStore renewed() {
+    return failure == null ? this : new LayerStore(files, cache, sizes);
+  }
+
   /** Throws if any read has failed, after which no result of this state may be used. */
   public void requireIntact() {
     if (failure != null) {

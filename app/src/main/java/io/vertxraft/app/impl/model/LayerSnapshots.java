@@ -109,7 +109,7 @@ record LayerSnapshots(StateLayers layers, Worker worker) {
 
   /**
    * Adds the containers of a snapshot to a state, with the stored indexes that this release defines
-   * in the same way. A failed load ends the member, which discards the files.
+   * in the same way. The member discards the files of a load that fails.
    */
   Future<?> load(RowIndex index, SnapshotReader reader, StateLoad<?> state) {
     Future<?> loaded = Future.succeededFuture();

@@ -575,6 +575,7 @@ public final class ModelStateMachine<S>
     loads++;
     replica.dropState();
     layers.replaced();
+    converting = Future.succeededFuture();
     evaluation.discardWork();
 
     return new ModelSnapshots(worker, layers)

@@ -133,10 +133,11 @@ final class StateLayers {
     }
   }
 
-  /** Gives up the flushes and files of a state that a snapshot replaces. */
+  /** Gives up the flushes, files and failed reads of a state that a snapshot replaces. */
   void replaced() {
     generation++;
     pending.clear();
+    store = isUsed() ? store.renewed() : null;
     changed();
   }
 
