@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.spi.SnapshotChunk;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotFile;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Snapshots in memory that fail, hang, or die when the test says so. */
-public final class MemorySnapshots implements SnapshotStorage {
+public final class MemorySnapshots implements SnapshotStorage, WorkingFiles.Source {
   /** What a storage does, each a place where it may go wrong. */
   public enum Step {
     SAVE,
@@ -69,6 +70,7 @@ public final class MemorySnapshots implements SnapshotStorage {
   }
 
   private final ManualScheduler scheduler;
+  private final MemoryWorkingFiles workingFiles = new MemoryWorkingFiles();
   public final NavigableMap<Long, Published> published = new TreeMap<>();
   public final Map<Step, Integer> calls = new EnumMap<>(Step.class);
   private final Map<Step, Fault> faults = new EnumMap<>(Step.class);
@@ -205,6 +207,11 @@ public final class MemorySnapshots implements SnapshotStorage {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  @Override
+  public MemoryWorkingFiles workingFiles() {
+    return workingFiles;
   }
 
   @Override
