@@ -1,7 +1,6 @@
 package io.vertxraft.impl.process;
 
 import com.sun.management.GcInfo;
-import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
@@ -9,9 +8,11 @@ import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Figures from the JDK's management modules. A figure is -1 if the operating system does not report
@@ -45,14 +46,18 @@ record JvmStatistics(
     return new JvmStatistics(cpu, files, filesMax, HAS_JAVA_MANAGEMENT ? pausesMs() : -1, live);
   }
 
-  static long regionBytes() {
-    if (!HAS_JDK_MANAGEMENT
-        || ManagementFactory.getGarbageCollectorMXBeans().stream()
-            .noneMatch(collector -> collector.getName().startsWith("G1 "))) {
-      return 0;
-    }
-    HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    return Long.parseLong(vm.getVMOption("G1HeapRegionSize").getValue());
+  static Collector collector() {
+    String name =
+        HAS_JAVA_MANAGEMENT
+            ? ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .map(GarbageCollectorMXBean::getName)
+                .findFirst()
+                .orElse("")
+            : "";
+    return Stream.of(Collector.values())
+        .filter(each -> name.toUpperCase(Locale.ROOT).startsWith(each.name()))
+        .findFirst()
+        .orElse(Collector.OTHER);
   }
 
   /** In a container, the JDK reads files for this, and throws if it cannot open them. */

@@ -2,6 +2,7 @@ package io.vertxraft.impl.state;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.process.Collector;
 import io.vertxraft.impl.text.Words;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -37,7 +38,8 @@ public final class StateBudget {
   public record Limit(String nodeId, long bytesMax) {
     /** Returns the limit of a process, from its option {@code stateBytesMax} or else its heap. */
     public static Limit of(String nodeId, long statedBytes, long heapBytes) {
-      return new Limit(nodeId, statedBytes > 0 ? statedBytes : ofHeap(heapBytes));
+      return new Limit(
+          nodeId, statedBytes > 0 ? statedBytes : ofHeap(heapBytes, Collector.CURRENT));
     }
 
     private boolean admits(long bytes, double excess) {
@@ -73,8 +75,10 @@ public final class StateBudget {
   }
 
   /** Returns the default limit for a heap, or 0 if its size is unknown. */
-  static long ofHeap(long heapBytes) {
-    return Math.max(heapBytes / PART_OF_SMALL_HEAP, heapBytes / 100 * HEAP_PERCENT - BASE_BYTES);
+  static long ofHeap(long heapBytes, Collector collector) {
+    long bytes =
+        Math.max(heapBytes / PART_OF_SMALL_HEAP, heapBytes / 100 * HEAP_PERCENT - BASE_BYTES);
+    return (long) (bytes * (100.0 / collector.rowPercentMax(heapBytes)));
   }
 
   public long bytes() {
