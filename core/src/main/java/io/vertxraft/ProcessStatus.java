@@ -19,6 +19,8 @@ public class ProcessStatus {
   private long heapLiveBytes = -1;
   private long stateBytes = -1;
   private long stateBytesMax = -1;
+  private long stateHeapBytesMax = -1;
+  private long stateTotalBytesMax = -1;
   private long startTimeMs = -1;
   private String version;
   private int pauses;
@@ -187,7 +189,10 @@ public class ProcessStatus {
     return this;
   }
 
-  /** Returns the counted size of a model's state; on a host, the sum of all its groups. */
+  /**
+   * Returns the counted size of a model's state; on a host, the sum of all its groups. A state with
+   * files counts all its rows, unless it is nearer to the limit of its heap.
+   */
   public long getStateBytes() {
     return stateBytes;
   }
@@ -198,7 +203,7 @@ public class ProcessStatus {
     return this;
   }
 
-  /** Returns this node's {@linkplain RaftOptions#getStateBytesMax() limit} for that size. */
+  /** Returns this node's limit for that size: that of its heap, or the total one. */
   public long getStateBytesMax() {
     return stateBytesMax;
   }
@@ -206,6 +211,28 @@ public class ProcessStatus {
   /** Sets {@link #getStateBytesMax()}. */
   public ProcessStatus setStateBytesMax(long stateBytesMax) {
     this.stateBytesMax = stateBytesMax;
+    return this;
+  }
+
+  /** Returns this node's {@linkplain RaftOptions#getStateBytesMax() limit} for the heap. */
+  public long getStateHeapBytesMax() {
+    return stateHeapBytesMax;
+  }
+
+  /** Sets {@link #getStateHeapBytesMax()}. */
+  public ProcessStatus setStateHeapBytesMax(long stateHeapBytesMax) {
+    this.stateHeapBytesMax = stateHeapBytesMax;
+    return this;
+  }
+
+  /** Returns the limit that this node's volume sets for all rows; 0 if it can keep no files. */
+  public long getStateTotalBytesMax() {
+    return stateTotalBytesMax;
+  }
+
+  /** Sets {@link #getStateTotalBytesMax()}. */
+  public ProcessStatus setStateTotalBytesMax(long stateTotalBytesMax) {
+    this.stateTotalBytesMax = stateTotalBytesMax;
     return this;
   }
 

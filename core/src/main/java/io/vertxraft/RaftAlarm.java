@@ -144,8 +144,8 @@ public class RaftAlarm {
   public static final String DISK_FULL = "DISK_FULL";
 
   /**
-   * The state of a model, or the sum of the states on a {@link RaftHost}, has reached 80 % of its
-   * {@linkplain RaftOptions#getStateBytesMax() limit}.
+   * The state of a model, or the sum of the states on a {@link RaftHost}, has reached 80 % of the
+   * limit of its {@linkplain RaftOptions#getStateBytesMax() heap} or of its volume.
    */
   public static final String STATE_LIMIT = "STATE_LIMIT";
 

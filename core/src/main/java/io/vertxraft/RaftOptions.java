@@ -590,7 +590,10 @@ public class RaftOptions {
     return this;
   }
 
-  /** Returns the limit of a model's state, or of all on a host; 0 derives it from the heap. */
+  /**
+   * Returns the heap that a model's state may take, or all on a host; 0 derives it from {@code
+   * -Xmx}.
+   */
   public long getStateBytesMax() {
     return stateBytesMax;
   }

@@ -73,7 +73,8 @@ public record Subsystems(
     UnaryOperator<String> obstacles =
         nodeId -> {
           String foreign = identity.obstacle(nodeId);
-          return foreign == null ? writes.versions().obstacle(nodeId) : foreign;
+          String outdated = foreign == null ? writes.versions().obstacle(nodeId) : foreign;
+          return outdated == null ? log.obstacle(nodeId) : outdated;
         };
     MembershipSubsystem membership =
         new MembershipSubsystem(

@@ -128,6 +128,11 @@ public interface GroupCatalog {
     return 0;
   }
 
+  /** Returns the size of the volume, as {@link GroupStorage#volumeBytes()} does. Thread-safe. */
+  default long volumeBytes() {
+    return 0;
+  }
+
   /**
    * Checks the size of a record.
    *

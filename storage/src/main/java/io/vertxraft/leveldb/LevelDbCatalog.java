@@ -172,6 +172,11 @@ final class LevelDbCatalog implements ClusterImport.Catalog {
     return storage.reserveBytes();
   }
 
+  @Override
+  public long volumeBytes() {
+    return storage.volumeBytes();
+  }
+
   private static String id(String groupId) {
     return GroupIdentity.requireId("groupId", groupId);
   }

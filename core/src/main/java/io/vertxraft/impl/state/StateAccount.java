@@ -7,13 +7,18 @@ import java.util.function.Supplier;
 /**
  * One replica's part of the {@link StateBudget} of its node. Thread-safe.
  *
- * <p>On a host it also charges each change to the estimates of the other hosts of its group. Their
- * next pings replace those, so the charges matter while a host is down: its groups must not outgrow
- * it.
+ * <p>On a host, a leader also charges each change to the estimates of the other hosts of its group.
+ * Their next pings replace those, so the charges matter while a host is down: its groups must not
+ * outgrow it.
  */
 public final class StateAccount {
   private final StateBudget own;
   private volatile List<StateBudget> peers = List.of();
+  private volatile boolean leads;
+  private volatile boolean withholdsFiles;
+  private volatile Runnable onCrowded = () -> {};
+  private boolean isLarge;
+  private boolean hasFiles;
   private long countedBytes;
   private long snapshotBytes;
   private long pinnedBytes;
@@ -35,6 +40,39 @@ public final class StateAccount {
     peers = budgets;
   }
 
+  /** Sets whether the changes are new, so that no other replica has charged them to the peers. */
+  public void leads(boolean leadsNow) {
+    leads = leadsNow;
+  }
+
+  private List<StateBudget> charged() {
+    return leads ? peers : List.of();
+  }
+
+  /** Sets whether a member that is not among the {@link #peers} has stated no volume. */
+  public void withholdFiles(boolean withholds) {
+    withholdsFiles = withholds;
+  }
+
+  /**
+   * Sets the handler that a host calls periodically, on any thread, while this replica is large,
+   * leads, and {@link #isCrowded}.
+   */
+  public void onCrowded(Runnable handler) {
+    onCrowded = handler;
+  }
+
+  void notifyIfCrowded() {
+    if (leads && isCrowded()) {
+      onCrowded.run();
+    }
+  }
+
+  /** Returns the total size of this replica if it has rows in files, and otherwise 0. */
+  public synchronized long bytesWithFiles() {
+    return hasFiles ? totalBytes : 0;
+  }
+
   /** Sets the source of the sizes of the replica's parts, which is called on any thread. */
   public synchronized void partsFrom(Supplier<Map<StateParts.Part, Long>> sizes) {
     if (!isClosed) {
@@ -47,13 +85,17 @@ public final class StateAccount {
     if (!isClosed) {
       own.add(bytes - countedBytes);
       countedBytes = bytes;
+      if (own.isLarge(bytes) != isLarge) {
+        isLarge = !isLarge;
+        own.large(this, isLarge);
+      }
     }
   }
 
   /** Sets the size after a write. */
   public synchronized void changed(long bytes) {
     if (!isClosed && bytes != countedBytes) {
-      for (StateBudget peer : peers) {
+      for (StateBudget peer : charged()) {
         peer.add(bytes - countedBytes);
       }
       loaded(bytes);
@@ -81,9 +123,13 @@ public final class StateAccount {
     return refusal;
   }
 
-  /** Sets the size of the state, wherever its rows are. */
+  /** Sets the size of the state, wherever its rows are; call it after the size on the heap. */
   public synchronized void total(long bytes) {
+    hasFiles = bytes > countedBytes;
     if (!isClosed && bytes != totalBytes) {
+      for (StateBudget peer : charged()) {
+        peer.addTotal(bytes - totalBytes);
+      }
       own.addTotal(bytes - totalBytes);
       totalBytes = bytes;
     }
@@ -108,7 +154,9 @@ public final class StateAccount {
 
   /** Returns whether every member is known to have a volume for the state's files. */
   public boolean allowsFiles() {
-    return own.allowsFiles() && peers.stream().allMatch(StateBudget::allowsFiles);
+    return !withholdsFiles
+        && own.allowsFiles()
+        && peers.stream().allMatch(StateBudget::allowsFiles);
   }
 
   /** Returns whether the heap of a member is so full that rows should move to files. */
@@ -141,6 +189,7 @@ public final class StateAccount {
 
   /** Returns the replica's bytes to its node, and ignores later changes. */
   public synchronized void close() {
+    leads = false;
     loaded(0);
     saved(0);
     pinned(0);

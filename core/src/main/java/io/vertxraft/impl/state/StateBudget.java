@@ -4,6 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.impl.process.Collector;
 import io.vertxraft.impl.text.Words;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -29,6 +32,18 @@ public final class StateBudget {
 
   private static final int ALARM_PERCENT = 80;
   private static final int CALM_PERCENT = 75;
+
+  /** The heap of a state with files fills up by design, so it is a concern only this much later. */
+  private static final int FILES_MARGIN_PERCENT = 5;
+
+  /**
+   * A replica that has less on the heap, and less than a small part of the limit, has no freeze.
+   */
+  private static final long LARGE_BYTES = 256 << 10;
+
+  private static final int PART_OF_LARGE = 1024;
+  private static final String ANY_REMEDY =
+      ": delete rows, timers, tasks or idempotency keys, lower retainEventBytes";
 
   /**
    * The limit that a node has stated.
@@ -62,6 +77,10 @@ public final class StateBudget {
   private final AtomicLong totalBytes = new AtomicLong();
 
   private final BlockCache cache = new BlockCache(this::cacheBytesMax);
+
+  /** The replicas whose heap a freeze might reduce. Guarded by itself. */
+  private final Set<StateAccount> large = new LinkedHashSet<>();
+
   private volatile Limit limit;
 
   /** The limit of the total size; none unless the states may have files. */
@@ -85,6 +104,20 @@ public final class StateBudget {
     return bytes.get();
   }
 
+  public StateBytes size() {
+    return new StateBytes(bytes.get(), totalBytes.get());
+  }
+
+  public StateBytes limits() {
+    return new StateBytes(limit.bytesMax, totalLimit.bytesMax);
+  }
+
+  /** Sets both limits to those of the node that has the heap limit. */
+  public void limits(StateBytes next) {
+    limit = new Limit(limit.nodeId, next.heap());
+    totalLimit = new Limit(limit.nodeId, next.total());
+  }
+
   public Limit limit() {
     return limit;
   }
@@ -93,9 +126,10 @@ public final class StateBudget {
     limit = next;
   }
 
-  /** Replaces the estimate of another node's size with its own report. */
-  public void reported(long newBytes) {
-    bytes.set(newBytes);
+  /** Corrects the estimate of another node's size. */
+  public void add(StateBytes growth) {
+    add(growth.heap());
+    addTotal(growth.total());
   }
 
   void add(long growth) {
@@ -133,7 +167,32 @@ public final class StateBudget {
         : Math.max(max / CACHE_PART_MIN, max - bytes() - pinnedBytes.get());
   }
 
-  boolean isCrowded() {
+  boolean isLarge(long heapBytes) {
+    long max = limit.bytesMax;
+    return max > 0 && heapBytes > Math.min(LARGE_BYTES, max / PART_OF_LARGE);
+  }
+
+  void large(StateAccount account, boolean isLarge) {
+    synchronized (large) {
+      if (isLarge) {
+        large.add(account);
+      } else {
+        large.remove(account);
+      }
+    }
+  }
+
+  /** Notifies the large replicas of this node whose groups have a crowded member. */
+  public void notifyCrowded() {
+    List<StateAccount> accounts;
+    synchronized (large) {
+      accounts = List.copyOf(large);
+    }
+    accounts.forEach(StateAccount::notifyIfCrowded);
+  }
+
+  /** Returns whether the heap is so full that rows should move to files. */
+  public boolean isCrowded() {
     long max = limit.bytesMax;
     return max > 0 && bytes() >= max / 100 * CROWDED_PERCENT;
   }
@@ -149,10 +208,7 @@ public final class StateBudget {
     long used = totalBytes.get();
     return current.admits(used + growth, excess)
         ? null
-        : format(
-            "the write would add %s, but the state takes %s of the %s that the volume of %s allows:"
-                + " delete rows, or enlarge that volume",
-            Words.bytes(growth), Words.bytes(used), Words.bytes(current.bytesMax), current.nodeId);
+        : format("the write would add %s, but %s", Words.bytes(growth), totalAdvice(used, current));
   }
 
   StateParts parts() {
@@ -168,27 +224,58 @@ public final class StateBudget {
         : format("the write would add %s, but %s", Words.bytes(growth), advice(used, current));
   }
 
-  /** Returns the text of the alarm {@code STATE_LIMIT}, or null. */
-  public String alarm() {
-    Limit current = limit;
-    long used = bytes();
-    isAlarming =
-        current.bytesMax > 0
-            && 100.0 * used / current.bytesMax >= (isAlarming ? CALM_PERCENT : ALARM_PERCENT);
-    return isAlarming ? advice(used, current) : null;
+  private int alarmPercent() {
+    return isAlarming ? CALM_PERCENT : ALARM_PERCENT;
   }
 
-  /** The parts of another host's states are unknown here, and named by its own alarm. */
+  /** Returns whether the total limit is the one to report, and not that of the heap. */
+  public boolean isTotalNearer(StateBytes size, StateBytes limits) {
+    double heapPercent = 100.0 * size.heap() / limits.heap();
+    return limits.total() > 0
+        && size.hasFiles()
+        && (heapPercent < alarmPercent() + FILES_MARGIN_PERCENT
+            || heapPercent <= 100.0 * size.total() / limits.total());
+  }
+
+  /** Returns the text of the alarm {@code STATE_LIMIT}, or null. */
+  public String alarm() {
+    StateBytes size = size();
+    boolean isTotal = isTotalNearer(size, limits());
+    Limit current = isTotal ? totalLimit : limit;
+    long used = isTotal ? size.total() : size.heap();
+    isAlarming = current.bytesMax > 0 && 100.0 * used / current.bytesMax >= alarmPercent();
+    if (!isAlarming) {
+      return null;
+    }
+    return isTotal ? totalAdvice(used, current) : advice(used, current);
+  }
+
+  /** The sizes of the parts include their files, so they do not tell what fills the heap then. */
   private String advice(long used, Limit current) {
-    String largest = parts.advice(used);
     return format(
         "the state takes %s of the %s that %s allows%s, or raise the heap of %3$s, and its"
             + " stateBytesMax if that is set",
         Words.bytes(used),
         Words.bytes(current.bytesMax),
         current.nodeId,
-        largest.isEmpty()
-            ? ": delete rows, timers, tasks or idempotency keys, lower retainEventBytes"
-            : ", with " + largest);
+        size().hasFiles() ? " on its heap" + ANY_REMEDY : remedies(used));
+  }
+
+  private String totalAdvice(long used, Limit current) {
+    return format(
+        "the state takes %s of the %s that the volume of %s allows%s, or %s",
+        Words.bytes(used),
+        Words.bytes(current.bytesMax),
+        current.nodeId,
+        remedies(used),
+        current.bytesMax < StateBytes.TOTAL_BYTES_MAX
+            ? "enlarge that volume beyond 1 GiB plus four times the state"
+            : "spread the state over more hosts");
+  }
+
+  /** The parts of another host's states are unknown here, and named by its own alarm. */
+  private String remedies(long used) {
+    String largest = parts.advice(used);
+    return largest.isEmpty() ? ANY_REMEDY : ", with " + largest;
   }
 }

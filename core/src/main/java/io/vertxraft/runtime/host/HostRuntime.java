@@ -249,7 +249,15 @@ public final class HostRuntime
               HostCalls calls = new HostCalls(options, scheduler, listening);
               HostLiveness liveness =
                   new HostLiveness(
-                      options, contexts, listening, calls, nodes, cluster, catalog, replicas::size);
+                      options,
+                      contexts,
+                      listening,
+                      calls,
+                      nodes,
+                      cluster,
+                      catalog,
+                      stored,
+                      replicas::size);
               NodeFactory factory =
                   new NodeFactory(contexts, storage, transport, liveness, HostBudgets.of(options));
               HostParts parts =

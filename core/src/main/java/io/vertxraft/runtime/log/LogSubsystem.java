@@ -59,6 +59,12 @@ public final class LogSubsystem {
 
   public void turnEnded() {
     room.turnEnded();
+    stateLimit.turnEnded();
+  }
+
+  /** Returns why a node that is being added cannot hold the state, or null. */
+  public String obstacle(String nodeId) {
+    return stateLimit.obstacle(nodeId);
   }
 
   public void stop() {

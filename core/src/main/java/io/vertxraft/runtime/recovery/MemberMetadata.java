@@ -2,6 +2,7 @@ package io.vertxraft.runtime.recovery;
 
 import io.vertx.core.Future;
 import io.vertxraft.consensus.DurableFacts;
+import io.vertxraft.impl.state.StateBytes;
 import io.vertxraft.protocol.CopyCause;
 import io.vertxraft.runtime.command.CopyRecord;
 import io.vertxraft.runtime.peers.ListedAddresses;
@@ -25,6 +26,7 @@ public final class MemberMetadata {
   private static final String PROMISE_NANOS = "promiseNanos";
   private static final String REPLACED_INDEX = "replacedIndex";
   private static final String STATE_BYTES_MAX = "stateBytesMax.";
+  private static final String TOTAL_BYTES_MAX = "totalBytesMax.";
 
   private final GroupStorage storage;
   private final Map<String, Long> values;
@@ -122,14 +124,17 @@ public final class MemberMetadata {
     return change(LISTED_ADDRESS + nodeId, value);
   }
 
-  /** Returns the limit for the state that a peer has last stated, or 0. */
-  public long stateBytesMax(String nodeId) {
-    return get(STATE_BYTES_MAX + nodeId);
+  /** Returns the limits for the state that a peer has last stated. */
+  public StateBytes stateLimits(String nodeId) {
+    return new StateBytes(get(STATE_BYTES_MAX + nodeId), get(TOTAL_BYTES_MAX + nodeId));
   }
 
   /** Replaces that record, if it differs. */
-  public Future<Void> stateBytesMax(String nodeId, long bytesMax) {
-    return change(STATE_BYTES_MAX + nodeId, bytesMax);
+  public Future<Void> stateLimits(String nodeId, StateBytes limits) {
+    return Future.all(
+            change(STATE_BYTES_MAX + nodeId, limits.heap()),
+            change(TOTAL_BYTES_MAX + nodeId, limits.total()))
+        .mapEmpty();
   }
 
   /** Returns whether this is the storage of a witness. */

@@ -47,4 +47,18 @@ class StateBudgetTest {
 
     assertThat(rows * (takenKib << 10)).isBetween(heapMib * MIB / 4, heapMib * MIB / 3 * 2);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100, 0, 0",
+    "100, 500, 100",
+    "100, 5120, 1024",
+    "100, 5130, 1024",
+    "100, 2000000, 131072",
+    "200000, 2000000, 200000"
+  })
+  void theTotalLimitFollowsFromTheVolume(long heapMib, long volumeMib, long totalMib) {
+    assertThat(StateBytes.limits(heapMib * MIB, volumeMib * MIB))
+        .isEqualTo(new StateBytes(heapMib * MIB, totalMib * MIB));
+  }
 }

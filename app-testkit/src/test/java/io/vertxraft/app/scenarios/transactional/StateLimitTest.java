@@ -1,12 +1,15 @@
 package io.vertxraft.app.scenarios.transactional;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected;
@@ -14,6 +17,8 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.app.AppClient;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Frame;
@@ -26,15 +31,19 @@ import io.vertxraft.app.scenarios.transactional.Store.PutLater;
 import io.vertxraft.app.scenarios.transactional.Store.Refuse;
 import io.vertxraft.app.scenarios.transactional.Store.Remove;
 import io.vertxraft.app.testkit.TestCluster;
+import io.vertxraft.tools.harness.FreePorts;
 import io.vertxraft.tools.verification.host.SimHost;
 import io.vertxraft.tools.verification.host.SimHosts;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The limit of a state, in virtual time. */
 class StateLimitTest {
@@ -318,6 +327,48 @@ class StateLimitTest {
   }
 
   @Nested
+  @Tag("integration")
+  class OnRealVolumes {
+    private static final int HEAP = 4 << 20;
+    private static final int ROWS = 300;
+    private static final int ROW_BYTES = 40_000;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final String members =
+        NODES.stream().map(id -> id + "=127.0.0.1:" + FreePorts.next()).collect(joining(","));
+    @TempDir private Path directory;
+
+    @AfterEach
+    void close() {
+      vertx.close().await();
+    }
+
+    private Future<RaftApp<Store.State>> deploy(String id) {
+      JsonObject options =
+          JsonObject.of("nodeId", id, "members", members, "bootstrap", "auto")
+              .put("data", directory.resolve(id).toString())
+              .put("stateBytesMax", HEAP);
+      RaftApp<Store.State> app = new RaftApp<>(Store.MODEL, new RaftAppOptions(options));
+      return vertx.deployVerticle(app).map(app);
+    }
+
+    @Test
+    void rowsBeyondTheLimitOfTheHeapMoveToFiles() {
+      RaftApp<Store.State> app =
+          Future.all(NODES.stream().map(this::deploy).toList()).await().resultAt(0);
+      app.whenReady().await();
+      for (int key = 0; key < ROWS; key++) {
+        app.apply(new Put(key, ROW_BYTES)).await();
+      }
+
+      RaftStatus status = app.node().status().await();
+      assertThat(status.getProcess().getStateBytes()).isGreaterThan(2L * HEAP);
+      assertThat(status.getProcess().getStateHeapBytesMax()).isEqualTo(HEAP);
+      assertThat(texts(status.getAlarms())).isEmpty();
+    }
+  }
+
+  @Nested
   class OfHosts {
     private void start(long... limits) {
       configure(Store.MODEL, limits);
@@ -358,6 +409,23 @@ class StateLimitTest {
       fits(submit(group("a"), new Remove(0, 0)));
       sim.run(1_000);
       assertThat(fill(group("b"), ROW)).isBetween(40, 50);
+    }
+
+    @Test
+    void aQuiescentLargeGroupMakesRoomForBusySmallOnes() {
+      int heap = 2_000_000;
+      sim.hosts().forEach(host -> host.volumeBytes(2L << 30));
+      start(heap, heap, heap);
+      fits(submit(group("a"), new Put(0, 400_000)));
+      fits(submit(group("a"), new Put(1, 400_000)));
+      fits(submit(group("a"), new Put(2, 400_000)));
+      sim.require(() -> sim.isQuiescent("a"), 10_000, "a becomes quiescent");
+
+      for (int key = 0; key < 10; key++) {
+        assertThat(fits(submit(group("b"), new Put(key, 100_000)))).isTrue();
+        sim.run(300);
+      }
+      assertThat(bytes("n2")).isGreaterThan(heap);
     }
 
     @Test

@@ -222,9 +222,10 @@ public final class HostOperations {
         currentAttributes(),
         upgrade.pending(feed),
         parts.options().getZone(),
-        ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room())
-            .setStateBytes(parts.states().bytes())
-            .setStateBytesMax(parts.states().limit().bytesMax()),
+        ProcessReports.withState(
+            ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room()),
+            parts.states(),
+            parts.states().limits()),
         parts.nodeFactory().traffic().describe(now),
         registry.status(gaps.current()));
   }

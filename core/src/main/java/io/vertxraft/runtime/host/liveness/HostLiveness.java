@@ -9,6 +9,7 @@ import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.impl.state.StateBudget;
 import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.link.HostContexts;
+import io.vertxraft.runtime.host.link.HostRecord;
 import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
 import io.vertxraft.runtime.host.wire.HostProtocol;
@@ -53,7 +54,7 @@ public final class HostLiveness implements NodeLiveness {
   private final StallWatch stalls;
   private final PauseGrace grace;
   private final LeaderDigests digests;
-  private final StateBudget states;
+  private final HostStates states;
   private final AtomicLongArray wakeUps = new AtomicLongArray(WakeCause.values().length);
   private final List<Consumer<PeerHost>> listeners = new ArrayList<>();
 
@@ -73,6 +74,7 @@ public final class HostLiveness implements NodeLiveness {
       NodeDirectory nodes,
       KnownCluster cluster,
       GroupCatalog catalog,
+      HostRecord stored,
       IntSupplier replicas) {
     this.options = options;
     this.scheduler = contexts.host();
@@ -95,11 +97,15 @@ public final class HostLiveness implements NodeLiveness {
     this.grace = new PauseGrace(timing(), scheduler.nanoTime());
     this.digests = new LeaderDigests(options.getNodeId(), calls, timeoutNanos);
     this.states =
-        new StateBudget(
+        new HostStates(
             StateBudget.Limit.of(
                 options.getNodeId(),
                 timing().getStateBytesMax(),
-                scheduler.processUse().heapMaxBytes()));
+                scheduler.processUse().heapMaxBytes()),
+            catalog,
+            stored,
+            this::peers,
+            scheduler.nanoTime());
     nodes.onChange(this::nodesChanged);
     nodesChanged();
   }
@@ -150,7 +156,9 @@ public final class HostLiveness implements NodeLiveness {
   /** Returns the budget for the states on a node, or null if it is unknown. Thread-safe. */
   public StateBudget stateOf(String nodeId) {
     PeerHost peer = peer(nodeId);
-    return peer != null ? peer.states() : nodeId.equals(options.getNodeId()) ? states : null;
+    return peer != null
+        ? peer.states().budget()
+        : nodeId.equals(options.getNodeId()) ? states.own() : null;
   }
 
   /** Returns the random number of this host's process, as its pings announce it. */
@@ -314,6 +322,7 @@ public final class HostLiveness implements NodeLiveness {
     if (grace.remaining(now) == 0) {
       stall = stalls.check(isAnyDiskSlow(now), now);
     }
+    states.tick(now);
     for (PeerHost peer : peers()) {
       if (judge(peer, now)) {
         changed(peer);
@@ -352,7 +361,7 @@ public final class HostLiveness implements NodeLiveness {
             timing().getClockDriftMaxPercent(),
             nodes.get(options.getNodeId()),
             new Ping.Traits(cluster.roster().cluster(), options.getGroupsMax(), options.getZone()),
-            new Ping.States(states.bytes(), states.limit().bytesMax()));
+            states.announcement());
     endpoint.send(peer.nodeId(), ping.encode());
   }
 
@@ -381,6 +390,7 @@ public final class HostLiveness implements NodeLiveness {
       congestion.lagged((peer.excessRoundTrip(now - ping.echoSentAt()) - intervalNanos) / 2);
     }
     peer.heard(ping, epoch, now);
+    states.heard(peer, ping.states());
     if (judge(peer, now) || !isSameProcess) {
       changed(peer);
       // Answer at once, so that both sides are up after one more message.
@@ -467,7 +477,10 @@ public final class HostLiveness implements NodeLiveness {
       String id = node.getNodeId();
       if (!id.equals(options.getNodeId())) {
         next.put(
-            id, peers.containsKey(id) ? peers.get(id) : new PeerHost(id, scheduler.nanoTime()));
+            id,
+            peers.containsKey(id)
+                ? peers.get(id)
+                : new PeerHost(id, states.open(id), scheduler.nanoTime()));
       }
     }
     List<String> left = peers.keySet().stream().filter(id -> !next.containsKey(id)).toList();

@@ -1,7 +1,6 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertxraft.consensus.NodeLiveness;
-import io.vertxraft.impl.state.StateBudget;
 
 /**
  * What a host knows of another one from pings. Written on the host's context; the public methods
@@ -9,7 +8,7 @@ import io.vertxraft.impl.state.StateBudget;
  */
 public final class PeerHost {
   private final String nodeId;
-  private final StateBudget states;
+  private final PeerStates states;
   private volatile NodeLiveness.State state = NodeLiveness.State.DOWN;
   private volatile long since;
   private volatile long lastContact;
@@ -24,9 +23,9 @@ public final class PeerHost {
   /** The shortest round trip to the peer's present process, which approximates its distance. */
   private long roundTripMin = Long.MAX_VALUE;
 
-  PeerHost(String nodeId, long now) {
+  PeerHost(String nodeId, PeerStates states, long now) {
     this.nodeId = nodeId;
-    this.states = new StateBudget(new StateBudget.Limit(nodeId, 0));
+    this.states = states;
     this.since = now;
     this.lastContact = now;
   }
@@ -109,7 +108,7 @@ public final class PeerHost {
   }
 
   /** Returns the size of the peer's states, as last reported and estimated since. */
-  StateBudget states() {
+  PeerStates states() {
     return states;
   }
 
@@ -126,8 +125,6 @@ public final class PeerHost {
     }
     lastContact = now;
     last = ping;
-    states.limit(new StateBudget.Limit(nodeId, ping.states().bytesMax()));
-    states.reported(ping.states().bytes());
     hasEnded = false;
     if (ping.echoEpoch() == ownEpoch) {
       echoed = ping.echoSentAt();

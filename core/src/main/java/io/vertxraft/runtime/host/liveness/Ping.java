@@ -1,11 +1,14 @@
 package io.vertxraft.runtime.host.liveness;
 
 import io.vertxraft.Member;
+import io.vertxraft.impl.state.StateBytes;
 import io.vertxraft.runtime.host.link.HostFrame;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * The periodic message between two hosts. It is also the reply to the last ping of its receiver.
@@ -35,13 +38,44 @@ record Ping(
     Traits traits,
     States states) {
   /**
-   * The counted size of the sender's states.
+   * The counted size of the sender's states, and their limits.
    *
-   * @param bytesMax their limit, or 0 if it states none
+   * @param unreported by how much the sender's leaders have grown the states of each node that no
+   *     longer reports them
    */
-  record States(long bytes, long bytesMax) {
+  record States(StateBytes size, StateBytes limits, Map<String, StateBytes> unreported) {
+    private static final int PAIR_BYTES = 2 * Long.BYTES;
+
+    private byte[] encode() {
+      int length = 2 * PAIR_BYTES + Short.BYTES;
+      for (String nodeId : unreported.keySet()) {
+        length += Short.BYTES + nodeId.getBytes(StandardCharsets.UTF_8).length + PAIR_BYTES;
+      }
+      ByteBuffer out = ByteBuffer.allocate(length);
+      out.putLong(size.heap()).putLong(limits.heap());
+      out.putLong(size.total()).putLong(limits.total()).putShort((short) unreported.size());
+      unreported.forEach(
+          (nodeId, growth) -> {
+            byte[] id = nodeId.getBytes(StandardCharsets.UTF_8);
+            out.putShort((short) id.length).put(id).putLong(growth.heap()).putLong(growth.total());
+          });
+      return out.array();
+    }
+
+    /** Earlier releases end before the counts of the heap, or after them. */
     private static States decode(ByteBuffer in) {
-      return in.hasRemaining() ? new States(in.getLong(), in.getLong()) : new States(0, 0);
+      long heap = in.hasRemaining() ? in.getLong() : 0;
+      long heapMax = in.hasRemaining() ? in.getLong() : 0;
+      if (!in.hasRemaining()) {
+        return new States(new StateBytes(heap, 0), new StateBytes(heapMax, 0), Map.of());
+      }
+      StateBytes size = new StateBytes(heap, in.getLong());
+      StateBytes limits = new StateBytes(heapMax, in.getLong());
+      Map<String, StateBytes> unreported = new TreeMap<>();
+      for (int left = Short.toUnsignedInt(in.getShort()); left > 0; left--) {
+        unreported.put(text(in), new StateBytes(in.getLong(), in.getLong()));
+      }
+      return new States(size, limits, unreported);
     }
   }
 
@@ -66,12 +100,13 @@ record Ping(
   static final int DISK_FULL = 1 << 3;
   static final int DISK_SLOW = 1 << 4;
 
-  private static final int FIXED_BYTES = 93;
+  private static final int FIXED_BYTES = 77;
 
   byte[] encode() {
     byte[] host = sender.getHost().getBytes(StandardCharsets.UTF_8);
     byte[] zone = Objects.requireNonNullElse(traits.zone(), "").getBytes(StandardCharsets.UTF_8);
-    return ByteBuffer.allocate(FIXED_BYTES + host.length + zone.length)
+    byte[] counts = states.encode();
+    return ByteBuffer.allocate(FIXED_BYTES + host.length + zone.length + counts.length)
         .put(HostFrame.PING)
         .putLong(epoch)
         .putLong(sentAt)
@@ -91,8 +126,7 @@ record Ping(
         .putInt(traits.groupsMax())
         .putShort((short) zone.length)
         .put(zone)
-        .putLong(states.bytes())
-        .putLong(states.bytesMax())
+        .put(counts)
         .array();
   }
 

@@ -41,7 +41,7 @@ class CongestionTest {
 
   @Test
   void aDistantPeerIsNotLate() {
-    PeerHost peer = new PeerHost("n2", 0);
+    PeerHost peer = new PeerHost("n2", new PeerStates("n2", null), 0);
     assertThat(peer.excessRoundTrip(400)).isZero();
     assertThat(peer.excessRoundTrip(350)).isZero();
     assertThat(peer.excessRoundTrip(900)).isEqualTo(550);

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
+import io.vertxraft.impl.state.StateBytes;
 import io.vertxraft.protocol.Lineage;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.hosting.ReplicaView;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PingTest {
@@ -27,7 +29,8 @@ class PingTest {
           10,
           new Member("n2", "h", 40_000, 3),
           new Ping.Traits(8, 9, "z"),
-          new Ping.States(10, 11));
+          new Ping.States(
+              new StateBytes(10, 12), new StateBytes(11, 13), Map.of("x", new StateBytes(-1, 14))));
   private static final String WITHOUT_TRAITS =
       "01"
           + "0000000000000001"
@@ -46,7 +49,17 @@ class PingTest {
           + "68";
   private static final String WITHOUT_STATES =
       WITHOUT_TRAITS + "0000000000000008" + "00000009" + "0001" + "7a";
-  private static final String GOLDEN = WITHOUT_STATES + "000000000000000a" + "000000000000000b";
+  private static final String WITHOUT_FILES =
+      WITHOUT_STATES + "000000000000000a" + "000000000000000b";
+  private static final String GOLDEN =
+      WITHOUT_FILES
+          + "000000000000000c"
+          + "000000000000000d"
+          + "0001"
+          + "0001"
+          + "78"
+          + "ffffffffffffffff"
+          + "000000000000000e";
 
   @Test
   void theFormatIsStableAndMayBeExtended() {
@@ -57,7 +70,13 @@ class PingTest {
   @Test
   void aPingWithoutStatesHasNoLimit() {
     assertThat(Ping.decode("n2", HexFormat.of().parseHex(WITHOUT_STATES), null).states())
-        .isEqualTo(new Ping.States(0, 0));
+        .isEqualTo(new Ping.States(StateBytes.ZERO, StateBytes.ZERO, Map.of()));
+  }
+
+  @Test
+  void aPingOfAReleaseWithoutFilesHasOnlyTheLimitOfItsHeap() {
+    assertThat(Ping.decode("n2", HexFormat.of().parseHex(WITHOUT_FILES), null).states())
+        .isEqualTo(new Ping.States(new StateBytes(10, 0), new StateBytes(11, 0), Map.of()));
   }
 
   @Test

@@ -20,6 +20,15 @@ import io.vertxraft.app.TaskOptions;
 import io.vertxraft.app.WorkerOptions;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
+import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.leveldb.LevelDbStorage;
+import io.vertxraft.spi.DelegatingGroupStorage;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.GroupStorage;
+import io.vertxraft.spi.RaftStorage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -94,10 +103,42 @@ final class FeedMember {
     }
   }
 
+  /** Returns a storage whose volume allows no more than the heap, so that a test can fill it. */
+  private static RaftStorage onSmallVolume(String directory) {
+    RaftStorage storage = LevelDbStorage.create(new LevelDbOptions().setDirectory(directory));
+    return new RaftStorage() {
+      @Override
+      public Future<GroupStorage> open(GroupIdentity identity, Executor context) {
+        return storage
+            .open(identity, context)
+            .map(
+                opened ->
+                    new DelegatingGroupStorage(opened) {
+                      @Override
+                      public long volumeBytes() {
+                        return 1L << 30;
+                      }
+                    });
+      }
+
+      @Override
+      public Future<Void> close() {
+        return storage.close();
+      }
+    };
+  }
+
   /** Arguments: the options as JSON, the port of the API, and that of the receiver. */
   public static void main(String[] args) {
     Vertx vertx = Vertx.vertx();
-    RaftApp<Feed> app = new RaftApp<>(MODEL, new RaftAppOptions(new JsonObject(args[0])));
+    JsonObject options = new JsonObject(args[0]);
+    RaftApp<Feed> app =
+        new RaftApp<>(
+            MODEL,
+            new RaftAppOptions(options),
+            onSmallVolume(options.getString("data")),
+            GrpcTransport.create(
+                vertx, new GrpcTransportOptions(options.getJsonObject("transport"))));
     HttpClient client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(4 * CONCURRENCY));
     app.worker(
         Deliver.class,

@@ -1,6 +1,7 @@
 package io.vertxraft.tools.verification.host;
 
 import io.vertx.core.Future;
+import io.vertxraft.spi.DelegatingGroupStorage;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
@@ -28,8 +29,17 @@ final class ObservedStorage implements RaftStorage {
         .map(
             opened -> {
               host.opened(identity.groupId(), opened.incarnation());
-              return opened;
+              return host.volumeBytes().isEmpty() ? opened : onVolume(opened);
             });
+  }
+
+  private GroupStorage onVolume(GroupStorage opened) {
+    return new DelegatingGroupStorage(opened) {
+      @Override
+      public long volumeBytes() {
+        return host.volumeBytes().orElseThrow();
+      }
+    };
   }
 
   @Override
@@ -110,6 +120,11 @@ final class ObservedStorage implements RaftStorage {
     @Override
     public long reserveBytes() {
       return catalog.reserveBytes();
+    }
+
+    @Override
+    public long volumeBytes() {
+      return host.volumeBytes().orElseGet(catalog::volumeBytes);
     }
   }
 }

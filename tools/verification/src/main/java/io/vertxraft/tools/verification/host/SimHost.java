@@ -29,6 +29,7 @@ import io.vertxraft.testkit.impl.sim.SimScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** One node of {@link SimHosts}: a machine that runs the production host across restarts. */
@@ -45,6 +46,7 @@ public final class SimHost {
   private RaftStorage storage;
   private Transport transport;
   private long replayMs;
+  private OptionalLong volumeBytes = OptionalLong.empty();
 
   SimHost(SimHosts cluster, SimMachine machine, RaftHostOptions options) {
     this.cluster = cluster;
@@ -187,6 +189,15 @@ public final class SimHost {
   /** Delays the first load or batch of each replica that is opened from now on; 0 for no delay. */
   public void slowReplays(long ms) {
     replayMs = ms;
+  }
+
+  /** Sets the size that the node's storage states for its volume; call it before a start. */
+  public void volumeBytes(long bytes) {
+    volumeBytes = OptionalLong.of(bytes);
+  }
+
+  OptionalLong volumeBytes() {
+    return volumeBytes;
   }
 
   /** Lets no disk operation finish for a time. */
