@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertxraft.app.impl.state.ManagedState;
+import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.StateParts.Part;
 import java.util.HashMap;
@@ -25,11 +26,15 @@ final class PartSizes {
     Map<Part, Long> sizes = new HashMap<>();
     ManagedState<?> rows = replica.managed();
     if (rows != null) {
-      rows.byName().forEach((name, table) -> sizes.merge(of(name), table.heapBytes(), Long::sum));
+      rows.byName().forEach((name, table) -> sizes.merge(of(name), bytesOf(table), Long::sum));
       sizes.put(TIMERS, replica.timers().heapBytes());
       sizes.put(EVENTS, replica.events().bytes());
     }
     return sizes;
+  }
+
+  private static long bytesOf(Table table) {
+    return table.hasFiles() ? table.totalBytes() : table.heapBytes();
   }
 
   private static Part of(String container) {
