@@ -340,6 +340,7 @@ paths:
         | `delete-discarded` | optionally `force`; only for an application that discards a component |
         | `confirm-expiry` | optionally `force`; only for an application with an expiry |
         | `remove-keys`, `erase-replies` | `scope`, `olderThanSeconds` or both; only for a transactional model |
+        | `purge` | none; only for a transactional model |
         | `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
@@ -1045,6 +1046,13 @@ components:
               required: [kept]
               properties:
                 kept: {type: integer, format: int64, description: The values that `delete-discarded` has kept.}
+            - type: object
+              required: [unfinished]
+              properties:
+                unfinished:
+                  type: object
+                  additionalProperties: {type: string}
+                  description: The members on which `purge` has not finished, each with the reason.
             - type: object
               required: [overdue]
               properties:

@@ -1,5 +1,7 @@
 package io.vertxraft.app;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -8,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostClient;
+import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
@@ -25,6 +28,7 @@ import io.vertxraft.impl.calls.IdleSessions;
 import io.vertxraft.impl.context.CallbackThreads;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.metrics.impl.CallMeters;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -292,6 +296,33 @@ public final class AppGroups {
    */
   public Future<Long> confirmExpiry(String groupId, boolean force) {
     return run(new MaintenanceStep.Confirmation(model), groupId, force);
+  }
+
+  /**
+   * Like {@link RaftApp#purge}, in all groups and on all nodes of the cluster. This includes the
+   * data of groups that were destroyed, and of replicas that have moved.
+   *
+   * @throws IllegalStateException unless {@code start} has created this object
+   */
+  public Future<Map<String, String>> purge() {
+    return CallbackThreads.forCaller(CallerFutures.bind(ownHost().purge().inAllGroups()));
+  }
+
+  /**
+   * Like {@link RaftApp#purge}, in one group.
+   *
+   * @throws IllegalStateException unless {@code start} has created this object, and this node runs
+   *     a replica of the group
+   */
+  public Future<Map<String, String>> purge(String groupId) {
+    RaftNode replica = member == null ? null : member.host().replica(groupId);
+    if (replica == null) {
+      throw new IllegalStateException(
+          format(
+              "these AppGroups have started no replica of group '%s': call this on a host that has one",
+              groupId));
+    }
+    return CallbackThreads.forCaller(CallerFutures.bind(member.purge().inGroup(replica)));
   }
 
   private AppMember ownHost() {

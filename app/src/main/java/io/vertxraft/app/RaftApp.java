@@ -323,6 +323,20 @@ public final class RaftApp<S> implements Deployable, AppClient {
     return run(new MaintenanceStep.Confirmation(model), force);
   }
 
+  /**
+   * Removes the data that was deleted before this call from the directories of all members. Each
+   * rewrites its files and takes a snapshot, while writes continue. <b>This cannot be undone:</b>
+   * it also discards the earlier snapshots, the retained events and the cached replies of sessions.
+   *
+   * @return the members that may still hold such data, each with the reason; empty if all have
+   *     reported the end of their purge. The call is safe to repeat
+   * @throws IllegalStateException before the application is deployed, or unless its model is
+   *     transactional
+   */
+  public Future<Map<String, String>> purge() {
+    return CallbackThreads.forCaller(CallerFutures.bind(member().purge().inGroup(node())));
+  }
+
   private Future<Long> run(MaintenanceStep step, boolean force) {
     return CallbackThreads.forCaller(CallerFutures.bind(member().run(step, node(), force)));
   }

@@ -16,6 +16,7 @@ import io.vertxraft.cli.impl.cluster.KeysCommand;
 import io.vertxraft.cli.impl.cluster.MembersCommand;
 import io.vertxraft.cli.impl.cluster.NodesCommand;
 import io.vertxraft.cli.impl.cluster.OutagesCommand;
+import io.vertxraft.cli.impl.cluster.PurgeCommand;
 import io.vertxraft.cli.impl.cluster.ReadOnlyCommand;
 import io.vertxraft.cli.impl.cluster.ReplicasCommand;
 import io.vertxraft.cli.impl.cluster.SafeToStopCommand;
@@ -61,6 +62,7 @@ final class Commands {
           "confirm-expiry",
           "remove-keys",
           "erase-replies",
+          "purge",
           "backup",
           "restore",
           "snapshot",
@@ -104,6 +106,7 @@ final class Commands {
       case "confirm-expiry" -> ConfirmExpiryCommand.class;
       case "remove-keys" -> KeysCommand.Remove.class;
       case "erase-replies" -> KeysCommand.Erase.class;
+      case "purge" -> PurgeCommand.class;
       case "backup" -> BackupCommand.class;
       case "restore" -> RestoreCommand.class;
       case "snapshot" -> SnapshotCommand.class;

@@ -53,6 +53,19 @@ class MaintenanceCommandsTest {
   }
 
   @Test
+  void aPurgeThatAMemberHasNotFinishedExitsWithOne() {
+    JsonObject unfinished = new JsonObject();
+    JsonObject answer =
+        done("unfinished", 0).put("result", JsonObject.of("unfinished", unfinished));
+    console.on("api/v1/actions/purge", answer);
+    assertThat(run("purge")).isZero();
+
+    unfinished.put("n3", "it does not answer");
+    console.on("api/v1/actions/purge", answer);
+    assertThat(run("purge")).isOne();
+  }
+
+  @Test
   void aConfirmationSucceedsAndIsForcedOnlyOnRequest() {
     console.on("api/v1/actions/confirm-expiry", done("overdue", 5_000));
 

@@ -75,6 +75,7 @@ public record Envelope(
   /** Bytes that the base adds. */
   public static final int BASE_BYTES = Long.BYTES;
 
+  private static final long PURGE_SEQUENCE = -1;
   private static final int SEVERAL = 1;
   private static final int DEFLATED = 2;
   private static final int EVALUATED = 4;
@@ -196,6 +197,19 @@ public record Envelope(
    */
   public static byte[] writableCopy(CopyCause cause, long term) {
     return allocate(Kind.KEEP_ALIVE, false, false, 0, cause.code(), term, 0);
+  }
+
+  /**
+   * Returns an unsealed {@linkplain #tick tick} that discards the cached replies of all sessions.
+   * Earlier releases would keep them, so it needs a finalized upgrade.
+   */
+  public static byte[] purge() {
+    return allocate(Kind.KEEP_ALIVE, false, false, 0, PURGE_SEQUENCE, 0, 0);
+  }
+
+  /** Returns whether this is the entry of a {@linkplain #purge purge}. */
+  public boolean purges() {
+    return isTick() && sequence == PURGE_SEQUENCE;
   }
 
   /** Returns whether this is a {@linkplain #tick tick}. */

@@ -37,6 +37,7 @@ import io.vertxraft.runtime.admin.AdminRequests;
 import io.vertxraft.runtime.admin.BootstrapCalls;
 import io.vertxraft.runtime.admin.EntrySkipCalls;
 import io.vertxraft.runtime.admin.ForwardDrain;
+import io.vertxraft.runtime.admin.PurgeCalls;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.command.CommandEncoder;
 import io.vertxraft.runtime.command.ForwardReplies;
@@ -83,6 +84,7 @@ public final class MessageReceiver {
   private final HostedMember hosted;
   private final ReadRouter reads;
   private final EntrySkipCalls skips;
+  private final PurgeCalls purges;
   private final MembershipSubsystem membership;
   private final PeerCalls peers;
   private final Function<JsonObject, Future<JsonObject>> admin;
@@ -105,6 +107,7 @@ public final class MessageReceiver {
     this.hosted = hosted;
     this.reads = systems.reads().router();
     this.skips = systems.admin().skips();
+    this.purges = systems.admin().purges();
     this.membership = systems.membership();
     this.peers = parts.peers();
     this.admin = calls.admin();
@@ -296,6 +299,9 @@ public final class MessageReceiver {
   private Future<JsonObject> administer(String from, long term, JsonObject call) {
     if (BootstrapCalls.isPoll(call)) {
       return BootstrapCalls.answer(parts, call);
+    }
+    if (PurgeCalls.isPoll(call)) {
+      return purges.answer(call);
     }
     return ForwardDrain.isPoll(call)
         ? ForwardDrain.answer(parts.core(), peers, from, term)

@@ -84,7 +84,7 @@ public record Subsystems(
             obstacles,
             identity.own()::reachesOthers,
             calls::exclude);
-    AdminSubsystem admin = new AdminSubsystem(parts, opened.state().skips());
+    AdminSubsystem admin = new AdminSubsystem(parts, opened.state().skips(), snapshots::purge);
     return new Subsystems(
         state, snapshots, log, reads, identity, writes, replicas, health, membership, admin);
   }

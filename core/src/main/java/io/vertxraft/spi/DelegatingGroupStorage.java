@@ -141,4 +141,14 @@ public abstract class DelegatingGroupStorage implements GroupStorage {
   public Future<Void> close() {
     return delegate.close();
   }
+
+  @Override
+  public Future<Boolean> purge(long index) {
+    return delegate.purge(index);
+  }
+
+  @Override
+  public Future<Void> scrub() {
+    return delegate.scrub();
+  }
 }

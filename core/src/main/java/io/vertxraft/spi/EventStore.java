@@ -29,6 +29,12 @@ public interface EventStore {
    */
   default void mark(byte[] record) {}
 
+  /**
+   * Replaces all records, so that the next {@link GroupStorage#scrub} removes the earlier ones.
+   * Returns immediately. A store whose storage can scrub must implement it.
+   */
+  default void replace(List<byte[]> events) {}
+
   /** Returns the stored records, oldest first, and then the mark. Never fails. */
   Future<List<byte[]>> read();
 }

@@ -115,6 +115,11 @@ public interface GroupCatalog {
    */
   long stalledNanos();
 
+  /** Does what {@link GroupStorage#scrub} does. Fails while a replica is being deleted. */
+  default Future<Void> scrub() {
+    return Future.failedFuture(new UnsupportedOperationException("its storage cannot purge"));
+  }
+
   /** Returns the free space, as {@link GroupStorage#room()} does. Thread-safe. */
   default Room room() {
     return Room.UNLIMITED;

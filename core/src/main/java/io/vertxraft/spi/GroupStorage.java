@@ -140,6 +140,26 @@ public interface GroupStorage {
   Future<Void> truncatePrefix(long firstIndex);
 
   /**
+   * Deletes what remains of the entries and snapshots before an index, including unfinished and
+   * corrupt snapshots. The caller has compacted the log beyond that index, and has deleted the
+   * earlier snapshots that are listed. Their bytes may stay in shared files until {@link #scrub}.
+   *
+   * @return false if some of it is still in use, so that the call must be repeated. By default it
+   *     fails, because only the storage knows where it keeps copies
+   */
+  default Future<Boolean> purge(long index) {
+    return Future.failedFuture(new UnsupportedOperationException("its storage cannot purge"));
+  }
+
+  /**
+   * Rewrites or deletes every file of the whole storage that may hold bytes of deleted entries or
+   * events, of any group. By default it fails.
+   */
+  default Future<Void> scrub() {
+    return Future.failedFuture(new UnsupportedOperationException("its storage cannot purge"));
+  }
+
+  /**
    * Records that the member has recovered every entry that its {@linkplain RecoveredLog.Health
    * corrupt} log had lost. Until this is durable, every opening reports the corruption again, even
    * if the log looks intact. Has no effect on a healthy group.

@@ -10,6 +10,7 @@
  *   <li>Without {@code incarnation()}, {@code groupIdentity()}, {@code rememberGroup()}, {@code
  *       RecoveredLog.configurations()}: Emptied and swapped disks go undetected, and membership
  *       changes are unavailable.
+ *   <li>Without {@code purge()} and {@code scrub()}: A purge reports the member as unfinished.
  *   <li>Without {@code metadata()}, {@code putMetadata()}: A restart forgets the protection against
  *       a second bootstrap, the length of the last lease promise, and that the directory may be a
  *       copy.

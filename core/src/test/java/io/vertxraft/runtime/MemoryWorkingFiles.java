@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The working files of {@link MemorySnapshots}. They are copied, but count as shared. */
 public final class MemoryWorkingFiles implements WorkingFiles {
@@ -100,6 +101,11 @@ public final class MemoryWorkingFiles implements WorkingFiles {
         .filter(file -> !shared.contains(file.sha256()))
         .mapToLong(SnapshotFile::bytes)
         .sum();
+  }
+
+  @Override
+  public Set<String> checksums() {
+    return present.stream().map(StateFile::sha256).collect(Collectors.toSet());
   }
 
   @Override

@@ -164,7 +164,7 @@ final class GroupTable {
     return group;
   }
 
-  private void requireRoom() throws IOException {
+  void requireRoom() throws IOException {
     StorageException full = room.refusal(0);
     if (full != null) {
       throw full;
@@ -301,6 +301,16 @@ final class GroupTable {
       }
       store.reclaim();
     }
+    return true;
+  }
+
+  /** Returns false until {@link #trimSome} has deleted the runs up to an index, and ends that. */
+  boolean purge(GroupState group, long index) throws IOException {
+    requireRoom();
+    if (group.meta.first() <= index || LogTrimmer.isDue(group)) {
+      return false;
+    }
+    LogTrimmer.shortenFirstRun(store, group);
     return true;
   }
 

@@ -158,6 +158,11 @@ final class LevelDbCatalog implements ClusterImport.Catalog {
   }
 
   @Override
+  public Future<Void> scrub() {
+    return storage.scrub(context);
+  }
+
+  @Override
   public long stalledNanos() {
     return storage.stalledNanos();
   }

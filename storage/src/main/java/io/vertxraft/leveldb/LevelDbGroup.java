@@ -360,6 +360,25 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   }
 
   @Override
+  public Future<Boolean> purge(long index) {
+    if (closed != null) {
+      return Future.failedFuture(storage.closedFailure());
+    }
+    return snapshots
+        .purge(index)
+        .compose(
+            areGone ->
+                areGone
+                    ? storage.change(this, context, opened -> opened.groups().purge(state, index))
+                    : Future.succeededFuture(false));
+  }
+
+  @Override
+  public Future<Void> scrub() {
+    return storage.scrub(context);
+  }
+
+  @Override
   public Future<Void> healed() {
     if (closed != null) {
       return Future.failedFuture(storage.closedFailure());

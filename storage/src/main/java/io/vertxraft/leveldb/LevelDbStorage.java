@@ -410,6 +410,26 @@ public final class LevelDbStorage implements RaftStorage {
         });
   }
 
+  /** Runs a {@link Scrub} on the compactor thread, and completes on {@code context}. */
+  Future<Void> scrub(Executor context) {
+    Promise<Void> promise = Promise.promise();
+    Runnable task =
+        () -> {
+          try {
+            new Scrub(this).run();
+            Threads.post(context, promise::complete);
+          } catch (IOException | RuntimeException | Error e) {
+            Threads.post(context, () -> promise.fail(StorageErrors.of(home, "Purging", e)));
+          }
+        };
+    try {
+      compactor.execute(task);
+      return promise.future();
+    } catch (RejectedExecutionException e) {
+      return Future.failedFuture(closedFailure());
+    }
+  }
+
   /** A change of the groups or their records, made in memory on the writer thread. */
   @FunctionalInterface
   interface Change<T> {

@@ -6,6 +6,9 @@ import io.vertxraft.leveldb.impl.log.GroupMeta;
 import io.vertxraft.leveldb.impl.log.GroupState;
 import io.vertxraft.leveldb.impl.log.JournaledDatabase;
 import io.vertxraft.leveldb.impl.log.Keys;
+import io.vertxraft.leveldb.impl.log.RunCodec;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.LogEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +78,37 @@ final class LogTrimmer {
       write(store, group, changes, clearedTo);
       group.deletedRuns += deleted;
     }
+  }
+
+  /**
+   * Rewrites the run that holds the first entry without the entries before it. The segment of the
+   * old run still counts as used, because a reader may be about to follow its pointer.
+   */
+  static void shortenFirstRun(JournaledDatabase store, GroupState group) throws IOException {
+    long first = group.meta.first();
+    ChangeBatch changes = new ChangeBatch();
+    store.settle();
+    store
+        .database()
+        .scan(
+            Keys.of(Keys.RUN, group.number, 0),
+            false,
+            (key, run) -> {
+              if (!Keys.matches(key, Keys.RUN, group.number) || Keys.index(key) >= first) {
+                return false;
+              }
+              List<LogEntry> kept =
+                  new ArrayList<>(
+                      RunCodec.decodeUpTo(
+                          Long.MAX_VALUE, run, Keys.index(key), new EntryCodec(group.groupId)));
+              kept.removeIf(entry -> entry.index() < first);
+              changes.delete(key);
+              if (!kept.isEmpty()) {
+                changes.putRun(Keys.of(Keys.RUN, group.number, first), kept);
+              }
+              return true;
+            });
+    store.write(changes);
   }
 
   private static void write(

@@ -134,6 +134,10 @@ final class OpenStorage implements AutoCloseable {
     }
   }
 
+  JournaledDatabase store() {
+    return store;
+  }
+
   GroupTable groups() {
     return groups;
   }

@@ -6,6 +6,7 @@ import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StoredSnapshot;
 import java.io.IOException;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -58,6 +59,9 @@ public interface WorkingFiles {
    * the snapshot nor the working files change.
    */
   long unsharedBytes(SnapshotManifest snapshot);
+
+  /** Returns the SHA-256 of each file that the state has not deleted. */
+  Set<String> checksums();
 
   /** Verifies one loaded file that this process has not read yet; returns false if none is left. */
   Future<Boolean> verifyNext();

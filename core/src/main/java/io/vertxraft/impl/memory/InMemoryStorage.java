@@ -199,6 +199,11 @@ public final class InMemoryStorage implements RaftStorage {
     }
 
     @Override
+    public Future<Void> scrub() {
+      return Future.succeededFuture();
+    }
+
+    @Override
     public long stalledNanos() {
       return 0;
     }
@@ -352,6 +357,17 @@ public final class InMemoryStorage implements RaftStorage {
     @Override
     public Room room() {
       return Room.UNLIMITED;
+    }
+
+    /** There are no files. */
+    @Override
+    public Future<Boolean> purge(long index) {
+      return Future.succeededFuture(true);
+    }
+
+    @Override
+    public Future<Void> scrub() {
+      return Future.succeededFuture();
     }
 
     /** Never calls the handler, because this storage never runs low on space. */

@@ -8,6 +8,7 @@ import io.vertxraft.runtime.apply.EntrySkips;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.context.MemberContext;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /** Serves an operator's calls to a member, also after its state machine has failed. */
@@ -17,16 +18,19 @@ public final class AdminSubsystem {
   private final TransferCalls transfers;
   private final EntrySkipCalls skips;
   private final BootstrapCalls bootstrap;
+  private final PurgeCalls purges;
 
   /** Null while the state machine works. */
   private StuckMember stuck;
 
-  public AdminSubsystem(MemberContext parts, EntrySkips decisions) {
+  public AdminSubsystem(
+      MemberContext parts, EntrySkips decisions, LongFunction<Future<Void>> purge) {
     this.parts = parts;
     this.decisions = decisions;
     this.transfers = new TransferCalls(parts);
     this.skips = new EntrySkipCalls(parts, decisions, () -> stuck);
     this.bootstrap = new BootstrapCalls(parts);
+    this.purges = new PurgeCalls(parts, purge);
   }
 
   public TransferCalls transfers() {
@@ -39,6 +43,10 @@ public final class AdminSubsystem {
 
   public BootstrapCalls bootstrap() {
     return bootstrap;
+  }
+
+  public PurgeCalls purges() {
+    return purges;
   }
 
   public Future<Void> triggerElection() {

@@ -292,6 +292,9 @@ public final class SessionTable {
         if (envelope.isTick() && CopyCause.ofCode(envelope.sequence()) != null) {
           // It changes no mode, and so keeps the reason for read-only mode.
           recordCopy(copy.cause(), index, envelope);
+        } else if (envelope.purges()) {
+          sessions.values().forEach(session -> admission.drop(session.slots.values()));
+          admission.answer = Buffer.buffer(Long.BYTES).appendLong(index);
         } else if (!envelope.wakesUp() && touch(envelope, admission) != null) {
           admission.answer = NO_BYTES;
         }

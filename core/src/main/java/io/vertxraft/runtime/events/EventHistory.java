@@ -33,6 +33,11 @@ public final class EventHistory {
           RaftEventType.SNAPSHOT_DOWNLOADING,
           RaftEventType.LOG_COMPACTED);
 
+  /** The events whose cause may quote an exception of the application, and so its data. */
+  private static final Set<RaftEventType> QUOTING =
+      EnumSet.of(RaftEventType.ALARM_RAISED, RaftEventType.FAULT, RaftEventType.SNAPSHOT_FAILED);
+
+  private static final String PURGED = "the cause was purged";
   private static final String ALIVE_MS = "aliveMs";
   private static final int EVENTS_MAX = 2_000;
   private static final int RECENT_MAX = 40;
@@ -188,6 +193,26 @@ public final class EventHistory {
           .ifPresent(TreeMap::pollFirstEntry);
     }
     return own.containsKey(event.getNumber());
+  }
+
+  /**
+   * Erases the causes that may quote the application's data. The events stay, so that a peer's copy
+   * counts as a duplicate.
+   *
+   * @return false, without a change, while the stored events are being read
+   */
+  public boolean purge() {
+    if (loaded) {
+      events.values().forEach(own -> own.replaceAll((number, event) -> purged(event)));
+      store.replace(all().stream().map(event -> event.toJson().toBuffer().getBytes()).toList());
+    }
+    return loaded;
+  }
+
+  private static RaftEvent purged(RaftEvent event) {
+    return QUOTING.contains(event.getType())
+        ? new RaftEvent(event.toJson()).setCause(PURGED)
+        : event;
   }
 
   /** Returns this member's latest events for its peers, oldest first. */

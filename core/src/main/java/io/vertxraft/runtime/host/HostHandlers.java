@@ -51,6 +51,7 @@ final class HostHandlers {
     calls.handleFrom(HostProtocol.OFFER, node.offers()::answer);
     calls.handle(HostProtocol.SWITCH_MODE, node.readOnly()::batch);
     calls.handle(HostProtocol.FINALIZE, node.upgrade()::batch);
+    calls.handle(HostProtocol.PURGE, node.purge()::poll);
 
     calls.handleFrom(HostProtocol.NODES, parts.liveness()::listed);
     calls.handle(HostProtocol.ADDRESSES, id -> Future.succeededFuture(parts.nodes().history(id)));

@@ -31,6 +31,7 @@ import io.vertxraft.impl.host.HostNotes;
 import io.vertxraft.impl.host.ShardRegistry;
 import io.vertxraft.impl.host.ShardSet;
 import io.vertxraft.impl.net.PortGuard;
+import io.vertxraft.impl.purge.Purgeable;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.impl.state.ObservedState;
@@ -85,6 +86,7 @@ public final class HostRuntime
         RegisteredNodes,
         ShardRegistry,
         HostNotes,
+        Purgeable,
         CallObservers.Source,
         ObservedState.Source {
   /** The components of a host that has opened its catalogue and listens. */
@@ -633,6 +635,11 @@ public final class HostRuntime
   @Override
   public Future<Void> setReadOnly(boolean readOnly) {
     return forCluster(host -> host.operations().setReadOnly(readOnly));
+  }
+
+  @Override
+  public Future<Map<String, String>> purge() {
+    return forCluster(host -> host.operations().servers().purge().onAllNodes());
   }
 
   private <T> Future<T> whileRunning(Function<Running, Future<T>> call) {

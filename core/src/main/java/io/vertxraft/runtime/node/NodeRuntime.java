@@ -51,6 +51,7 @@ import io.vertxraft.impl.context.CallStages;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.purge.Purgeable;
 import io.vertxraft.impl.reads.ReadGate;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Envelope;
@@ -78,6 +79,7 @@ import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -88,7 +90,8 @@ import java.util.function.Supplier;
  * {@link NodeLifecycle} runs the member. It depends on neither Vert.x contexts nor real time, so
  * the simulator runs the same code.
  */
-public final class NodeRuntime implements RaftNode, BoundedCommands, CallObservers.Source {
+public final class NodeRuntime
+    implements RaftNode, BoundedCommands, CallObservers.Source, Purgeable {
   private final StateMachine stateMachine;
   private final RaftOptions options;
   private final RaftScheduler scheduler;
@@ -556,6 +559,22 @@ public final class NodeRuntime implements RaftNode, BoundedCommands, CallObserve
   public Future<Void> submitReadOnly(boolean readOnly) {
     // Submitted like a command, so that it keeps its place among the caller's commands.
     return calls.proposals().offer(Envelope.readOnly(readOnly), 0, 0).mapEmpty();
+  }
+
+  @Override
+  public Future<Map<String, String>> purge() {
+    return beginPurge()
+        .compose(index -> whileRunning(() -> systems().admin().purges().onAllMembers(index)));
+  }
+
+  /** Purges only this replica, for a host, which then scrubs the shared storage once. */
+  public Future<Void> purgeReplica() {
+    return beginPurge().compose(index -> whileRunning(() -> systems().snapshots().purge(index)));
+  }
+
+  /** Discards the group's cached replies, and returns the index of that entry. */
+  private Future<Long> beginPurge() {
+    return calls.proposals().offer(Envelope.purge(), 0, 0).map(index -> index.getLong(0));
   }
 
   @Override

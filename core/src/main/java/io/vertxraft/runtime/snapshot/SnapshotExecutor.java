@@ -86,6 +86,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   /** The minimum last index of the snapshot that a witness needs. */
   private long safeIndex;
 
+  /** The minimum last index of the snapshot that a purge needs. */
+  private long purgeIndex;
+
   /** The latest deletion of old snapshots. */
   private Future<Void> deleted = Future.succeededFuture();
 
@@ -364,6 +367,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
     if (catalog.newestIndex() < safeIndex) {
       return "the witness can discard entries";
+    }
+    if (catalog.newestIndex() < purgeIndex) {
+      return "a purge needs one";
     }
     if (catalog.newestIndex() < borrowedIndex) {
       return "a repair needs one";
@@ -701,6 +707,31 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (started && !stopped) {
       installer.answered(from, reply);
     }
+  }
+
+  // --- purges -----------------------------------------------------------------------------------
+
+  /** Runs a {@link ReplicaPurge}. The storage must be scrubbed afterwards. */
+  public Future<Void> purge(long index) {
+    SpaceReclaimer.Stores stores = new SpaceReclaimer.Stores(catalog, compactor, server);
+    return new ReplicaPurge(parts, this, stores, index).run();
+  }
+
+  void saveForPurge(long index) {
+    purgeIndex = Math.max(purgeIndex, index);
+    saveIfDue();
+  }
+
+  /** Fails if this member takes no snapshots. */
+  void requireSaves() {
+    if (!started || stopped || unsupported != null) {
+      throw new VertxException(
+          unsupported == null ? "it is not running" : "it takes no snapshot: " + unsupported, true);
+    }
+  }
+
+  boolean isBusy() {
+    return save != null || installer.download() != null || isLoading();
   }
 
   // --- status -----------------------------------------------------------------------------------

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -19,11 +20,17 @@ class EventHistoryTest {
 
   private final EventBudget budget = new EventBudget();
   private int stored;
+  private List<String> replaced = List.of();
   private final EventStore store =
       new EventStore() {
         @Override
         public void append(byte[] event) {
           stored++;
+        }
+
+        @Override
+        public void replace(List<byte[]> events) {
+          replaced = events.stream().map(event -> new String(event, UTF_8)).toList();
         }
 
         @Override
@@ -60,6 +67,23 @@ class EventHistoryTest {
 
     busy.subList(0, 2).forEach(EventHistory::stop);
     assertThat(fill(histories.get(GROUPS - 2)).size()).isEqualTo(FULL);
+  }
+
+  @Test
+  void aPurgeErasesTheTextOfAnAlarmAndAPeerDoesNotBringItBack() {
+    EventHistory history = histories.get(0);
+    RaftEvent alarm = event("n2", 1).setType(RaftEventType.ALARM_RAISED).setCause("secret");
+    JsonArray recent = JsonArray.of(alarm.toJson(), event("n2", 2).setCause("elected").toJson());
+    history.heard(recent);
+
+    assertThat(history.purge()).isTrue();
+    history.heard(recent);
+
+    assertThat(history.all())
+        .map(RaftEvent::getCause)
+        .containsExactly("the cause was purged", "elected");
+    assertThat(replaced).hasSize(2).noneMatch(event -> event.contains("secret"));
+    assertThat(stored).isEqualTo(2);
   }
 
   @Test

@@ -229,6 +229,7 @@ class HostCallsGoldenTest {
   private void useTheRegistry(RaftHost caller) {
     hosts.startAll().run(3_000);
     hosts.await(caller.setReadOnly(false));
+    hosts.await(call("n4", "n1", "purge", JsonObject.of("id", 1)));
     hosts.await(call("n4", "n1", "registry.check", new JsonObject()));
     hosts.await(call("n4", "n1", "lostGroups", new JsonObject()));
     RaftHost outsider = hosts.api("n2");

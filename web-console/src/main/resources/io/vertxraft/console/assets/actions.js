@@ -10,7 +10,7 @@ import { Polled } from './polled.js';
 /** The pause after typing before the next dry run. */
 const TYPING_MS = 350;
 const STEPS_MAX = 20;
-const DANGEROUS = ['destroy-group', 'decommission', 'stop-replica', 'rebuild-registry', 'delete-discarded', 'confirm-expiry', 'remove-keys', 'erase-replies'];
+const DANGEROUS = ['destroy-group', 'decommission', 'stop-replica', 'rebuild-registry', 'delete-discarded', 'confirm-expiry', 'remove-keys', 'erase-replies', 'purge'];
 
 function control(parameter, value, members) {
   const { name, type, placeholder } = parameter;

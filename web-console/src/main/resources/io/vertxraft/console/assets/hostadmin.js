@@ -17,7 +17,7 @@ function rows({ actions, capabilities, newest: { availability: { readOnly }, tot
     operation('read-only', `Read-only mode: ${mode}`, 'Rejects the writes of all groups; reads continue.', h('span', { class: 'toolbar' },
       readOnly < total && actions.button('read-only:on', 'Enter read-only mode'), readOnly > 0 && actions.button('read-only:off', 'Leave read-only mode'))),
     finalizationsPending > 0 && listed('finalize-upgrade'), listed('delete-discarded'), listed('confirm-expiry'),
-    listed('remove-keys'), listed('erase-replies'),
+    listed('remove-keys'), listed('erase-replies'), listed('purge'),
     total === 0 && listed('bootstrap'), listed('create-group'), listed('rebuild-registry'),
     capabilities.endpoints.includes('backup') && operation('backup', 'Backup',
       ['raftctl streams a backup of all groups to a file, and verifies it:',

@@ -28,7 +28,9 @@ public enum ModelCapability {
   EXACT_KEYS(5),
 
   /** Every member applies freezes, and loads snapshots with layers. Before, one may do neither. */
-  LAYERS(5);
+  LAYERS(5),
+  /** Every member discards retained events and cached replies for a purge. Before, one may not. */
+  PURGE(5);
 
   /** The newest format version. */
   public static final int FORMAT_VERSION = values()[values().length - 1].formatVersion;

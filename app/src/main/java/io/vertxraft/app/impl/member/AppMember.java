@@ -248,6 +248,7 @@ public final class AppMember {
           .forEach(step -> console.offer(new MaintenanceAction(this, step)));
       console.offer(new KeyAction(this, false));
       console.offer(new KeyAction(this, true));
+      console.offer(purge());
     }
   }
 
@@ -302,6 +303,18 @@ public final class AppMember {
     Function<AppClient, Future<Long>> inGroup =
         group -> check(step, force).compose(checked -> maintenance.run(group));
     return check(step, force).compose(checked -> inAllGroups(step.words().noun(), inGroup));
+  }
+
+  /**
+   * Returns the purge of this member's group or cluster.
+   *
+   * @throws IllegalStateException unless the model is transactional
+   */
+  public PurgeAction purge() {
+    if (!model.isTransactional()) {
+      throw new IllegalStateException("only a transactional model can purge deleted data");
+    }
+    return new PurgeAction(vertx, this);
   }
 
   /** Runs a {@link GroupSweep} over this host's cluster. */

@@ -158,7 +158,7 @@ record KeyAction(AppMember member, boolean isErasure) implements ClusterAction {
   }
 
   /** A rejection would claim that nothing has changed. */
-  private static Throwable explained(Throwable cause, long changed) {
+  static Throwable explained(Throwable cause, long changed) {
     if (changed > 0) {
       return new IllegalStateException(
           format(

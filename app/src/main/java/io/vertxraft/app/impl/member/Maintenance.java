@@ -112,12 +112,17 @@ public record Maintenance(Vertx vertx, MaintenanceStep step) {
 
   /** Runs the step in one group, after a check, and returns its number. */
   public Future<Long> run(AppClient group) {
-    return step.run(group, request -> Future.future(done -> poll(group, request, done)))
+    return step.run(group, request -> repeat(vertx, group, request))
         .recover(cause -> Future.failedFuture(explained(cause)));
   }
 
-  /** The request also begins the step on a new leader. */
-  private void poll(AppClient group, Write<JsonObject> request, Promise<JsonObject> done) {
+  /** Repeats a request until its reply is {@code done}. It also begins the work on a new leader. */
+  static Future<JsonObject> repeat(Vertx vertx, AppClient group, Write<JsonObject> request) {
+    return Future.future(done -> poll(vertx, group, request, done));
+  }
+
+  private static void poll(
+      Vertx vertx, AppClient group, Write<JsonObject> request, Promise<JsonObject> done) {
     group
         .apply(request)
         .onComplete(
@@ -125,7 +130,7 @@ public record Maintenance(Vertx vertx, MaintenanceStep step) {
               if (report.getBoolean("done")) {
                 done.complete(report);
               } else {
-                vertx.setTimer(PAUSE_MS, timer -> poll(group, request, done));
+                vertx.setTimer(PAUSE_MS, timer -> poll(vertx, group, request, done));
               }
             },
             done::fail);

@@ -27,7 +27,8 @@ public final class Effects {
     REMOVE_TIMER(4),
     EMIT(5),
     DECLARE(6),
-    FREEZE(7);
+    FREEZE(7),
+    RELEASE_EVENTS(8);
 
     private static final Operation[] BY_CODE = values();
 
@@ -45,6 +46,9 @@ public final class Effects {
     default void removeTimer(long id) {}
 
     default void emit(long revision, String tag, byte[] payload) {}
+
+    /** Ends the retention of all events so far. */
+    default void releaseEvents() {}
 
     default void declare(String path, String kind) {}
 
@@ -93,6 +97,7 @@ public final class Effects {
         case REMOVE_TIMER -> sink.removeTimer(number());
         case EMIT -> sink.emit(number(), text(), array());
         case FREEZE -> sink.freeze(text(), number() != 0);
+        case RELEASE_EVENTS -> sink.releaseEvents();
         default -> sink.declare(text(), text());
       }
     }

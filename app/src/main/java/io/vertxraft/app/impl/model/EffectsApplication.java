@@ -113,6 +113,11 @@ final class EffectsApplication implements Effects.Sink {
   }
 
   @Override
+  public void releaseEvents() {
+    replica.events().release();
+  }
+
+  @Override
   public void declare(String path, String kind) {
     declared = declared == null ? new TreeMap<>() : declared;
     declared.put(path, kind);

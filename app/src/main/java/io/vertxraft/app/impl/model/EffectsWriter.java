@@ -85,6 +85,10 @@ final class EffectsWriter implements RowChanges {
     emittedBytes += event.bytes();
   }
 
+  void releaseEvents() {
+    begin(Operation.RELEASE_EVENTS).requireRoom();
+  }
+
   /** Returns the memory that the events will take. */
   long emittedBytes() {
     return emittedBytes;

@@ -93,11 +93,16 @@ public final class EventLog {
     return current == null ? new Surplus(lost) : current;
   }
 
-  void add(Entry entry) {
+  private Surplus keptSurplus() {
     Surplus older = surplus();
     if (!surplus.refersTo(older)) {
       surplus = new SoftReference<>(older);
     }
+    return older;
+  }
+
+  void add(Entry entry) {
+    Surplus older = keptSurplus();
     if (isBatchNew) {
       isBatchNew = false;
       older.dropFirst(batchStarts.get(first) ? older.entries.size() : older.lastBatchStart);
@@ -105,7 +110,16 @@ public final class EventLog {
     }
     entries.add(entry);
     bytes += entry.bytes();
-    for (; bytes > bytesMax && first < entries.size() - 1; first++) {
+    shrink(older, bytesMax, 1);
+  }
+
+  /** Turns all retained events into surplus, so that no snapshot holds them. */
+  void release() {
+    shrink(keptSurplus(), 0, 0);
+  }
+
+  private void shrink(Surplus older, long keptBytesMax, int keptMin) {
+    for (; bytes > keptBytesMax && first < entries.size() - keptMin; first++) {
       Entry oldest = entries.set(first, null);
       older.lastBatchStart = batchStarts.get(first) ? older.entries.size() : older.lastBatchStart;
       older.entries.add(oldest);

@@ -11,8 +11,10 @@ import io.vertxraft.app.impl.browse.RowBrowser;
 import io.vertxraft.app.impl.browse.RowCorrection;
 import io.vertxraft.app.impl.browse.TaskBrowser;
 import io.vertxraft.app.impl.evolution.RecordedExpiries;
+import io.vertxraft.app.impl.format.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.service.Expiry;
+import io.vertxraft.app.impl.service.IdempotencyKeys;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.StateRecord;
 import io.vertxraft.impl.rows.RowFilter;
@@ -27,9 +29,9 @@ import java.util.function.Supplier;
 
 /**
  * The calls with which an operator browses and corrects rows, changes tasks, deletes discarded
- * values, confirms an expiry and changes idempotency keys. Only a member with {@code console.rows}
- * registers the first three, so any other rejects them. They have tags that no application can use,
- * and the log holds only their effects.
+ * values, confirms an expiry, changes idempotency keys and begins a purge. Only a member with
+ * {@code console.rows} registers the first three, so any other rejects them. They have tags that no
+ * application can use, and the log holds only their effects.
  */
 public final class OperatorCalls {
   /** The kind of the refusal of an invalid request. */
@@ -96,6 +98,13 @@ public final class OperatorCalls {
     static final String TAG = "$changeKeys";
   }
 
+  /**
+   * Removes deleted data from the next snapshot. It is repeated until its reply is {@code done}.
+   */
+  public record Purge(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
+    static final String TAG = "$purge";
+  }
+
   private static final Map<Class<?>, String> BUILT_IN =
       Map.of(
           Delete.class,
@@ -105,7 +114,9 @@ public final class OperatorCalls {
           CountOverdue.class,
           CountOverdue.TAG,
           ChangeKeys.class,
-          ChangeKeys.TAG);
+          ChangeKeys.TAG,
+          Purge.class,
+          Purge.TAG);
 
   private interface Handler<C> {
     JsonObject handle(ManagedState<?> rows, C call, WriteContext context);
@@ -158,6 +169,14 @@ public final class OperatorCalls {
               ChangeKeys.class,
               ChangeKeys::new,
               (rows, write, call) -> KeyCorrection.apply(rows, write.get(), (HandlerCall) call));
+      case Purge.TAG ->
+          call(
+              model,
+              Kind.WRITE,
+              tag,
+              Purge.class,
+              Purge::new,
+              (rows, write, call) -> JsonObject.of("done", purge(rows, (HandlerCall) call)));
       default -> null;
     };
   }
@@ -218,6 +237,19 @@ public final class OperatorCalls {
             request.getString("key"),
             request.getString("expected"),
             request.getString("value"));
+  }
+
+  /** Returns false, without a change, while erased replies are still stored. */
+  private static boolean purge(ManagedState<?> rows, HandlerCall call) {
+    if (!ModelCapability.PURGE.isIn(call.moment().formatVersion())) {
+      throw new IllegalArgumentException("a purge needs " + ModelCapability.PURGE.remedy());
+    }
+    if (new IdempotencyKeys(rows).isErasing()) {
+      return false;
+    }
+    rows.rewriteFiles(call.effects());
+    call.effects().releaseEvents();
+    return true;
   }
 
   private static <S, C extends Supplier<JsonObject>> Registered<S> call(

@@ -77,6 +77,11 @@ public final class Payloads implements Effects.Sink {
   }
 
   @Override
+  public void releaseEvents() {
+    changes.add(new JsonObject().put("release", "events"));
+  }
+
+  @Override
   public void declare(String path, String kind) {
     add("declare", path, "kind", kind);
   }

@@ -146,6 +146,12 @@ public final class IdempotencyKeys implements DueRows {
     continueErasure(prefix, Arrays.copyOf(key, key.length + 1), effects);
   }
 
+  /** Returns whether the replies of a scope are hidden, but still stored. */
+  public boolean isErasing() {
+    String first = first();
+    return first != null && first.startsWith(ERASING);
+  }
+
   /** Returns the log time of the next removal or erasure, or {@link Long#MAX_VALUE}. */
   public long nextDueMs() {
     String first = first();

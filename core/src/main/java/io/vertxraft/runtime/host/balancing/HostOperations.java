@@ -56,6 +56,7 @@ public final class HostOperations {
       Reconciler reconciler,
       HostUpgrade upgrade,
       HostReadOnly readOnly,
+      HostPurge purge,
       LostGroups lost) {}
 
   private final HostParts parts;
@@ -77,6 +78,7 @@ public final class HostOperations {
   private final OperationCalls operations;
   private final HostUpgrade upgrade;
   private final HostReadOnly readOnly;
+  private final HostPurge purge;
   private final LostGroups lost;
   private NodeState state = NodeState.STARTING;
   private long openedAt;
@@ -102,11 +104,12 @@ public final class HostOperations {
     this.operations = new OperationCalls(parts, recorded, duties);
     this.upgrade = new HostUpgrade(parts, lifecycle);
     this.readOnly = new HostReadOnly(parts, census);
+    this.purge = new HostPurge(parts);
     this.lost = new LostGroups(parts, census);
   }
 
   public Servers servers() {
-    return new Servers(feed, offers, duties, reconciler, upgrade, readOnly, lost);
+    return new Servers(feed, offers, duties, reconciler, upgrade, readOnly, purge, lost);
   }
 
   /** Starts; the host counts as starting until its replicas are {@code reopened}. */

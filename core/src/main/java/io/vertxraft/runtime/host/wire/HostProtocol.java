@@ -178,6 +178,15 @@ public final class HostProtocol {
       new HostCall<>(
           "finalizeUpgrade", new Codec<>(Finalize::toJson, Finalize::fromJson), Swept.CODEC);
 
+  /**
+   * Begins or continues the purge with this number on a node, which replies whether it has ended.
+   */
+  public static final HostCall<Long, Boolean> PURGE =
+      new HostCall<>(
+          "purge",
+          new Codec<>(id -> JsonObject.of("id", id), json -> json.getLong("id")),
+          new Codec<>(isDone -> JsonObject.of("done", isDone), json -> json.getBoolean("done")));
+
   // --- listings ----------------------------------------------------------------------------------
 
   public static final HostCall<LiveNodes, Void> NODES =

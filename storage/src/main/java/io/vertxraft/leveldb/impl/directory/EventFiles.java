@@ -13,14 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 
@@ -68,11 +71,12 @@ public final class EventFiles implements AutoCloseable {
   /** The numbers of the groups that exist. */
   private final Set<Integer> live = ConcurrentHashMap.newKeySet();
 
-  /** Confined to the writer, like the next three fields. */
+  /** Confined to the writer, like the next four fields. */
   private final EventLog log;
 
   private final MarkFile marks;
   private final GroupEventFiles groupFiles;
+  private final Set<Integer> replaced = new HashSet<>();
   private boolean isOpen;
 
   /** Guarded by {@code this}, like the next two fields. */
@@ -117,6 +121,11 @@ public final class EventFiles implements AutoCloseable {
       @Override
       public void append(byte[] event) {
         enqueue(new Event(group, event));
+      }
+
+      @Override
+      public void replace(List<byte[]> events) {
+        replaceEvents(group, events);
       }
 
       @Override
@@ -179,6 +188,42 @@ public final class EventFiles implements AutoCloseable {
       if (live.contains(group) && (group <= OWN_FILES || !marks.write(group, mark.getValue()))) {
         groupFiles.writeMark(group, mark.getValue());
       }
+    }
+  }
+
+  private void replaceEvents(int group, List<byte[]> events) {
+    boolean unused =
+        submit(
+            () -> {
+              replaced.add(group);
+              open();
+              log.remove(group);
+              log.append(events.stream().map(event -> new Event(group, event)).toList());
+            });
+  }
+
+  /** Removes the bytes of replaced and deleted events from the files. Blocks. */
+  public void rewrite() throws IOException {
+    FutureTask<Void> task =
+        new FutureTask<>(
+            () -> {
+              open();
+              for (int group : replaced) {
+                groupFiles.deleteEvents(group);
+              }
+              log.rewrite();
+              DataDirectory.sync(directory);
+              replaced.clear();
+              return null;
+            });
+    writer.execute(task);
+    try {
+      task.get();
+    } catch (ExecutionException e) {
+      throw new IOException(e.getCause().getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
     }
   }
 

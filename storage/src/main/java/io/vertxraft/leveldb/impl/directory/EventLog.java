@@ -264,9 +264,13 @@ final class EventLog implements AutoCloseable {
 
   /** Rewrites the file if that at least halves it. */
   void rewriteIfDue() throws IOException {
-    if (end - HEADER_BYTES <= 2 * Math.min(wantedBytes, retainedMax)) {
-      return;
+    if (end - HEADER_BYTES > 2 * Math.min(wantedBytes, retainedMax)) {
+      rewrite();
     }
+  }
+
+  /** Replaces the file by one with only the retained records. */
+  void rewrite() throws IOException {
     long share = share();
     Path rewritten = file.resolveSibling(REWRITTEN);
     Map<Integer, Index> before = groups;

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -78,6 +79,15 @@ public final class LevelDbManifest implements LevelDbLogReader.Visitor {
   /** Returns the paths of the live tables, whether or not they exist. */
   public List<Path> tables(Path database) {
     return tables.values().stream().map(placed -> placed.table().find(database)).toList();
+  }
+
+  /** Returns the lowest key of each live table that is among some files. */
+  public List<byte[]> firstKeys(Path database, Set<Path> files) {
+    return tables.values().stream()
+        .map(Placed::table)
+        .filter(table -> files.contains(table.find(database)))
+        .map(table -> table.first.key)
+        .toList();
   }
 
   /** Applies the next intact edit. */

@@ -124,17 +124,28 @@ public final class Journal implements AutoCloseable {
     restart(segment.generation() + 1, end);
   }
 
+  /** Starts a new generation in a file that was never used. The database must have all changes. */
+  void startAfresh() throws IOException {
+    files.retireAll();
+    restart(segment.generation() + 1, end);
+  }
+
+  /** See {@link SegmentFiles#requireNoLeftovers}. */
+  void requireNoLeftovers() {
+    files.requireNoLeftovers();
+  }
+
   private void restart(long generation, long sequence) throws IOException {
     SortedSet<Long> present = logs.numbers();
     logs.sync(present);
     long newest = present.isEmpty() ? 0 : present.last();
     // An empty log will hold only later changes.
     boolean later = !present.isEmpty() && logs.isEmpty(newest);
-    recent.clear();
     end = sequence;
     open(
         new JournalSegment(
             generation, files.nextNumber(), sequence, sequence, later ? newest - 1 : newest));
+    recent.clear();
   }
 
   /** Returns whether a record fits into the current segment. */

@@ -1,10 +1,13 @@
 package io.vertxraft.leveldb.impl.log;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
 import io.vertxraft.leveldb.impl.directory.Threads;
+import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -144,15 +148,63 @@ public final class JournaledDatabase implements AutoCloseable {
     if (segment.isEmpty()) {
       return false;
     }
+    boolean unused = evacuate(segment.getAsLong());
+    return true;
+  }
+
+  /** Moves the live runs of a segment into the database; returns false if one is unreadable. */
+  private boolean evacuate(long segment) throws IOException {
     settle();
-    Optional<ChangeBatch> inside = reclaimer.contents(segment.getAsLong());
+    Optional<ChangeBatch> inside = reclaimer.contents(segment);
     if (inside.isPresent()) {
       // Synced, because the segment will soon be overwritten.
       write(inside.get());
-      reclaimer.emptied(segment.getAsLong());
+      reclaimer.emptied(segment);
       reclaim();
     }
-    return true;
+    return inside.isPresent();
+  }
+
+  /** Continues the journal in a new file, and returns its number. No present file is recycled. */
+  public long startAfresh() throws IOException {
+    settle();
+    journal.startAfresh();
+    return journal.segment();
+  }
+
+  /**
+   * Evacuates and deletes the oldest segment before the one that {@link #startAfresh} has begun.
+   *
+   * @return false if there is none
+   * @throws StorageException if it must stay
+   */
+  public boolean releaseOneBefore(long fresh) throws IOException {
+    SortedSet<Long> old = journal.settledSegments().headSet(fresh);
+    if (old.isEmpty()) {
+      journal.requireNoLeftovers();
+    } else if (!evacuate(old.first())) {
+      throw new StorageException(
+          StorageException.Kind.CORRUPT,
+          format(
+              "segment %d of the journal in '%s' is unreadable: restart the member",
+              old.first(), database.files()));
+    }
+    return !old.isEmpty();
+  }
+
+  /** Writes a record, or its absence, to the database again. */
+  public void rewrite(byte[] key) throws IOException {
+    settle();
+    byte[] record = ShortageException.repeatable(() -> database.get(key));
+    ChangeBatch same = new ChangeBatch();
+    if (record == null) {
+      same.delete(key);
+    } else {
+      same.noteRemoved(key, record);
+      same.putInside(key, record);
+    }
+    write(same);
+    settle();
   }
 
   /**

@@ -1,10 +1,13 @@
 package io.vertxraft.leveldb.impl.log;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.Threads;
+import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -50,6 +53,9 @@ public final class SegmentFiles implements AutoCloseable {
 
   /** Obsolete files that could not be renamed or deleted, as on Windows while they are open. */
   private final List<Path> leftovers = new ArrayList<>();
+
+  /** Earlier segments are deleted instead of recycled. */
+  private long firstRecyclable;
 
   private long lastSpare;
   private Future<?> fillTask;
@@ -184,13 +190,31 @@ public final class SegmentFiles implements AutoCloseable {
   void release(long number) {
     segments.remove(number);
     Path file = segment(directory, number);
-    if (spares.size() < SPARES_MAX && fitsASpare(file)) {
+    if (number >= firstRecyclable && spares.size() < SPARES_MAX && fitsASpare(file)) {
       Path spare = directory.resolve(SPARE + ++lastSpare);
       if (recycle(file, spare)) {
         spares.add(spare);
       }
     } else {
       discard(file);
+    }
+  }
+
+  /** Deletes the spares, and keeps the present segments from becoming spares. */
+  void retireAll() {
+    firstRecyclable = nextNumber();
+    while (!spares.isEmpty()) {
+      discard(spares.remove());
+    }
+  }
+
+  /** Fails if an obsolete file cannot be deleted. */
+  void requireNoLeftovers() {
+    leftovers.removeIf(SegmentFiles::deleteIfPossible);
+    if (!leftovers.isEmpty()) {
+      throw new StorageException(
+          StorageException.Kind.IO_ERROR,
+          format("'%s' cannot be deleted: close the programs that use it", leftovers.get(0)));
     }
   }
 

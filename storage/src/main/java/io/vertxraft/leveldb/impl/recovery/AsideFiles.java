@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Keeps the originals of the last few database files that were repaired. */
-final class AsideFiles {
+public final class AsideFiles {
   private static final System.Logger LOG = Logs.of(AsideFiles.class);
   private static final int KEPT_MAX = 3;
   private static final String PREFIX = "aside-";
@@ -50,6 +50,13 @@ final class AsideFiles {
     }
     prune(earlier);
     return link;
+  }
+
+  /** Deletes all originals, and a copy that a crash has left unfinished. */
+  public static void deleteAll(Path home) throws IOException {
+    for (Path file : numbered(home, "{" + PREFIX + "*," + BadSectors.COPY + "}")) {
+      Files.deleteIfExists(file);
+    }
   }
 
   private static Path next(Path home, List<Path> earlier, Path file) {

@@ -26,6 +26,9 @@ import java.util.List;
  * writable again, and LevelDB, which maps its tables into memory, cannot crash on it.
  */
 public final class BadSectors {
+  /** The name of a replacement while it is written. */
+  static final String COPY = "readable.tmp";
+
   /**
    * A file with unreadable sectors.
    *
@@ -130,7 +133,7 @@ public final class BadSectors {
 
   private void replace(Path home, List<Found> all) throws IOException {
     for (Found bad : all) {
-      Path copy = home.resolve("readable.tmp");
+      Path copy = home.resolve(COPY);
       FileTrees.delete(files, copy);
       long lost = copyReadable(bad.file(), copy);
       Path aside = AsideFiles.link(home, bad.file());

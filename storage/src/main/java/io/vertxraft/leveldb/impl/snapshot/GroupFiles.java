@@ -126,6 +126,11 @@ final class GroupFiles implements WorkingFiles {
     return unsharedBytes;
   }
 
+  @Override
+  public Set<String> checksums() {
+    return present().stream().map(WorkingFile::sha256).collect(Collectors.toSet());
+  }
+
   /** Has a file deleted on the snapshot thread. */
   synchronized void remove(WorkingFile file) {
     unverified.remove(file);

@@ -251,6 +251,51 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
         : Future.succeededFuture();
   }
 
+  /**
+   * Deletes the abandoned drafts and the unlisted snapshots that may precede an index.
+   *
+   * @return false, without a change, while such a snapshot or draft is in use
+   */
+  public Future<Boolean> purge(long index) {
+    if (registry.hasBefore(index) || isOpenBefore(saved, index) || isOpenBefore(received, index)) {
+      return Future.succeededFuture(false);
+    }
+    SteppedTask<Void> unlisted = new SteppedTask<>();
+    unlisted.then(() -> deleteUnlisted(index));
+    return Future.all(
+            deleteAbandoned(saved, saving, paths.saving()),
+            deleteAbandoned(received, receiving, paths.receiving()))
+        .compose(drafts -> submit(housekeeping, "Purging snapshots", unlisted))
+        .map(true);
+  }
+
+  private static boolean isOpenBefore(DraftDirectory draft, long index) {
+    return draft != null && !draft.hasEnded() && lastIndex(draft) < index;
+  }
+
+  /** Uses the draft's lane, so that the next draft begins afterwards. */
+  private Future<Void> deleteAbandoned(DraftDirectory latest, Lane lane, Path directory) {
+    SteppedTask<Void> work = new SteppedTask<>();
+    if (latest == null || latest.hasEnded()) {
+      work.then(() -> FileTrees.delete(files, directory));
+      return submit(lane, "Purging snapshots", work);
+    }
+    return Future.succeededFuture();
+  }
+
+  private void deleteUnlisted(long index) throws IOException {
+    if (files.kind(paths.group()) == Kind.NOTHING) {
+      return;
+    }
+    for (Path child : files.list(paths.group())) {
+      long named = SnapshotPaths.index(child);
+      if (SnapshotPaths.isDiscarded(child) || (named > 0 && named < index)) {
+        FileTrees.delete(files, child);
+      }
+    }
+    files.sync(paths.group());
+  }
+
   private SteppedTask<Void> removal(long lastIndex) {
     return new SteppedTask<>() {
       {

@@ -69,6 +69,12 @@ final class PublishedSnapshots {
     return entries.isEmpty() ? 0 : entries.firstKey();
   }
 
+  /** Returns whether a snapshot before an index is listed, in use or being published. */
+  synchronized boolean hasBefore(long lastIndex) {
+    return entries.keySet().stream().anyMatch(index -> index < lastIndex)
+        || reserved.stream().anyMatch(index -> index < lastIndex);
+  }
+
   synchronized void put(SnapshotManifest manifest) {
     entries.put(manifest.lastIndex(), new Entry(manifest));
     reportNewest();

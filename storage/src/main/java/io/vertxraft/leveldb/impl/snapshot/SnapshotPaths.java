@@ -114,6 +114,12 @@ public record SnapshotPaths(Path home, String groupId) {
     return name.equals("saving") || name.startsWith("trash_");
   }
 
+  /** Returns whether a directory holds a snapshot that is set aside or partly deleted. */
+  static boolean isDiscarded(Path directory) {
+    String name = directory.getFileName().toString();
+    return name.startsWith("aside_") || name.startsWith("trash_");
+  }
+
   /** Returns the manifest file of a snapshot or draft. */
   static Path manifest(Path directory) {
     return directory.resolve(MANIFEST);

@@ -16,6 +16,7 @@ class GuideCodeTest {
   @ParameterizedTest
   @CsvSource({
     "apply.md, Stock",
+    "erasure.md, Newsletter",
     "guarantees.md, Transfers",
     "import-export.md, Customers",
     "import-export.md, CustomerExport",
