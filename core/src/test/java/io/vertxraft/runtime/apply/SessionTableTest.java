@@ -93,6 +93,18 @@ class SessionTableTest {
   }
 
   @Test
+  void aPurgeDiscardsTheRepliesButADuplicateIsStillNotApplied() {
+    long session = open(0);
+    command(1, session, 1, 1);
+    SessionTable.Admission purge = table.admit(++index, Envelope.ofUnsealed(Envelope.purge()));
+
+    assertThat(table.settle(purge, null).getLong(0)).isEqualTo(index);
+    assertThat(table.replyBytes()).isZero();
+    assertThat(command(2, session, 1, 1)).isEqualTo("REPLY_FORGOTTEN");
+    assertThat(command(3, session, 2, 1)).isEqualTo("reply at 5");
+  }
+
+  @Test
   void ofTwoInOneBatchTheSecondGetsTheReplyOfTheFirst() {
     long session = open(0);
     SessionTable.Admission first = admit(Kind.COMMAND, 1, session, 1, 1);

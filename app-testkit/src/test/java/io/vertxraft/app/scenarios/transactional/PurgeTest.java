@@ -29,6 +29,7 @@ import io.vertxraft.tools.harness.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,10 +81,11 @@ class PurgeTest {
 
   private final Vertx vertx = PausingClock.install(Vertx.vertx());
 
+  private final List<String> deployments = new CopyOnWriteArrayList<>();
+
   @TempDir private Path directory;
 
   private String members;
-  private volatile String deployment;
 
   @AfterEach
   void close() {
@@ -106,7 +108,7 @@ class PurgeTest {
     RaftApp<Notes> app = new RaftApp<>(MODEL);
     return vertx
         .deployVerticle(app, new DeploymentOptions().setConfig(config))
-        .onSuccess(id -> deployment = id)
+        .onSuccess(deployments::add)
         .map(app);
   }
 
@@ -166,8 +168,30 @@ class PurgeTest {
     assertThat(traces()).isEmpty();
     app.apply(new Put("last", 0, 1)).await();
     Await.until(() -> events.size() == 41);
-    vertx.undeploy(deployment).await();
+    vertx.undeploy(deployments.get(0)).await();
     assertThat(start(config).await().read(new Size()).await()).isEqualTo(19_501);
+  }
+
+  @Test
+  void writesContinueDuringPurgesAndSurviveARestart() throws IOException {
+    list("a", "b", "c");
+    List<RaftApp<Notes>> apps =
+        Future.all(Stream.of("a", "b", "c").map(id -> start(config(id))).toList()).await().list();
+    int written = 0;
+    for (RaftApp<Notes> app : apps) {
+      app.apply(new Put(SECRET, 0, 10)).await();
+      app.apply(new Remove(SECRET, 0, 10)).await();
+      Future<Map<String, String>> purged = app.purge();
+      for (; !purged.isComplete(); written += 5) {
+        apps.get(0).apply(new Put("other", written, written + 5)).await();
+      }
+      assertThat(purged.await()).isEmpty();
+      assertThat(traces()).isEmpty();
+    }
+    Future.all(deployments.stream().map(vertx::undeploy).toList()).await();
+    Future<RaftApp<Notes>> first = start(config("a"));
+    Future.all(first, start(config("b")), start(config("c"))).await();
+    assertThat(first.result().read(new Size()).await()).isPositive().isEqualTo(written);
   }
 
   @Test
