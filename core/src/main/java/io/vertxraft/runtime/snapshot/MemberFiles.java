@@ -146,7 +146,7 @@ final class MemberFiles implements StateFiles {
     }
   }
 
-  /** Deletes the files of a load that has failed, which no state owns. */
+  /** Deletes the files of a load that has failed, which no state owns. Call between loads. */
   void discardUnfinishedLoad() {
     ofUnfinishedLoad.forEach(StateFile::delete);
     ofUnfinishedLoad.clear();

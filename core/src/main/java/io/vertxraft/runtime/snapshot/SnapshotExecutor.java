@@ -236,7 +236,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
     if (!applier.isLoading()) {
       installer.notRestored();
-      files.ifPresent(MemberFiles::discardUnfinishedLoad);
     }
   }
 
@@ -601,6 +600,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   @Override
   public void beginning(String leader) {
+    files.ifPresent(MemberFiles::discardUnfinishedLoad);
     if (save != null && !save.isPublishing()) {
       save.giveUp(new Preempted(format("it is superseded by the snapshot that %s offers", leader)));
     }
