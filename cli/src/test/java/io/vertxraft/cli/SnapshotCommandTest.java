@@ -98,6 +98,23 @@ class SnapshotCommandTest {
         .execute(words);
   }
 
+  @Test
+  void largeSnapshotsShowTheirProgress() throws Exception {
+    assertThat(run("snapshot", "verify", member)).isZero();
+    assertThat(err.toString()).isEmpty();
+    LevelDbStorage storage = storage(member);
+    publish(storage, "orders", 5_000, Buffer.buffer(new byte[20 << 20]));
+    storage.close().await();
+    String progress = "(?s).*read 1\\d\\S* MiB of 20\\S* MiB of group orders at index 5000.*";
+
+    assertThat(run("snapshot", "verify", member)).isZero();
+    assertThat(err.toString()).matches(progress);
+    assertThat(run("snapshot", "export", member, archive, "--group", "orders")).isZero();
+    assertThat(err.toString()).matches(progress);
+    assertThat(importFor("a")).isZero();
+    assertThat(err.toString()).matches(progress);
+  }
+
   private int importFor(String nodeId) {
     return run(
         "snapshot",

@@ -74,7 +74,8 @@ final class GroupRestoreCommand extends ConsoleCommand {
           format("'%s' is not a file: name one that 'raftctl backup' has written", file));
     }
     String sourceId = from == null ? groupId : from;
-    ArchivedGroup group = ArchivedGroup.find(file, sourceId);
+    Progress progress = new Progress(err());
+    ArchivedGroup group = progress.whileReading(() -> ArchivedGroup.find(file, sourceId));
     if (!sourceId.equals(group.manifest().groupId())) {
       throw usageError(
           format(
@@ -98,14 +99,16 @@ final class GroupRestoreCommand extends ConsoleCommand {
     String source = BackupReport.of(group.manifest()).text();
     if (!dryRun) {
       query.remove("dryRun");
-      new Progress(err()).begin("uploading " + source);
+      progress.begin("uploading " + source);
       answer =
-          console.upload(
-              "restore",
-              query,
-              headers,
-              new RequestBody(TYPE, group.uploadBytes(), group::upload),
-              "the restore");
+          progress.whileReading(
+              () ->
+                  console.upload(
+                      "restore",
+                      query,
+                      headers,
+                      new RequestBody(TYPE, group.uploadBytes(), group::upload),
+                      "the restore"));
     }
     if (json()) {
       print(answer.put("backup", BackupReport.of(group.manifest()).json()), out);

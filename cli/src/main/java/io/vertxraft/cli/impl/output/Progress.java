@@ -1,5 +1,10 @@
 package io.vertxraft.cli.impl.output;
 
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.impl.text.Words;
+import io.vertxraft.leveldb.impl.snapshot.ReadProgress;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -8,6 +13,7 @@ import java.util.function.Supplier;
 public final class Progress {
   private static final long LOOK_SECONDS = 2;
   private static final long REPEAT_SECONDS = 15;
+  private static final long QUIET_BYTES = 16 * 1024 * 1024;
 
   private final PrintWriter err;
   private final long beganNanos = System.nanoTime();
@@ -18,6 +24,24 @@ public final class Progress {
 
   public Progress(PrintWriter err) {
     this.err = err;
+  }
+
+  /** Runs a task, and prints how far it has read each large snapshot. */
+  public <T> T whileReading(ReadProgress.Task<T> task) throws IOException {
+    return ReadProgress.during(
+        (snapshot, done, total) -> {
+          if (done >= QUIET_BYTES) {
+            update(
+                () ->
+                    format(
+                        "read %s of %s of group %s at index %d",
+                        Words.bytes(done),
+                        Words.bytes(total),
+                        snapshot.groupId(),
+                        snapshot.lastIndex()));
+          }
+        },
+        task);
   }
 
   /** Prints what the operation does, once. */

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.leveldb.StorageInspector;
 import io.vertxraft.spi.StorageException;
@@ -75,7 +76,7 @@ abstract class DirectoryCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     try {
-      return execute(directory, out);
+      return new Progress(spec.commandLine().getErr()).whileReading(() -> execute(directory, out));
     } catch (StorageException e) {
       return reportCorruption(e, json, out);
     } finally {

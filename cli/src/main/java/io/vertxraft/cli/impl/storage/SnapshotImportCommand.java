@@ -3,6 +3,7 @@ package io.vertxraft.cli.impl.storage;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.output.StandardStreams;
 import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.impl.text.Words;
@@ -139,7 +140,8 @@ public class SnapshotImportCommand implements Callable<Integer> {
 
   /** Initializes the directory, prints the result, and returns the exit code. */
   int initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
-    SnapshotManifest source = SnapshotArchive.verify(archive);
+    Progress progress = new Progress(err);
+    SnapshotManifest source = progress.whileReading(() -> SnapshotArchive.verify(archive));
     checkSource(source.clusterId(), request);
     RestoreClock clock = RestoreClock.of(source);
     if (!isConfirmed(clock, err)) {
@@ -148,7 +150,8 @@ public class SnapshotImportCommand implements Callable<Integer> {
     GroupIdentity owner =
         new GroupIdentity(clusterId, groupId == null ? source.groupId() : groupId, nodeId);
     SnapshotManifest manifest =
-        SnapshotImport.run(archive, directory, owner, request.members(), engine.value());
+        progress.whileReading(
+            () -> SnapshotImport.run(archive, directory, owner, request.members(), engine.value()));
     out.println(
         json
             ? SnapshotDirectoryCommand.json(manifest)

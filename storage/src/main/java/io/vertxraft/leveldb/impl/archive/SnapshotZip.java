@@ -9,6 +9,7 @@ import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.snapshot.FileHash;
 import io.vertxraft.leveldb.impl.snapshot.FileNames;
+import io.vertxraft.leveldb.impl.snapshot.ReadProgress;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.leveldb.impl.snapshot.Verification;
 import io.vertxraft.protocol.UnknownFormatException;
@@ -91,9 +92,10 @@ public final class SnapshotZip {
       FileNames names = new FileNames();
       manifest.files().forEach(file -> names.add(file.name()));
       sink.manifest(manifest);
+      ReadProgress progress = new ReadProgress(manifest);
       for (SnapshotFile file : manifest.files()) {
         requireEntry(zip, name, entryName(file));
-        readFile(zip, name, file, sink);
+        readFile(zip, name, file, sink, progress);
       }
       ZipEntry extra = zip.getNextEntry();
       if (extra != null) {
@@ -146,7 +148,8 @@ public final class SnapshotZip {
     return SnapshotManifest.decode(Buffer.buffer(encoded));
   }
 
-  private static void readFile(ZipInputStream zip, String name, SnapshotFile file, Sink sink)
+  private static void readFile(
+      ZipInputStream zip, String name, SnapshotFile file, Sink sink, ReadProgress progress)
       throws IOException {
     MessageDigest digest = Digests.sha256();
     long left = file.bytes();
@@ -159,6 +162,7 @@ public final class SnapshotZip {
       }
       digest.update(piece, 0, bytes);
       left -= bytes;
+      progress.add(bytes);
       sink.write(file, Buffer.buffer().appendBytes(piece, 0, bytes));
     } while (left > 0);
     if (zip.read() >= 0) {

@@ -31,6 +31,7 @@ public final class Verification implements Closeable {
   private final Path directory;
   private final SnapshotManifest manifest;
   private final Visitor visitor;
+  private final ReadProgress progress;
 
   /** The quick checksums of the files whose content has matched its hash, by name. */
   private final Map<String, Long> proven = new HashMap<>();
@@ -49,6 +50,7 @@ public final class Verification implements Closeable {
     this.directory = directory;
     this.manifest = manifest;
     this.visitor = visitor;
+    this.progress = new ReadProgress(manifest);
   }
 
   public Verification(FileCalls files, Path directory, SnapshotManifest manifest) {
@@ -144,8 +146,13 @@ public final class Verification implements Closeable {
     if (skips.test(file)) {
       new FileCheck(files, path, left.removeFirst()).requireLength();
     } else {
-      current =
-          new FileCheck(files, path, file, visitor.begin(file)).knowing(proven.get(file.name()));
+      FileHash.Sink sink = visitor.begin(file);
+      FileHash.Sink counted =
+          piece -> {
+            progress.add(piece.remaining());
+            sink.write(piece);
+          };
+      current = new FileCheck(files, path, file, counted).knowing(proven.get(file.name()));
     }
   }
 
