@@ -109,7 +109,8 @@ public class RaftAlarm {
 
   /**
    * Critical: this member's replies or state differ from those of other members at the same log
-   * index. See {@link RaftNode#checkReplicas()}.
+   * index, or it is replacing a state that has a corrupt file. See {@link
+   * RaftNode#checkReplicas()}.
    */
   public static final String STATE_DIVERGED = "STATE_DIVERGED";
 
