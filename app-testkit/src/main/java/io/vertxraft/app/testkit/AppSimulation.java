@@ -33,7 +33,8 @@ import java.util.function.Function;
  * that throws anything but a refusal fails the run. Only a failing run logs its last lines.
  *
  * <p>Each run also checks the guarantees of idempotency keys, expiry and tasks, while wall clocks
- * jump by up to a day.
+ * jump by up to a day. In every fourth seed, the rows of a transactional model move to files, as if
+ * they exceeded the heap.
  *
  * @param <S> the type of the state
  */
@@ -59,10 +60,13 @@ public final class AppSimulation<S> {
   private Consumer<Caller> setup = caller -> {};
   private BiFunction<SimRandom, Replies, ? extends Write<?>> writes;
   private Consumer<? super S> invariant = state -> {};
+  private Profile profile = Profile.SNAPSHOTS;
+  private long seconds = 20;
 
   private AppSimulation(Model<S> model) {
     this.model = model;
-    simulation.profile(Profile.SNAPSHOTS);
+    simulation.profile(profile);
+    simulation.seconds(seconds);
     simulation.sessions(true);
   }
 
@@ -127,6 +131,7 @@ public final class AppSimulation<S> {
   /** Sets the virtual duration of the fault phase per seed; 20 s by default. */
   public AppSimulation<S> seconds(long seconds) {
     simulation.seconds(seconds);
+    this.seconds = seconds;
     return this;
   }
 
@@ -139,6 +144,7 @@ public final class AppSimulation<S> {
   /** Sets the faults; by default all of them, with snapshots in every run. */
   public AppSimulation<S> profile(Profile profile) {
     simulation.profile(profile);
+    this.profile = profile;
     return this;
   }
 
@@ -160,6 +166,9 @@ public final class AppSimulation<S> {
       throw new IllegalStateException("nothing to simulate: call writes(...) before run()");
     }
     return simulation.run(
-        () -> new SimulatedApp<>(model, setup, writes, workers.values()).application(invariant));
+        () ->
+            new SimulatedApp<>(
+                    model, setup, writes, workers.values(), profile == Profile.CALM ? 0 : seconds)
+                .application(invariant));
   }
 }

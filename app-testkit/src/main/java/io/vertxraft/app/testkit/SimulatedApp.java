@@ -14,15 +14,14 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.KeyedWrite;
 import io.vertxraft.app.impl.model.Model;
-import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
-import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.app.impl.worker.TaskHandler;
 import io.vertxraft.app.impl.worker.TaskRunner;
 import io.vertxraft.app.testkit.AppSimulation.Caller;
 import io.vertxraft.app.testkit.AppSimulation.Reply;
+import io.vertxraft.app.testkit.impl.LayerOracles;
 import io.vertxraft.app.testkit.impl.ObservedMember;
 import io.vertxraft.app.testkit.impl.ServiceOracles;
 import io.vertxraft.spi.RaftScheduler;
@@ -36,6 +35,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -56,6 +56,9 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
 
   private static final double SLOW_ATTEMPT_CHANCE = 0.1;
 
+  /** In one of so many seeds, the rows move to files after a few writes. */
+  private static final int SEEDS_PER_LAYERED = 4;
+
   private static final int FINALIZE_REQUESTS_MAX = 5;
   private static final long FINALIZE_MS_MAX = 30_000;
 
@@ -69,6 +72,8 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
   private final List<Buffer> keyed = new ArrayList<>();
   private final Map<Class<?>, List<Reply<?, ?>>> replies = new HashMap<>();
   private final ServiceOracles oracles;
+  private final long faultSeconds;
+  private Optional<LayerOracles> layers = Optional.empty();
   private SimCluster cluster;
   private SimRandom random;
 
@@ -79,7 +84,9 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
       Model<S> model,
       Consumer<Caller> setup,
       BiFunction<SimRandom, AppSimulation.Replies, ? extends Write<?>> writes,
-      Collection<Function<SimulatedApp<?>, TaskHandler<?>>> workers) {
+      Collection<Function<SimulatedApp<?>, TaskHandler<?>>> workers,
+      long faultSeconds) {
+    this.faultSeconds = faultSeconds;
     this.oracles = new ServiceOracles(model);
     this.model = model.observed(oracles::handlerRuns);
     this.setup = setup;
@@ -90,9 +97,7 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
   Application<ObservedMember<S>> application(Consumer<? super S> invariant) {
     return new Application<>(
         () -> {
-          starting =
-              new ObservedMember<>(
-                  new ModelStateMachine<>(model, Worker.INLINE).checkingMutations(), oracles);
+          starting = new ObservedMember<>(model, oracles, layers.map(LayerOracles::newVolume));
           return starting;
         },
         this::nextCommand,
@@ -111,6 +116,9 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
     cluster = joined;
     random = cluster.world().loop().random("callers and workers");
     oracles.join(cluster);
+    if (model.isTransactional() && cluster.world().loop().seed() % SEEDS_PER_LAYERED == 0) {
+      layers = Optional.of(new LayerOracles(cluster));
+    }
     cluster.afterEachBoot(this::booted);
   }
 
@@ -155,7 +163,7 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
 
   @Override
   public void setUp(UnaryOperator<Buffer> group) {
-    if (!model.taskTags().isEmpty()) {
+    if (!model.taskTags().isEmpty() || layers.isPresent()) {
       awaitNewestFormat();
     }
     setup.accept(
@@ -168,6 +176,8 @@ final class SimulatedApp<S> implements Application.Companion, AppSimulation.Repl
             return Replies.decode(model.writeOf(write), reply);
           }
         });
+    // The members that they end must be back before the faults of the run end.
+    layers.ifPresent(each -> each.injectFaults(TimeUnit.SECONDS.toNanos(faultSeconds) / 2));
   }
 
   /** A fault during the first moments could leave the group on a format without TaskOptions. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServiceBugsTest {
   private static final long SEEDS_MAX = 40;
 
-  private static final ProductSources SOURCES =
+  static final ProductSources SOURCES =
       name -> {
         String module = name.startsWith("io.vertxraft.app.") ? "app" : "core";
         return ProductSources.directory(Path.of("..", module, "src", "main", "java")).find(name);

@@ -16,7 +16,7 @@ public record Layering(
   public static final Layering DEFAULT = new Layering(LayerSizes.DEFAULT, 1L << 20, 32L << 20, 0);
 
   /** Gives a state of a few rows many segments, layers and cache misses. */
-  public static final Layering TINY = new Layering(new LayerSizes(128, 1024), 1, 512, 8 * 1024);
+  public static final Layering TINY = new Layering(new LayerSizes(96, 384), 1, 512, 4 * 1024);
 
   /** The part of the heap limit that one batch of changes may take. */
   private static final int PART_OF_LIMIT = 4;

@@ -75,6 +75,12 @@ public final class Base<V> {
     return tree == null ? 0 : tree.heapBytes();
   }
 
+  /** Returns the number of bases that a read may pass, including this one. */
+  public int depth() {
+    LayeredTree<V> tree = frozen;
+    return tree == null ? 1 : 1 + tree.below().depth();
+  }
+
   /** Adds a hold on this base and on those that it still reads. */
   void holdIn(List<Base<?>> held) {
     holds.incrementAndGet();

@@ -25,7 +25,7 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
   public static final Table EMPTY = ofSorted(List.of());
 
   /** Builds a table without indexes in linear time from rows that are in order. */
-  static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
+  public static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
     long bytes = 0;
     long checksum = 0;
     for (Map.Entry<byte[], byte[]> row : rows) {
