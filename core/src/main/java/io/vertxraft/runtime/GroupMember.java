@@ -351,7 +351,7 @@ public final class GroupMember {
   private void stateCorrupt(ReadFailure cause) {
     if (!systems.applier().loseState()) {
       lifecycle.accept(cause);
-    } else if (!systems.replicas().refill(cause)) {
+    } else if (!systems.replicas().repairCorruption(cause)) {
       lifecycle.accept(
           new StorageException(
               StorageException.Kind.CORRUPT,

@@ -53,7 +53,7 @@ public final class ReplicaChecks {
 
   private final MemberReports reports;
   private final ReplicaRepair repair;
-  private final Refill refill;
+  private final CorruptionRepair corruption;
   private RaftScheduler.Timer timer;
 
   /** Whether the state was rebuilt or loaded, and no check has followed. */
@@ -85,7 +85,7 @@ public final class ReplicaChecks {
     this.divergence = new Divergence(parts, onDivergence);
     this.reports = new MemberReports(parts, this::ownStatus);
     this.repair = new ReplicaRepair(parts, applier, snapshots, reports, divergence, this::append);
-    this.refill = new Refill(parts, applier, reports, divergence, repair);
+    this.corruption = new CorruptionRepair(parts, applier, reports, divergence, repair);
     this.replayedIndex = core.log().lastIndex();
     this.replayedTerm = core.log().termAt(replayedIndex);
     this.unchecked = replayedIndex > 0;
@@ -104,7 +104,7 @@ public final class ReplicaChecks {
       timer.cancel();
     }
     reports.stop();
-    refill.stop();
+    corruption.stop();
     repair.stop(cause);
   }
 
@@ -208,7 +208,7 @@ public final class ReplicaChecks {
     own.loaded(index);
     open.clear();
     unchecked = true;
-    refill.loaded();
+    corruption.loaded();
     repair.loaded(index);
   }
 
@@ -312,8 +312,8 @@ public final class ReplicaChecks {
   }
 
   /** Has a state with a corrupt file replaced; returns false if no other member can do that. */
-  public boolean refill(Throwable cause) {
-    return refill.begin(cause);
+  public boolean repairCorruption(Throwable cause) {
+    return corruption.begin(cause);
   }
 
   /** Prefers a follower, which spares the leader a snapshot; null if no member is healthy. */

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Nothing of this is durable. After a restart, the storage verifies the snapshots, and recovery
  * treats them like any that are corrupt.
  */
-final class Refill {
-  private static final Logger LOG = Logs.of(Refill.class);
+final class CorruptionRepair {
+  private static final Logger LOG = Logs.of(CorruptionRepair.class);
 
   /** Each repair costs the leader a snapshot, so the pause doubles after one that fails. */
   private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
@@ -35,7 +35,7 @@ final class Refill {
 
   private long pauseNanos;
 
-  Refill(
+  CorruptionRepair(
       MemberContext parts,
       Applier applier,
       MemberReports reports,
