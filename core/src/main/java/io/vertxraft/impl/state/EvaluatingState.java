@@ -73,6 +73,14 @@ public interface EvaluatingState {
   }
 
   /**
+   * Returns whether no further batch may be evaluated until the earlier ones are applied; any
+   * thread may ask.
+   */
+  default boolean awaitsApply() {
+    return false;
+  }
+
+  /**
    * Returns the wall-clock time from which the applied state has background work, or {@link
    * Long#MAX_VALUE}; any thread may ask. The work is due once {@link Moment#passedWallMs} reaches
    * it.

@@ -115,6 +115,7 @@ final class Evaluations implements EvaluationStage {
 
   private boolean isBatchDone;
   private boolean isDue;
+  private boolean isHeldBack;
   private boolean areRecordsDue;
 
   /** The requests for read-only mode that wait for the running attempts. */
@@ -321,10 +322,16 @@ final class Evaluations implements EvaluationStage {
     if (batch == null
         && (isDue || !queue.isEmpty() || startsBackgroundWork() || hasDueRecords())
         && window.freeBytes() > 0
+        && !awaitsApply()
         && core.leadership().mayAppend()
         && !core.eligibility().isIsolated()) {
       evaluate();
     }
+  }
+
+  private boolean awaitsApply() {
+    isHeldBack = !chain.isEmpty() && state.awaitsApply();
+    return isHeldBack;
   }
 
   private boolean hasBackgroundWork() {
@@ -545,7 +552,7 @@ final class Evaluations implements EvaluationStage {
       parts.probe().reached(Mark.EVALUATION_CHAIN_BROKEN);
       breakChain();
     }
-    if ((tip == NO_CHAIN && !isIdle()) || startsBackgroundWork()) {
+    if ((tip == NO_CHAIN && !isIdle()) || startsBackgroundWork() || isHeldBack) {
       onProgress.run();
     }
   }

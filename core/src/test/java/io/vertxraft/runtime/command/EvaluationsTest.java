@@ -110,6 +110,29 @@ class EvaluationsTest {
   }
 
   @Test
+  void aStateThatAwaitsItsEntriesGetsTheNextBatchOnlyWhenTheyAreApplied() {
+    fixture.evaluating =
+        applier ->
+            new Handlers(applier, 0, () -> {}) {
+              @Override
+              public boolean awaitsApply() {
+                return true;
+              }
+            };
+    NodeRuntime node = fixture.lead(NodeFixture.options(1));
+    fixture.stateMachineContext = tasks::add;
+    fixture.apply(node, "a");
+    tasks.remove().run();
+    fixture.scheduler.run();
+
+    Future<Buffer> next = fixture.apply(node, "b");
+
+    assertThat(tasks).as("only the task that applies a").hasSize(1);
+    runTasks();
+    assertThat(next.result()).hasToString("effects of b");
+  }
+
+  @Test
   void aSlowEvaluationRaisesAnAlarmWithItsSubject() {
     List<NodeRuntime> node = new ArrayList<>();
     List<RaftAlarm> alarms = new ArrayList<>();

@@ -154,6 +154,11 @@ public final class ObservedMember<S> extends DelegatingStateMachine
   }
 
   @Override
+  public boolean awaitsApply() {
+    return evaluation.awaitsApply();
+  }
+
+  @Override
   public long nextDeadlineMs() {
     return evaluation.nextDeadlineMs();
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.RaftModel;
@@ -252,6 +253,59 @@ class LargeStateTest {
     }
     fill(stored, "c");
     assertThat(leader.read(new Count("c"))).isEqualTo(stored);
+  }
+
+  @Test
+  void aStateWithFilesGoesOnFreezingWhileAMemberHasStatedNoVolume() {
+    fill(2_000, "a");
+    leader.budget.totalLimit(new StateBudget.Limit("n2", 0));
+
+    fill(2_000, "b");
+
+    assertThat(leader.read(new Count("b"))).isEqualTo(2_000);
+  }
+
+  @Test
+  void aLeaderEvaluatesNoFurtherBatchUntilItHasAppliedAFreeze() {
+    leader.delaysFlushes = true;
+    Future<?> batch = fillUntilWritesWait();
+    leader.budget.limit(new StateBudget.Limit("n1", 2_048));
+    Buffer freeze = leader.machine.evaluation().evaluateDue(leader.moment());
+    assertThat(leader.machine.evaluation().awaitsApply()).isTrue();
+
+    runAll(leader.flushes);
+    require(batch);
+    assertThat(leader.machine.evaluation().awaitsApply()).isTrue();
+    require(leader.commit(List.of(freeze)));
+
+    assertThat(leader.machine.evaluation().awaitsApply()).isFalse();
+  }
+
+  @Test
+  void clearingAllRowsBesideAReaderDoesNotReadThem() {
+    fill(MANY, "a");
+    Future<Long> scan = leader.query(new Count("a"));
+    leader.volume.reads = 0;
+
+    leader.apply(new Clear(0, MANY));
+
+    assertThat(leader.volume.reads).isLessThan(50);
+    runAll(leader.coldQueries);
+    runAll(leader.longQueries);
+    assertThat(scan.result()).isEqualTo(MANY);
+  }
+
+  @Test
+  void aQueryThatOutlivesItsStateStillFailsWithItsRead() {
+    fill(MANY, "a");
+    Node<First> reader = leader.then(FIRST);
+    Future<Boolean> reply = reader.query(new CarelessRead(5));
+    require(reader.machine.loadSnapshot(leader.snapshot().reader()));
+    reader.volume.isUnreadable = true;
+
+    runAll(reader.coldQueries);
+
+    assertThat(reply.cause()).isInstanceOf(Rejected.class);
   }
 
   @Test

@@ -554,6 +554,10 @@ class ConsoleRowsTest {
     String next =
         post("read", "container", "byBuyer", "duplicates", true, "limit", 4).getString("next");
     assertThat(keys("byBuyer", "duplicates", true, "after", next)).isEqualTo("A6");
+    JsonObject back =
+        post("read", "container", "byBuyer", "duplicates", true, "reverse", true, "after", next);
+    assertThat(List.of(back.getInteger("total"), back.getInteger("offset"))).containsExactly(5, 2);
+    assertThat(back.getJsonArray("rows")).hasSize(3);
     assertFails(post("read", "container", "holds", "duplicates", true), 400, "no index");
   }
 

@@ -52,7 +52,7 @@ class LayerBugsTest {
         bug(
             "commands do not wait for pending flushes",
             "more frozen changes than may wait",
-            app("model.StateLayers", "pending.size() >= PENDING_MAX", "false")),
+            app("model.StateLayers", "depth() >= DEPTH_MAX", "depth() < 0")),
         bug(
             "a handler can hide a failed read",
             "despite a corrupt block",

@@ -122,36 +122,24 @@ public record RowBrowser(ManagedState<?> state, Collection<? extends Timer> time
     IndexDefinition declared = index.definition();
     KeyRange range = filter.range(termsOf(declared), declared::normalize);
     RowTree<byte[]> rows = state.table(declared.map()).rows();
-    return page(
-        keysOf(declared.map()),
-        filter.onlyDuplicates() ? duplicates(index.entries(), range) : index.entries(),
-        range,
-        filter,
+    Function<Map.Entry<byte[], Integer>, Map.Entry<byte[], byte[]>> rowOf =
         entry -> {
           byte[] key = Arrays.copyOfRange(entry.getKey(), entry.getValue(), entry.getKey().length);
           return Map.entry(key, rows.get(key));
-        });
-  }
-
-  /** Returns the entries whose term another has. As for a unique index, null equals nothing. */
-  private RowTree<Integer> duplicates(RowTree<Integer> entries, KeyRange range) {
-    List<Map.Entry<byte[], Integer>> found = new ArrayList<>();
-    Map.Entry<byte[], Integer> previous = null;
-    boolean isPreviousFound = false;
-    for (Map.Entry<byte[], Integer> entry : entries.range(range.low(), range.high(), false)) {
-      state.budget().visit();
-      int termBytes = entry.getValue();
-      boolean isDuplicate =
-          previous != null
-              && Arrays.mismatch(previous.getKey(), entry.getKey()) >= termBytes
-              && !KeyBytes.parts(Arrays.copyOf(entry.getKey(), termBytes)).contains(null);
-      if (isDuplicate) {
-        found.addAll(isPreviousFound ? List.of(entry) : List.of(previous, entry));
-      }
-      previous = entry;
-      isPreviousFound = isDuplicate;
+        };
+    KeyForm keys = keysOf(declared.map());
+    if (!filter.onlyDuplicates()) {
+      return page(keys, index.entries(), range, filter, rowOf);
     }
-    return RowTree.ofSorted(found);
+    DuplicateEntries found = new DuplicateEntries(filter, LIMIT_MAX + 1);
+    for (Map.Entry<byte[], Integer> entry :
+        index.entries().range(range.low(), range.high(), false)) {
+      state.budget().visit();
+      found.add(entry);
+    }
+    return page(keys, found.afterCursor(), range, filter, rowOf)
+        .put("total", found.total())
+        .put("offset", found.beforeCursor());
   }
 
   private RowTree<Timer> timersById() {

@@ -19,6 +19,7 @@ import io.vertxraft.impl.logging.Logs;
 import io.vertxraft.impl.process.OutOfMemory;
 import io.vertxraft.impl.state.EvaluatingState.Moment;
 import java.lang.System.Logger;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /**
@@ -40,6 +41,7 @@ final class Evaluator<S> {
   private final Replica<S> replica;
   private final Declarations declarations;
   private final Freezes freezes;
+  private final AtomicInteger unappliedFreezes = new AtomicInteger();
   private final KeyedWrites keyedWrites;
   private final TaskRecords<S> taskRecords;
   private final TaskDispatch dispatch;
@@ -108,6 +110,30 @@ final class Evaluator<S> {
     replica.revisions().formatVersion(at.formatVersion());
   }
 
+  /** Returns the effects of a freeze that is due, or null. */
+  private Buffer freeze() {
+    byte[] effects = freezes.next(replica);
+    if (effects == null) {
+      return null;
+    }
+    Buffer pending = fork.pending(effects);
+    unappliedFreezes.incrementAndGet();
+    fork.whenApplied(unappliedFreezes::decrementAndGet);
+    return pending;
+  }
+
+  private Buffer pending(byte[] effects) {
+    return effects == null ? null : fork.pending(effects);
+  }
+
+  /**
+   * Returns whether the fork keeps frozen changes that no limit counts yet, and that a slow flush
+   * may keep from being applied; may be called on any thread.
+   */
+  boolean hasUnappliedFreeze() {
+    return unappliedFreezes.get() > 0;
+  }
+
   /** Returns the running deletion, or null; may be called on any thread. */
   DiscardedValues deletion() {
     return replica.managed().runningDeletion();
@@ -119,22 +145,21 @@ final class Evaluator<S> {
    */
   Buffer evaluateBackground(Moment at) {
     enter(at);
-    byte[] effects = declarations.beforeCall();
-    effects = effects == null ? freezes.next(replica) : effects;
-    effects = effects == null ? declarations.nextOfDeletion(at.entryBytesMax()) : effects;
-    effects = effects == null ? expiry.next(at) : effects;
-    return effects == null ? null : fork.pending(effects);
+    Buffer effects = pending(declarations.beforeCall());
+    effects = effects == null ? freeze() : effects;
+    effects = effects == null ? pending(declarations.nextOfDeletion(at.entryBytesMax())) : effects;
+    return effects == null ? pending(expiry.next(at)) : effects;
   }
 
   /** Returns a declaration that must precede a call, or else does what is due; or returns null. */
   Buffer evaluateDue(Moment at) {
     enter(at);
-    byte[] effects = declarations.beforeCall();
-    effects = effects == null ? freezes.next(replica) : effects;
-    effects = effects == null ? keyRemovals.next(at) : effects;
-    effects = effects == null ? expiry.next(at) : effects;
+    Buffer effects = pending(declarations.beforeCall());
+    effects = effects == null ? freeze() : effects;
+    effects = effects == null ? pending(keyRemovals.next(at)) : effects;
+    effects = effects == null ? pending(expiry.next(at)) : effects;
     if (effects != null) {
-      return fork.pending(effects);
+      return effects;
     }
     Timer timer = replica.timers().pollDue(at.timeMs());
     return timer == null ? null : fork.pending(fire(timer, at));

@@ -22,9 +22,12 @@ record Freezes(Layering layering, StateAccount account) {
   /** Fewer changes than this part of the smallest container are not worth a flush. */
   private static final int PART_OF_SMALLEST = 4;
 
-  private boolean isAllowed(int formatVersion) {
+  /** A state that has files cannot do without them, even if a member has stated no volume. */
+  private boolean isAllowed(ManagedState<?> rows, int formatVersion) {
     return ModelCapability.LAYERS.isIn(formatVersion)
-        && (layering.isEager() || account.allowsFiles());
+        && (layering.isEager()
+            || account.allowsFiles()
+            || rows.sum(table -> table.hasFiles() ? 1 : 0) > 0);
   }
 
   /** Returns the end of the message about a full heap. */
@@ -36,7 +39,7 @@ record Freezes(Layering layering, StateAccount account) {
 
   /** Returns the heap that freezes could free. */
   long freeableBytes(ManagedState<?> rows, int formatVersion) {
-    return isAllowed(formatVersion) ? rows.sum(this::freeableBytes) : 0;
+    return isAllowed(rows, formatVersion) ? rows.sum(this::freeableBytes) : 0;
   }
 
   private long freeableBytes(Table table) {
@@ -56,7 +59,7 @@ record Freezes(Layering layering, StateAccount account) {
   /** Returns the container to freeze next, if any. */
   Optional<String> due(ManagedState<?> rows, int formatVersion) {
     ToLongFunction<Table> urgency = account.isCrowded() ? this::freeableBytes : this::dueBytes;
-    if (rows.sum(urgency) == 0 || !isAllowed(formatVersion)) {
+    if (rows.sum(urgency) == 0 || !isAllowed(rows, formatVersion)) {
       return Optional.empty();
     }
     return rows.byName().entrySet().stream()

@@ -94,6 +94,12 @@ public final class ModelEvaluation implements EvaluatingState, TimedState {
             && layers.freezes().due(rows, replica.revisions().formatVersion()).isPresent());
   }
 
+  @Override
+  public boolean awaitsApply() {
+    Evaluator<?> current = evaluator;
+    return current != null && current.hasUnappliedFreeze();
+  }
+
   /** A release that does not fit the state must not delete from it. */
   @Override
   public long nextDeadlineMs() {

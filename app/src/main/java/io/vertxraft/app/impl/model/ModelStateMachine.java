@@ -9,7 +9,6 @@ import io.vertxraft.Changes;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandValidator;
-import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
@@ -20,7 +19,6 @@ import io.vertxraft.app.impl.rows.FileHold;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.layers.LayeredState;
-import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.layers.StateFiles;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ComposedState;
@@ -419,23 +417,10 @@ public final class ModelStateMachine<S>
     requireIndexes();
     QueryCall<?> call = new QueryCall<>(replica, query, running() == model, lastIndex);
     if (running().hasRows()) {
-      Future<Buffer> reply = call.answerFromRows(worker);
-      return layers.isUsed() ? reply.transform(ended -> ifIntact(reply)) : reply;
+      return layers.ifIntact(call.answerFromRows(worker));
     }
     Reply reply = call.answer();
     return reply.isLarge() ? read(reply::encode) : Future.succeededFuture(reply.encode());
-  }
-
-  /** A handler may have caught a failed read. Its caller can ask another member. */
-  private Future<Buffer> ifIntact(Future<Buffer> reply) {
-    try {
-      layers.requireIntact();
-      return reply;
-    } catch (ReadFailure e) {
-      return Future.failedFuture(
-          new Rejected(
-              Rejected.Reason.SHUTTING_DOWN, e.getMessage() + ": retry on another member", null));
-    }
   }
 
   @Override

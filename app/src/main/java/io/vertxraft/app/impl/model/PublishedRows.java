@@ -107,13 +107,17 @@ public record PublishedRows<S>(Model<S> model, ManagedState<S> rows, long revisi
       if (plain != null && !budget.isExhausted()) {
         return plain.apply(value);
       }
-      Reply reply = Reply.of(type, value, ModelCapability.FORMAT_VERSION);
-      bytes = budget.isExhausted() || reply.isLarge() ? null : reply.encode();
+      bytes = budget.fromCache(() -> encodeIfShort(type, value, budget));
     } catch (CommandRefusedException refused) {
       bytes = refused.toReply();
     } catch (Throwable repeatedByTheStateMachine) {
       bytes = null;
     }
     return bytes == null || budget.isExhausted() ? null : encoded.apply(bytes);
+  }
+
+  private static Buffer encodeIfShort(Registered<?> type, Object value, ReadBudget budget) {
+    Reply reply = Reply.of(type, value, ModelCapability.FORMAT_VERSION);
+    return budget.isExhausted() || reply.isLarge() ? null : reply.encode();
   }
 }

@@ -3,6 +3,8 @@ package io.vertxraft.app.impl.model;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VertxException;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.impl.index.IndexBuild;
 import io.vertxraft.app.impl.rows.Base;
 import io.vertxraft.app.impl.rows.FileHold;
@@ -12,6 +14,7 @@ import io.vertxraft.app.impl.state.Table;
 import io.vertxraft.impl.layers.HeapFiles;
 import io.vertxraft.impl.layers.LayerStore;
 import io.vertxraft.impl.layers.LayeredState;
+import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.layers.StateFiles;
 import io.vertxraft.impl.state.BlockCache;
 import io.vertxraft.impl.state.StateAccount;
@@ -32,8 +35,11 @@ import java.util.function.Supplier;
  * FileHold} read files. Any other version, such as a published one, reads only the cache.
  */
 final class StateLayers {
-  /** Each pending flush adds a level that reads must search. */
-  private static final int PENDING_MAX = 4;
+  /** Each pending flush of a container adds a level that its reads must search. */
+  private static final int DEPTH_MAX = 5;
+
+  /** A flush of a container, with the base that it gives the rows. */
+  private record Pending(Future<Void> end, Base<?> ofRows) {}
 
   /** A step that writes files. */
   interface Writing<T> {
@@ -51,8 +57,8 @@ final class StateLayers {
 
   private FileHold ofApplied = new FileHold();
 
-  /** The end of each pending flush, oldest first. */
-  private final ArrayDeque<Future<Void>> pending = new ArrayDeque<>(0);
+  /** Oldest first. */
+  private final ArrayDeque<Pending> pending = new ArrayDeque<>(0);
 
   private long frozenBytes;
 
@@ -113,6 +119,26 @@ final class StateLayers {
     }
   }
 
+  /**
+   * Returns the reply of a query that has just begun, unless a read of its state fails meanwhile,
+   * which the handler may catch. Its caller can then ask another member.
+   */
+  Future<Buffer> ifIntact(Future<Buffer> reply) {
+    LayerStore own = store;
+    return own == null ? reply : reply.transform(ended -> ifIntact(own, reply));
+  }
+
+  private static Future<Buffer> ifIntact(LayerStore store, Future<Buffer> reply) {
+    try {
+      store.requireIntact();
+      return reply;
+    } catch (ReadFailure e) {
+      return Future.failedFuture(
+          new Rejected(
+              Rejected.Reason.SHUTTING_DOWN, e.getMessage() + ": retry on another member", null));
+    }
+  }
+
   /** Runs a task that may read the applied rows on the context; may be called on any thread. */
   void execute(Runnable task) {
     try {
@@ -153,12 +179,13 @@ final class StateLayers {
         flushed = flushAfter(flushed, tree.base().get(), worker);
       }
     }
-    pending.add(
+    Future<Void> end =
         flushed.andThen(
             ended -> {
               hold.release();
               changed();
-            }));
+            });
+    frozen.rows().base().ifPresent(base -> pending.add(new Pending(end, base)));
   }
 
   private Future<Void> flushAfter(Future<Void> previous, Base<?> base, Worker worker) {
@@ -212,7 +239,7 @@ final class StateLayers {
 
   /** Returns the end of all flushes so far. */
   Future<Void> whenFlushed() {
-    return pending.isEmpty() ? Future.succeededFuture() : pending.getLast();
+    return pending.isEmpty() ? Future.succeededFuture() : pending.getLast().end();
   }
 
   /**
@@ -220,13 +247,14 @@ final class StateLayers {
    * That slows writes down to the rate of the disk. After a failed flush, no command may follow.
    */
   Future<Void> obstacle() {
-    while (!pending.isEmpty() && pending.element().succeeded()) {
+    while (!pending.isEmpty() && pending.element().end().succeeded()) {
       pending.remove();
     }
-    Future<Void> oldest = pending.peek();
-    return oldest != null
-            && (oldest.failed() || pending.size() >= PENDING_MAX || account.isOverLimit())
-        ? oldest
-        : null;
+    if (pending.isEmpty()) {
+      return null;
+    }
+    Future<Void> oldest = pending.element().end();
+    boolean isDeep = pending.getLast().ofRows().depth() >= DEPTH_MAX;
+    return oldest.failed() || isDeep || account.isOverLimit() ? oldest : null;
   }
 }

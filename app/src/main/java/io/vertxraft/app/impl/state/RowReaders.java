@@ -106,11 +106,13 @@ public final class RowReaders {
     @Override
     public void clear(String container, byte[] low, byte[] high) {
       Table current = before.table(container);
-      if (low == null && high == null) {
+      RowTree.Range<byte[]> rows = current.rows().range(low, high, false);
+      if ((low == null && high == null)
+          || (current.hasFiles() && rows.size() == current.rows().size())) {
         countAll(container);
         return;
       }
-      for (Map.Entry<byte[], byte[]> row : current.rows().range(low, high, false)) {
+      for (Map.Entry<byte[], byte[]> row : rows) {
         count(container, row.getKey(), row.getValue());
       }
     }
