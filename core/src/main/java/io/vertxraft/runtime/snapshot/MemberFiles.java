@@ -32,6 +32,9 @@ final class MemberFiles implements StateFiles {
 
     /** Frees whatever disk space can be freed. */
     void lacksSpace();
+
+    /** Reports that no loaded file is left to verify. */
+    void verified();
   }
 
   private static final System.Logger LOG = Logs.of(MemberFiles.class);
@@ -173,6 +176,8 @@ final class MemberFiles implements StateFiles {
                 verificationPause =
                     scheduler.schedule(
                         Math.max(pause, done.failed() ? RETRY_FIRST_NANOS : 1), this::verifyNext);
+              } else if (stopped == null) {
+                owner.verified();
               }
             });
   }

@@ -86,6 +86,9 @@ final class ReplicaPurge {
     if (newest < snapshotIndex) {
       return awaits("a snapshot, which fails or has no disk space");
     }
+    if (catalog.keepsFallback()) {
+      return awaits("the verification of its layers, which follows a start");
+    }
     if (!catalog.isVerified(newest)) {
       return parts
           .storage()

@@ -42,6 +42,8 @@ final class SnapshotCatalog {
   /** The snapshot that this process has last read back and verified. */
   private long verifiedIndex;
 
+  private boolean keepsFallback;
+
   /** Snapshots that end before this index may hold a state that has diverged. */
   private long repairedIndex;
 
@@ -79,6 +81,19 @@ final class SnapshotCatalog {
   /** Counts the files that snapshots share with a state only once. */
   void shareWith(WorkingFiles files) {
     working = Optional.of(files);
+    keepsFallback = !readable.isEmpty() && WorkingFiles.layerBytes(newest()) > 0;
+  }
+
+  /**
+   * Returns whether no snapshot or entry may be deleted, because the layers of the start are not
+   * verified yet. Opening a snapshot does not read them, and later snapshots link them unread.
+   */
+  boolean keepsFallback() {
+    return keepsFallback;
+  }
+
+  void releaseFallback() {
+    keepsFallback = false;
   }
 
   /** Measures the newest snapshot against the state that has just been saved as it, or loaded. */

@@ -152,6 +152,15 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       reclaimer.freeExpendable();
       saveIfDue();
     }
+
+    @Override
+    public void verified() {
+      if (catalog.keepsFallback()) {
+        catalog.releaseFallback();
+        tidy();
+        saveIfDue();
+      }
+    }
   }
 
   /** Starts serving and taking snapshots. */
@@ -543,6 +552,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   /** Deletes old snapshots and compacts the log. */
   private void tidy() {
+    if (catalog.keepsFallback()) {
+      return;
+    }
     deleted = catalog.deleteOld(parts.core().log().firstIndex());
     deleted.onFailure(
         cause -> {
@@ -601,6 +613,8 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   @Override
   public void beginning(String leader) {
     files.ifPresent(MemberFiles::discardUnfinishedLoad);
+    // Another member has the state, and the download may need the space.
+    catalog.releaseFallback();
     if (save != null && !save.isPublishing()) {
       save.giveUp(new Preempted(format("it is superseded by the snapshot that %s offers", leader)));
     }

@@ -99,7 +99,7 @@ final class SpaceReclaimer {
       return false;
     }
     observe(room);
-    if (!pressure(room, logBytes).isPresent()) {
+    if (catalog.keepsFallback() || !pressure(room, logBytes).isPresent()) {
       return false;
     }
     long newest = catalog.newestIndex();
@@ -123,9 +123,12 @@ final class SpaceReclaimer {
   /** Deletes what precedes the newest snapshot, because a write of many files lacks space. */
   void freeExpendable() {
     long newest = catalog.newestIndex();
-    if (newest > 0 && catalog.isVerified(newest)) {
+    if (newest == 0 || catalog.keepsFallback()) {
+      return;
+    }
+    if (catalog.isVerified(newest)) {
       runOnce(Step.SPARE_FOLLOWERS, newest);
-    } else if (newest > 0) {
+    } else {
       verify(newest);
     }
   }

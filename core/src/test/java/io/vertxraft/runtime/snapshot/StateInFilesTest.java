@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 class StateInFilesTest {
   private static final int LAYER_BYTES = 100_000;
   private static final long SECOND = 1_000_000_000L;
+  private static final IOException FULL =
+      new IOException(new StorageException(StorageException.Kind.DISK_FULL, "full"));
 
   private final Map<String, LayeredCounter> states = new TreeMap<>();
   private DirectoryGroup group;
@@ -221,6 +223,30 @@ class StateInFilesTest {
     assertThat(verified).hasValueBetween(10, 11);
   }
 
+  @Test
+  void nothingIsDeletedUntilTheLayersOfTheStartAreVerified() throws IOException {
+    startAll(options -> {}, "n1");
+    group.increment("n1");
+    group.await(group.node("n1").snapshot());
+    List<Long> atTheStart = group.status("n1").getSnapshots().getKept();
+    Promise<Boolean> verification = Promise.promise();
+    group.crash("n1");
+    install("n1");
+    files("n1").verification = verification::future;
+    group.start("n1");
+    group.await(group.node("n1").whenReady());
+    group.increment("n1");
+    group.await(group.node("n1").snapshot());
+    states.get("n1").files.whenWritable(FULL);
+    group.advance(3_000);
+    setHeadroom(-1);
+    assertThat(group.status("n1").getSnapshots().getKept()).hasSize(3).containsAll(atTheStart);
+
+    verification.complete(false);
+    group.advance(3_000);
+    assertThat(group.status("n1").getSnapshots().getKept()).hasSize(1);
+  }
+
   private Future<Void> after(long nanos) {
     Promise<Void> due = Promise.promise();
     group.directory("n1").scheduler.schedule(nanos, due::complete);
@@ -297,18 +323,16 @@ class StateInFilesTest {
     startAll(options -> {}, "n1");
     group.increment("n1");
     group.await(group.node("n1").snapshot());
-    IOException full =
-        new IOException(new StorageException(StorageException.Kind.DISK_FULL, "full"));
     List<Long> pauses = new ArrayList<>();
     for (int attempt = 0; attempt < 6; attempt++) {
       long began = group.directory("n1").scheduler.nanoTime();
-      group.await(states.get("n1").files.whenWritable(full));
+      group.await(states.get("n1").files.whenWritable(FULL));
       pauses.add((group.directory("n1").scheduler.nanoTime() - began) / SECOND);
     }
     assertThat(pauses).containsExactly(1L, 2L, 4L, 8L, 16L, 16L);
     assertThat(group.status("n1").getSnapshots().getKept()).hasSize(1);
 
-    Future<Void> due = states.get("n1").files.whenWritable(full);
+    Future<Void> due = states.get("n1").files.whenWritable(FULL);
     group.node("n1").close();
     assertThat(group.failureOf(due)).isInstanceOf(Rejected.class);
   }
