@@ -227,7 +227,7 @@ public interface GroupStorage {
    * Returns the size of the volume on which the state can keep files, or of its quota if that is
    * smaller; {@link Long#MAX_VALUE} if neither is known. It is 0, the default, for a storage
    * without such working files, whose state stays on the heap. Only the library's own storages have
-   * them.
+   * them, and a member ignores this size if {@link #snapshots()} is another's or a wrapper.
    */
   default long volumeBytes() {
     return 0;

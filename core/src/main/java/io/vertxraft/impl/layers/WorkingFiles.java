@@ -1,11 +1,13 @@
 package io.vertxraft.impl.layers;
 
 import io.vertx.core.Future;
+import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StoredSnapshot;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -27,6 +29,13 @@ public interface WorkingFiles {
   interface Source {
     /** Returns the same object on every call. */
     WorkingFiles workingFiles();
+  }
+
+  /** Returns a group's working files, which a wrapper of its snapshots hides. */
+  static Optional<WorkingFiles> of(GroupStorage storage) {
+    return storage.snapshots() instanceof Source source
+        ? Optional.of(source.workingFiles())
+        : Optional.empty();
   }
 
   /** Returns whether a file of a snapshot has been a working file. */

@@ -82,6 +82,7 @@ public final class StateBudget {
   private final Set<StateAccount> large = new LinkedHashSet<>();
 
   private volatile Limit limit;
+  private volatile boolean hasVolume = true;
 
   /** The limit of the total size; none unless the states may have files. */
   private volatile Limit totalLimit = new Limit("", 0);
@@ -152,8 +153,18 @@ public final class StateBudget {
     totalLimit = next;
   }
 
+  /** Records that a state of this node gets no working files, whatever its storage states. */
+  public void withdrawVolume() {
+    hasVolume = false;
+  }
+
+  /** Returns this node's limits for the size of the volume that its storage states. */
+  public StateBytes limitsFor(long heapBytesMax, long volumeBytes) {
+    return StateBytes.limits(heapBytesMax, hasVolume ? volumeBytes : 0);
+  }
+
   boolean allowsFiles() {
-    return totalLimit.bytesMax > 0;
+    return hasVolume && totalLimit.bytesMax > 0;
   }
 
   BlockCache cache() {

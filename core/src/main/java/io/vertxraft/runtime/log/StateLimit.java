@@ -6,6 +6,7 @@ import io.vertxraft.Member;
 import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.impl.state.CountedState;
 import io.vertxraft.impl.state.StateAccount;
 import io.vertxraft.impl.state.StateBudget;
@@ -74,6 +75,9 @@ final class StateLimit {
                     parts.scheduler().processUse().heapMaxBytes()));
     this.heapLimit = budget.limit();
     this.account = new StateAccount(budget);
+    if (state != null && WorkingFiles.of(parts.storage()).isEmpty()) {
+      budget.withdrawVolume();
+    }
     // A host raises one alarm for all its replicas.
     if (!parts.shared().isHosted()) {
       parts
@@ -171,7 +175,7 @@ final class StateLimit {
   private StateBytes ownLimits() {
     return parts.shared().isHosted()
         ? budget.limits()
-        : StateBytes.limits(heapLimit.bytesMax(), parts.storage().volumeBytes());
+        : budget.limitsFor(heapLimit.bytesMax(), parts.storage().volumeBytes());
   }
 
   private void poll(String peer) {

@@ -125,9 +125,7 @@ final class ReplicaPurge {
   }
 
   private Set<String> workingFiles() {
-    return parts.storage().snapshots() instanceof WorkingFiles.Source source
-        ? source.workingFiles().checksums()
-        : Set.of();
+    return WorkingFiles.of(parts.storage()).map(WorkingFiles::checksums).orElse(Set.of());
   }
 
   private static Future<Optional<String>> awaits(String what) {

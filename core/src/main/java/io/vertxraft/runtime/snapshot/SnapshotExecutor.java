@@ -119,20 +119,22 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     this.triggers =
         new SaveTriggers(
             parts.scheduler(), options, applier.sizes(), catalog.newestIndex(), this::saveIfDue);
-    this.files = parts.features().layered().flatMap(this::storeInFiles);
+    this.files =
+        parts
+            .features()
+            .layered()
+            .flatMap(
+                state -> WorkingFiles.of(parts.storage()).map(working -> storeIn(working, state)));
     if (parts.storage().snapshots() == SnapshotStorage.none()) {
       unsupported = "the storage keeps no snapshots";
     }
   }
 
-  private Optional<MemberFiles> storeInFiles(LayeredState state) {
-    if (!(parts.storage().snapshots() instanceof WorkingFiles.Source source)) {
-      return Optional.empty();
-    }
-    MemberFiles created = new MemberFiles(parts, source.workingFiles(), new FilesOwner());
-    catalog.shareWith(source.workingFiles());
+  private MemberFiles storeIn(WorkingFiles working, LayeredState state) {
+    MemberFiles created = new MemberFiles(parts, working, new FilesOwner());
+    catalog.shareWith(working);
     state.storeIn(created);
-    return Optional.of(created);
+    return created;
   }
 
   private final class FilesOwner implements MemberFiles.Owner {

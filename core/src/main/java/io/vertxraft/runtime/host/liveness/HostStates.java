@@ -52,7 +52,7 @@ final class HostStates {
   }
 
   private void measureVolume() {
-    own.limits(StateBytes.limits(own.limits().heap(), catalog.volumeBytes()));
+    own.limits(own.limitsFor(own.limits().heap(), catalog.volumeBytes()));
   }
 
   /** A host that opens or closes its replicas counts only some of them. */

@@ -7,6 +7,7 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Room;
+import io.vertxraft.spi.SnapshotStorage;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -34,7 +35,14 @@ final class ObservedStorage implements RaftStorage {
   }
 
   private GroupStorage onVolume(GroupStorage opened) {
+    SnapshotStorage snapshots =
+        host.hidesWorkingFiles() ? opened.snapshots() : new SnapshotsWithFiles(opened.snapshots());
     return new DelegatingGroupStorage(opened) {
+      @Override
+      public SnapshotStorage snapshots() {
+        return snapshots;
+      }
+
       @Override
       public long volumeBytes() {
         return host.volumeBytes().orElseThrow();

@@ -47,6 +47,7 @@ public final class SimHost {
   private Transport transport;
   private long replayMs;
   private OptionalLong volumeBytes = OptionalLong.empty();
+  private boolean hidesWorkingFiles;
 
   SimHost(SimHosts cluster, SimMachine machine, RaftHostOptions options) {
     this.cluster = cluster;
@@ -194,6 +195,15 @@ public final class SimHost {
   /** Sets the size that the node's storage states for its volume; call it before a start. */
   public void volumeBytes(long bytes) {
     volumeBytes = OptionalLong.of(bytes);
+  }
+
+  /** Lets the storage state its volume without having working files; call it before a start. */
+  public void hideWorkingFiles() {
+    hidesWorkingFiles = true;
+  }
+
+  boolean hidesWorkingFiles() {
+    return hidesWorkingFiles;
   }
 
   OptionalLong volumeBytes() {

@@ -90,6 +90,14 @@ class StateLimitsTest {
     }
 
     @Test
+    void aVolumeWithoutWorkingFilesIsNotStated() {
+      sim.host("n2").hideWorkingFiles();
+      start(VOLUME);
+
+      assertThat(states.values()).noneMatch(state -> state.account().allowsFiles());
+    }
+
+    @Test
     void filesNeedTheStatementOfEveryMemberWhichOutlivesItsProcess() {
       start(VOLUME, 0, VOLUME);
       assertThat(states.values()).noneMatch(state -> state.account().allowsFiles());
@@ -189,6 +197,16 @@ class StateLimitsTest {
       sim.host("n3").kill();
       restart("n1", "n2");
       assertThat(state("n1", "a").account().allowsFiles()).isTrue();
+    }
+
+    @Test
+    void aHostWithoutWorkingFilesStatesNoVolume() {
+      sim.host("n5").hideWorkingFiles();
+      start(VOLUME);
+
+      assertThat(state("n1", "a").account().allowsFiles()).isTrue();
+      assertThat(state("n1", "b").account().allowsFiles()).isFalse();
+      assertThat(state("n5", "b").account().allowsFiles()).isFalse();
     }
 
     @Test
