@@ -417,6 +417,7 @@ public final class LevelDbStorage implements RaftStorage {
         () -> {
           try {
             new Scrub(this).run();
+            working.deleteRemains();
             Threads.post(context, promise::complete);
           } catch (IOException | RuntimeException | Error e) {
             Threads.post(context, () -> promise.fail(StorageErrors.of(home, "Purging", e)));

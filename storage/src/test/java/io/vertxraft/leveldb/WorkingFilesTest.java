@@ -70,6 +70,15 @@ class WorkingFilesTest {
     final AtomicInteger refusedOpens = new AtomicInteger();
     volatile boolean hasLinks = true;
     volatile boolean syncFails;
+    volatile boolean deleteFails;
+
+    @Override
+    public void delete(Path path) throws IOException {
+      if (deleteFails) {
+        throw new FileSystemException(path.toString(), null, "Operation not permitted");
+      }
+      super.delete(path);
+    }
 
     @Override
     public void link(Path link, Path existing) throws IOException {
@@ -410,5 +419,19 @@ class WorkingFilesTest {
         .isInstanceOfSatisfying(
             StorageException.class, e -> assertThat(e.kind()).isEqualTo(Kind.DISK_FULL));
     assertThat(workingFiles()).hasSize(1);
+  }
+
+  @Test
+  void aScrubFailsWhileALayerCannotBeDeleted() throws Exception {
+    StateFile layer = layers.write(1);
+    disk.deleteFails = true;
+    layer.delete();
+    await(group.purge(0));
+    assertThatThrownBy(() -> await(group.scrub()))
+        .hasMessageContaining(workingFiles().get(0).toString());
+
+    disk.deleteFails = false;
+    await(group.scrub());
+    assertThat(workingFiles()).isEmpty();
   }
 }

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The directory with the working files of all groups of a storage, and the descriptors through
@@ -29,6 +31,8 @@ public final class WorkingDirectory {
 
   /** The least recently read comes first. Nothing waits for the disk while it holds this lock. */
   private final Map<Path, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
+
+  private final Set<Path> undeleted = ConcurrentHashMap.newKeySet();
 
   private long names;
   private volatile boolean exists;
@@ -122,13 +126,22 @@ public final class WorkingDirectory {
     }
   }
 
-  /** Deletes a file if it exists. A failure only costs space until the next start. */
+  /** Deletes a file if it exists. After a failure, it stays until a purge or the next start. */
   void delete(Path file) {
     close(file);
     try {
       FileTrees.delete(files, file);
     } catch (IOException e) {
       LOG.log(System.Logger.Level.WARNING, "could not remove " + file, e);
+      undeleted.add(file);
+    }
+  }
+
+  /** Repeats the deletions that have failed. Blocks. */
+  public void deleteRemains() throws IOException {
+    for (Path file : List.copyOf(undeleted)) {
+      FileTrees.delete(files, file);
+      undeleted.remove(file);
     }
   }
 
