@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -302,6 +303,14 @@ final class GroupTable {
       store.reclaim();
     }
     return true;
+  }
+
+  /** Returns a group that is corrupt, or has not received its lost entries again. */
+  Optional<String> anyDamaged() {
+    return groups.values().stream()
+        .filter(group -> group.refusal != null || group.meta.damaged())
+        .map(group -> group.groupId)
+        .findFirst();
   }
 
   /** Returns false until {@link #trimSome} has deleted the runs up to an index, and ends that. */

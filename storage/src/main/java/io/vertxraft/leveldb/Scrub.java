@@ -18,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -49,6 +50,14 @@ final class Scrub {
     }
     rewriteTables(opened);
     storage.events().rewrite();
+    Optional<String> damaged = onWriter(open -> open.groups().anyDamaged());
+    if (damaged.isPresent()) {
+      throw incomplete(
+          format(
+              "the log of group '%s' is corrupt, so db.damaged and aside-* may hold the only copy"
+                  + " of its entries: let it catch up, or recover it",
+              damaged.get()));
+    }
     DataDirectory.deleteTree(opened.directory().damaged());
     AsideFiles.deleteAll(storage.home());
     Path database = opened.directory().database();

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static io.vertxraft.leveldb.TestLog.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.protocol.Configuration;
@@ -153,6 +154,23 @@ class ScrubTest {
 
       assertThat(FileSearch.containing(home, SECRET)).isEmpty();
       assertThat(await(group.events().read())).containsExactly(KEPT.getBytes(UTF_8));
+    }
+  }
+
+  @Test
+  void theCopiesOfARecoveryStayWhileAnyGroupLacksEntries() throws Exception {
+    try (TestHost host = TestHost.start(home)) {
+      GroupStorage group = host.open("g");
+      GroupStorage other = host.open("other");
+      await(other.discardDamaged("its end is lost"));
+      Path copy = Files.writeString(home.resolve("aside-1-000003.log"), KEPT);
+
+      assertThatThrownBy(() -> await(group.scrub())).hasMessageContaining("group 'other'");
+      assertThat(copy).exists();
+
+      await(other.healed());
+      await(group.scrub());
+      assertThat(copy).doesNotExist();
     }
   }
 }

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  */
 public record PurgeAction(Vertx vertx, AppMember member) implements ClusterAction {
   private static final String EFFECT =
-      " all earlier snapshots and log entries, retained events and cached replies, which cannot be"
-          + " undone";
+      " all earlier snapshots and log entries, retained events, cached replies and copies of corrupt"
+          + " files (db.damaged, aside-*), which cannot be undone";
 
   @Override
   public String name() {
