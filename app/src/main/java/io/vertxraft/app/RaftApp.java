@@ -325,7 +325,7 @@ public final class RaftApp<S> implements Deployable, AppClient {
 
   /**
    * Removes the data that was deleted before this call from the directories of all members. Each
-   * rewrites its files and takes a snapshot, which can delay writes. <b>This cannot be undone:</b>
+   * rewrites its files and takes a snapshot, while writes continue. <b>This cannot be undone:</b>
    * it also discards the earlier snapshots, the retained events and the cached replies of sessions.
    *
    * @return the members that may still hold such data, each with the reason; empty if all have

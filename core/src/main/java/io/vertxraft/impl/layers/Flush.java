@@ -45,28 +45,24 @@ public final class Flush {
   private final List<Segment> old;
   private final Source source;
   private final Lookup lookup;
-  private final boolean rewritesAll;
+  private final Rewrite rewrite;
   private final int segmentBytes;
   private final List<Segment> result = new ArrayList<>();
 
-  private Flush(LayerStore store, Segments old, Source source, Lookup lookup, boolean rewritesAll) {
+  private Flush(LayerStore store, Segments old, Source source, Lookup lookup, Rewrite rewrite) {
     this.store = store;
     this.old = old.list();
     this.source = source;
     this.lookup = lookup;
-    this.rewritesAll = rewritesAll;
+    this.rewrite = rewrite;
     this.segmentBytes = store.sizes().segmentBytes();
   }
 
-  /**
-   * Returns the segments with the changes. Blocks. After a failure, no new file remains.
-   *
-   * @param rewritesAll whether the result must hold no trace of replaced and removed entries
-   */
+  /** Returns the segments with the changes. Blocks. After a failure, no new file remains. */
   public static Segments of(
-      LayerStore store, Segments old, Source source, Lookup lookup, boolean rewritesAll)
+      LayerStore store, Segments old, Source source, Lookup lookup, Rewrite rewrite)
       throws IOException {
-    Flush flush = new Flush(store, old, source, lookup, rewritesAll);
+    Flush flush = new Flush(store, old, source, lookup, rewrite);
     try {
       for (int at = 0; at < flush.old.size(); ) {
         at = flush.writeFrom(at);
@@ -85,7 +81,7 @@ public final class Flush {
 
   /** Writes a segment and those that join it, and returns the position of the next. */
   private int writeFrom(int at) throws IOException {
-    Plan plan = plan(at, rewritesAll);
+    Plan plan = plan(at, rewrite.includes(old.get(at).low()));
     if (!plan.rewrites()) {
       addOnTop(at, plan);
       return at + 1;

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.impl.model.OperatorCalls;
 import io.vertxraft.app.scenarios.large.Shop.Careless;
 import io.vertxraft.app.scenarios.large.Shop.CarelessRead;
 import io.vertxraft.app.scenarios.large.Shop.Clear;
@@ -28,6 +30,7 @@ import io.vertxraft.impl.layers.ReadFailure;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.state.StateBudget;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A state that exceeds its heap limit, between one leader's entries and its files. */
@@ -306,6 +309,26 @@ class LargeStateTest {
     runAll(reader.coldQueries);
 
     assertThat(reply.cause()).isInstanceOf(Rejected.class);
+  }
+
+  @Test
+  void aPurgeRewritesOnePartAtATimeWhileWritesContinue() {
+    fill(MANY, "a");
+    Set<Volume.File> old = Set.copyOf(leader.volume.existing);
+    leader.delaysFlushes = true;
+
+    JsonObject reply = leader.apply(new OperatorCalls.Purge(new JsonObject()));
+    assertThat(reply.getInteger("parts")).isGreaterThan(10);
+    assertThat(leader.apply(new OperatorCalls.Purge(reply))).isEqualTo(reply);
+    while (!reply.getBoolean("done")) {
+      leader.apply(new Fill(0, STEP, "b"));
+      runAll(leader.flushes);
+      reply = leader.apply(new OperatorCalls.Purge(reply));
+    }
+    runAll(leader.flushes);
+
+    assertThat(leader.volume.existing).doesNotContainAnyElementsOf(old);
+    assertThat(leader.read(new Count("a"))).isEqualTo(MANY - STEP);
   }
 
   @Test

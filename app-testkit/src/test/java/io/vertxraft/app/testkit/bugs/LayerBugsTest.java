@@ -44,7 +44,7 @@ class LayerBugsTest {
         bug(
             "a freeze changes the checksum",
             "differ from those that were written",
-            app("state.Table", "rewrites), bytes, checksum,", "rewrites), bytes, checksum + 1,")),
+            app("state.Table", "rewrite), bytes, checksum,", "rewrite), bytes, checksum + 1,")),
         bug(
             "a snapshot omits the changes on the heap",
             "differ",

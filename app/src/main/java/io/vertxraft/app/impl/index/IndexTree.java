@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.rows.ValueForm;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.rows.InvalidData;
 import java.util.Arrays;
 import java.util.Map;
@@ -40,8 +41,8 @@ public record IndexTree(
   }
 
   /** See {@link RowTree#frozen}. */
-  IndexTree frozen(boolean rewrites) {
-    return new IndexTree(definition, entries.frozen(ValueForm.TERMS, rewrites), bytes, duplicates);
+  IndexTree frozen(Rewrite rewrite) {
+    return new IndexTree(definition, entries.frozen(ValueForm.TERMS, rewrite), bytes, duplicates);
   }
 
   /**

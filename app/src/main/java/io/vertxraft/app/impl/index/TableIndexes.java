@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.index;
 import com.fasterxml.jackson.core.JsonToken;
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.types.JsonReader;
+import io.vertxraft.impl.layers.Rewrite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,8 +42,8 @@ public record TableIndexes(List<IndexTree> trees, Set<String> properties) {
   }
 
   /** See {@link RowTree#frozen}. */
-  public TableIndexes frozen(boolean rewrites) {
-    return new TableIndexes(trees.stream().map(tree -> tree.frozen(rewrites)).toList(), properties);
+  public TableIndexes frozen(Rewrite rewrite) {
+    return new TableIndexes(trees.stream().map(tree -> tree.frozen(rewrite)).toList(), properties);
   }
 
   /** Returns the indexes after a change of one row; see {@link IndexTree#with}. */

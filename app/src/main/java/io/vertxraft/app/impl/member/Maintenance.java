@@ -112,25 +112,34 @@ public record Maintenance(Vertx vertx, MaintenanceStep step) {
 
   /** Runs the step in one group, after a check, and returns its number. */
   public Future<Long> run(AppClient group) {
-    return step.run(group, request -> repeat(vertx, group, request))
+    return step.run(group, request -> repeat(vertx, group, reply -> request))
         .recover(cause -> Future.failedFuture(explained(cause)));
   }
 
-  /** Repeats a request until its reply is {@code done}. It also begins the work on a new leader. */
-  static Future<JsonObject> repeat(Vertx vertx, AppClient group, Write<JsonObject> request) {
-    return Future.future(done -> poll(vertx, group, request, done));
+  /**
+   * Sends requests until a reply is {@code done}. They also begin the work on a new leader.
+   *
+   * @param next returns the request that follows a reply; the first follows an empty one
+   */
+  static Future<JsonObject> repeat(
+      Vertx vertx, AppClient group, Function<JsonObject, Write<JsonObject>> next) {
+    return Future.future(done -> poll(vertx, group, next, new JsonObject(), done));
   }
 
   private static void poll(
-      Vertx vertx, AppClient group, Write<JsonObject> request, Promise<JsonObject> done) {
+      Vertx vertx,
+      AppClient group,
+      Function<JsonObject, Write<JsonObject>> next,
+      JsonObject reply,
+      Promise<JsonObject> done) {
     group
-        .apply(request)
+        .apply(next.apply(reply))
         .onComplete(
             (JsonObject report) -> {
               if (report.getBoolean("done")) {
                 done.complete(report);
               } else {
-                vertx.setTimer(PAUSE_MS, timer -> poll(vertx, group, request, done));
+                vertx.setTimer(PAUSE_MS, timer -> poll(vertx, group, next, report, done));
               }
             },
             done::fail);

@@ -83,7 +83,7 @@ public record PurgeAction(Vertx vertx, AppMember member) implements ClusterActio
   }
 
   private Future<Long> begin(AppClient group) {
-    return Maintenance.repeat(vertx, group, new OperatorCalls.Purge(new JsonObject()))
+    return Maintenance.repeat(vertx, group, OperatorCalls.Purge::new)
         .map(0L)
         .recover(cause -> Future.failedFuture(KeyAction.explained(cause, 0)));
   }

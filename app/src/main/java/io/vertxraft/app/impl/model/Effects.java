@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.impl.bytes.Varints;
+import io.vertxraft.impl.layers.Rewrite;
 import java.nio.ByteBuffer;
 
 /**
@@ -96,7 +97,7 @@ public final class Effects {
         case ADD_TIMER -> sink.addTimer(number(), number(), text(), array());
         case REMOVE_TIMER -> sink.removeTimer(number());
         case EMIT -> sink.emit(number(), text(), array());
-        case FREEZE -> sink.freeze(text(), number() != 0);
+        case FREEZE -> sink.freeze(text(), new Rewrite((int) number(), (int) number()));
         case RELEASE_EVENTS -> sink.releaseEvents();
         default -> sink.declare(text(), text());
       }

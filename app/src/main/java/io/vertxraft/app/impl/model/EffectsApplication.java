@@ -6,6 +6,7 @@ import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.Table;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.state.ConvertingState.ConversionFailure;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,12 +88,12 @@ final class EffectsApplication implements Effects.Sink {
    * The entry changes the container no further, so a leader's adopted rows have this base on top.
    */
   @Override
-  public void freeze(String container, boolean rewrites) {
+  public void freeze(String container, Rewrite rewrite) {
     if (counter != null) {
-      counter.freeze(container, rewrites);
+      counter.freeze(container, rewrite);
     }
     if (changesRows) {
-      rows.freeze(container, rewrites);
+      rows.freeze(container, rewrite);
     }
     onFrozen.accept(rows.table(container));
   }

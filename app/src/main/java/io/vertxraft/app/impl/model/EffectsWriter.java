@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.model.Effects.Operation;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.impl.bytes.Varints;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.state.Thrown;
 import java.util.Arrays;
 
@@ -61,8 +62,12 @@ final class EffectsWriter implements RowChanges {
   }
 
   @Override
-  public void freeze(String container, boolean rewrites) {
-    begin(Operation.FREEZE).text(container).number(rewrites ? 1 : 0).requireRoom();
+  public void freeze(String container, Rewrite rewrite) {
+    begin(Operation.FREEZE)
+        .text(container)
+        .number(rewrite.part())
+        .number(rewrite.parts())
+        .requireRoom();
   }
 
   void addTimer(Timer timer) {

@@ -1,8 +1,11 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertxraft.app.impl.format.ModelCapability;
+import io.vertxraft.app.impl.rows.Base;
+import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.Table;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.state.StateAccount;
 import java.util.Comparator;
 import java.util.Map;
@@ -21,6 +24,8 @@ record Freezes(Layering layering, StateAccount account) {
 
   /** Fewer changes than this part of the smallest container are not worth a flush. */
   private static final int PART_OF_SMALLEST = 4;
+
+  private static final int SEGMENTS_PER_REWRITE = 4;
 
   /** A state that has files cannot do without them, even if a member has stated no volume. */
   private boolean isAllowed(ManagedState<?> rows, int formatVersion) {
@@ -74,8 +79,37 @@ record Freezes(Layering layering, StateAccount account) {
       return null;
     }
     EffectsWriter out = EffectsWriter.unlimited(TAG);
-    out.freeze(container.get(), false);
-    fork.managed().freeze(container.get(), false);
+    out.freeze(container.get(), Rewrite.NONE);
+    fork.managed().freeze(container.get(), Rewrite.NONE);
     return out.finish(fork.revisions(), Fork.NO_REPLY);
+  }
+
+  /**
+   * Returns the first part of a rewrite of all files. Each is short, because flushes wait for it.
+   */
+  Rewrite firstRewrite(ManagedState<?> rows) {
+    long partBytes = (long) SEGMENTS_PER_REWRITE * layering.sizes().segmentBytes();
+    return new Rewrite(
+        0, 1 + (int) (rows.sum(table -> table.hasFiles() ? table.totalBytes() : 0) / partBytes));
+  }
+
+  /**
+   * Has one part of the files written again, in the current entry.
+   *
+   * @return false, without a change, while this member is writing another part
+   */
+  boolean rewrite(ManagedState<?> rows, Rewrite part, RowChanges effects) {
+    Map<String, Table> layered = rows.byName();
+    layered.values().removeIf(table -> !table.hasFiles());
+    if (layered.values().stream()
+        .flatMap(table -> table.trees().stream())
+        .anyMatch(tree -> tree.base().filter(Base::isRewriting).isPresent())) {
+      return false;
+    }
+    for (String container : layered.keySet()) {
+      effects.freeze(container, part);
+      rows.freeze(container, part);
+    }
+    return true;
   }
 }

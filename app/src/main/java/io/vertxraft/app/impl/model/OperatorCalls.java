@@ -17,6 +17,7 @@ import io.vertxraft.app.impl.service.Expiry;
 import io.vertxraft.app.impl.service.IdempotencyKeys;
 import io.vertxraft.app.impl.state.ManagedState;
 import io.vertxraft.app.impl.state.StateRecord;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.rows.RowFilter;
 import io.vertxraft.impl.rows.RowIndex;
 import java.time.Instant;
@@ -99,7 +100,8 @@ public final class OperatorCalls {
   }
 
   /**
-   * Removes deleted data from the next snapshot. It is repeated until its reply is {@code done}.
+   * Removes deleted data from the next snapshot. Each reply is the next request, until one is
+   * {@code done}.
    */
   public record Purge(JsonObject get) implements Write<JsonObject>, Supplier<JsonObject> {
     static final String TAG = "$purge";
@@ -176,7 +178,7 @@ public final class OperatorCalls {
               tag,
               Purge.class,
               Purge::new,
-              (rows, write, call) -> JsonObject.of("done", purge(rows, (HandlerCall) call)));
+              (rows, write, call) -> purge(rows, write.get(), (HandlerCall) call));
       default -> null;
     };
   }
@@ -239,17 +241,22 @@ public final class OperatorCalls {
             request.getString("value"));
   }
 
-  /** Returns false, without a change, while erased replies are still stored. */
-  private static boolean purge(ManagedState<?> rows, HandlerCall call) {
+  /** Rewrites the next part of the files, once the erased replies are no longer stored. */
+  private static JsonObject purge(ManagedState<?> rows, JsonObject request, HandlerCall call) {
     if (!ModelCapability.PURGE.isIn(call.moment().formatVersion())) {
       throw new IllegalArgumentException("a purge needs " + ModelCapability.PURGE.remedy());
     }
-    if (new IdempotencyKeys(rows).isErasing()) {
-      return false;
+    Freezes freezes = call.fork().size().freezes();
+    Rewrite next =
+        request.containsKey("part")
+            ? new Rewrite(request.getInteger("part"), request.getInteger("parts"))
+            : freezes.firstRewrite(rows);
+    boolean waits = next.part() == 0 && new IdempotencyKeys(rows).isErasing();
+    int part = next.part() + (!waits && freezes.rewrite(rows, next, call.effects()) ? 1 : 0);
+    if (part == next.parts()) {
+      call.effects().releaseEvents();
     }
-    rows.rewriteFiles(call.effects());
-    call.effects().releaseEvents();
-    return true;
+    return JsonObject.of("done", part == next.parts(), "part", part, "parts", next.parts());
   }
 
   private static <S, C extends Supplier<JsonObject>> Registered<S> call(

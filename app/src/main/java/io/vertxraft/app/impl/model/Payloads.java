@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.rows.KeyBytes;
 import java.nio.ByteBuffer;
 
@@ -57,8 +58,8 @@ public final class Payloads implements Effects.Sink {
   }
 
   @Override
-  public void freeze(String container, boolean rewrites) {
-    add("freeze", container, "rewritesFiles", rewrites);
+  public void freeze(String container, Rewrite rewrite) {
+    add("freeze", container, "rewritesFiles", !rewrite.isNone());
   }
 
   @Override

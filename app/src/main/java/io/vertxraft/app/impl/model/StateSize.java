@@ -116,6 +116,10 @@ final class StateSize {
     return Layering.batchBytes(Long.MAX_VALUE, account);
   }
 
+  Freezes freezes() {
+    return freezes;
+  }
+
   /** Accepts the changes since the last count. */
   void count(long emittedBytes) {
     storedBytes = fork.storedBytes();

@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.rows;
 import io.vertxraft.impl.layers.ChangeCursor;
 import io.vertxraft.impl.layers.Flush;
 import io.vertxraft.impl.layers.LayerStore;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.layers.Segments;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Base<V> {
   private final ValueForm<V> form;
   private final int size;
-  private final boolean rewrites;
+  private final Rewrite rewrite;
   private final AtomicInteger holds = new AtomicInteger();
   private final AtomicBoolean isClaimed = new AtomicBoolean();
 
@@ -33,14 +34,14 @@ public final class Base<V> {
   Base(ValueForm<V> form, Segments files) {
     this.form = form;
     this.size = files.size();
-    this.rewrites = false;
+    this.rewrite = Rewrite.NONE;
     this.files = files;
   }
 
-  Base(LayeredTree<V> frozen, boolean rewrites) {
+  Base(LayeredTree<V> frozen, Rewrite rewrite) {
     this.form = frozen.below().form;
     this.size = frozen.size();
-    this.rewrites = rewrites;
+    this.rewrite = rewrite;
     this.frozen = frozen;
   }
 
@@ -52,7 +53,7 @@ public final class Base<V> {
   /** Writes the files, after the flush of the previous base. Blocks. */
   public Segments write(LayerStore store) throws IOException {
     LayeredTree<V> tree = frozen;
-    return Flush.of(store, tree.below().files(), tree::changesBetween, form.lookup(), rewrites);
+    return Flush.of(store, tree.below().files(), tree::changesBetween, form.lookup(), rewrite);
   }
 
   /** Replaces the frozen changes with the result of {@link #write}; the caller has a hold. */
@@ -73,6 +74,12 @@ public final class Base<V> {
   public long frozenBytes() {
     LayeredTree<V> tree = frozen;
     return tree == null ? 0 : tree.heapBytes();
+  }
+
+  /** Returns whether a pending flush of this base or one below it rewrites files. */
+  public boolean isRewriting() {
+    LayeredTree<V> tree = frozen;
+    return tree != null && (!rewrite.isNone() || tree.below().isRewriting());
   }
 
   /** Returns the number of bases that a read may pass, including this one. */

@@ -1,5 +1,7 @@
 package io.vertxraft.app.impl.rows;
 
+import io.vertxraft.impl.layers.Rewrite;
+
 /** Receives changes of rows as bytes, by the name of their container. */
 public interface RowChanges {
   /** Stores a row, or removes it if the value is null. */
@@ -11,7 +13,7 @@ public interface RowChanges {
   /**
    * Moves the rows and index entries that are on the heap to files. It changes no row.
    *
-   * @param rewrites whether all files are written again, without replaced and removed rows
+   * @param rewrite the files that are written again, without replaced and removed rows
    */
-  default void freeze(String container, boolean rewrites) {}
+  default void freeze(String container, Rewrite rewrite) {}
 }

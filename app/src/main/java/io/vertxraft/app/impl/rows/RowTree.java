@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.rows;
 
 import io.vertxraft.impl.layers.ChangeCursor;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.layers.Segments;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,10 +128,10 @@ public abstract sealed class RowTree<V> implements Iterable<Map.Entry<byte[], V>
   /**
    * Returns the same entries with all changes in a new base, whose flush writes them to files.
    *
-   * @param rewrites whether that flush must leave no replaced or removed entry in any file
+   * @param rewrite the files that this flush writes again
    */
-  public final RowTree<V> frozen(ValueForm<V> form, boolean rewrites) {
+  public final RowTree<V> frozen(ValueForm<V> form, Rewrite rewrite) {
     LayeredTree<V> tree = layered(form);
-    return heapBytes() == 0 && !rewrites ? tree : tree.above(new Base<>(tree, rewrites));
+    return heapBytes() == 0 && rewrite.isNone() ? tree : tree.above(new Base<>(tree, rewrite));
   }
 }

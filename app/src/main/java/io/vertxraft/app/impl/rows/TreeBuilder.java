@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.rows;
 
 import io.vertxraft.impl.layers.Flush;
 import io.vertxraft.impl.layers.LayerStore;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.layers.Segments;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class TreeBuilder<V> {
   public void spill(LayerStore store) throws IOException {
     Segments old = files.orElse(Segments.NONE);
     LayeredTree<V> changes = takeEntries().layered(form);
-    files = Optional.of(Flush.of(store, old, changes::changesBetween, form.lookup(), false));
+    files = Optional.of(Flush.of(store, old, changes::changesBetween, form.lookup(), Rewrite.NONE));
     old.release();
   }
 

@@ -16,6 +16,7 @@ import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.schema.Schema;
 import io.vertxraft.app.impl.types.CallerClasses;
 import io.vertxraft.app.impl.types.Container;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.rows.RetainedRows;
 import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
@@ -275,22 +276,8 @@ public final class ManagedState<S> implements RowChanges {
   }
 
   @Override
-  public void freeze(String container, boolean rewrites) {
-    replace(container, table(container).frozen(rewrites));
-  }
-
-  /**
-   * Has all files written again without replaced and removed rows, as part of the current entry.
-   */
-  public void rewriteFiles(RowChanges effects) {
-    byName()
-        .forEach(
-            (name, table) -> {
-              if (table.hasFiles()) {
-                effects.freeze(name, true);
-                freeze(name, true);
-              }
-            });
+  public void freeze(String container, Rewrite rewrite) {
+    replace(container, table(container).frozen(rewrite));
   }
 
   /** Keeps the files of the current rows and indexes. */

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.app.impl.rows.RowChanges;
 import io.vertxraft.app.impl.rows.RowTree;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.rows.RetainedRows;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,7 @@ public final class RowReaders {
 
     /** An earlier version keeps its own changes, which no flush replaces. */
     @Override
-    public void freeze(String container, boolean rewrites) {
+    public void freeze(String container, Rewrite rewrite) {
       countAll(container);
     }
 

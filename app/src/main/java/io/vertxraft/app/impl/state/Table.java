@@ -8,6 +8,7 @@ import io.vertxraft.app.impl.index.TableIndexes;
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.rows.ValueForm;
 import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.rows.InvalidData;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +42,9 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
   }
 
   /** See {@link RowTree#frozen}. */
-  Table frozen(boolean rewrites) {
+  Table frozen(Rewrite rewrite) {
     return new Table(
-        rows.frozen(ValueForm.ROWS, rewrites), bytes, checksum, indexes.frozen(rewrites));
+        rows.frozen(ValueForm.ROWS, rewrite), bytes, checksum, indexes.frozen(rewrite));
   }
 
   /** Returns whether it has been frozen since it was last cleared. */

@@ -11,6 +11,7 @@ import io.vertxraft.impl.layers.LayerStore;
 import io.vertxraft.impl.layers.LayerWriter;
 import io.vertxraft.impl.layers.Lookup;
 import io.vertxraft.impl.layers.ReadFailure;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.layers.Segments;
 import io.vertxraft.impl.layers.StateFile;
 import io.vertxraft.impl.state.BlockCache;
@@ -21,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -116,7 +118,7 @@ class LayeredTreeTest {
         return;
       }
       boolean freezes = log.nextInt(6) == 0;
-      tree = freezes ? tree.frozen(form, log.nextInt(10) == 0) : tree;
+      tree = freezes ? tree.frozen(form, new Rewrite(0, log.nextInt(10) == 0 ? 2 : 0)) : tree;
       if (freezes && tree.base().orElseThrow().claimFlush()) {
         unflushed.add(Version.of(tree, expected));
       }
@@ -144,7 +146,7 @@ class LayeredTreeTest {
       Segments old = now.tree().base().orElseThrow().files();
       // A flush without changes shares all layers.
       Segments shared =
-          Flush.of(store, old, (low, high) -> Layer.scan(List.of()), form.lookup(), false);
+          Flush.of(store, old, (low, high) -> Layer.scan(List.of()), form.lookup(), Rewrite.NONE);
       RowTree<V> loaded = RowTree.of(form, Layer.scan(changes), shared);
       Layer.release(changes);
       assertThat(loaded.heapBytes()).isEqualTo(now.tree().heapBytes());
@@ -217,8 +219,12 @@ class LayeredTreeTest {
 
   private FileHold hold = new FileHold();
 
-  private RowTree<byte[]> flushed(RowTree<byte[]> tree, boolean rewrites) throws IOException {
-    RowTree<byte[]> frozen = tree.frozen(ValueForm.ROWS, rewrites);
+  private RowTree<byte[]> flushed(RowTree<byte[]> tree) throws IOException {
+    return flushed(tree, Rewrite.NONE);
+  }
+
+  private RowTree<byte[]> flushed(RowTree<byte[]> tree, Rewrite rewrite) throws IOException {
+    RowTree<byte[]> frozen = tree.frozen(ValueForm.ROWS, rewrite);
     Base<byte[]> base = frozen.base().orElseThrow();
     base.flushed(base.write(store));
     FileHold earlier = hold;
@@ -230,8 +236,7 @@ class LayeredTreeTest {
   private RowTree<byte[]> stored(int rows) throws IOException {
     return flushed(
         RowTree.ofSorted(
-            IntStream.range(0, rows).mapToObj(i -> Map.entry(key(i), new byte[10])).toList()),
-        false);
+            IntStream.range(0, rows).mapToObj(i -> Map.entry(key(i), new byte[10])).toList()));
   }
 
   private static RowTree<byte[]> without(RowTree<byte[]> tree, IntStream numbers) {
@@ -268,12 +273,12 @@ class LayeredTreeTest {
     for (int i = 0; i < 10_000; i += 100) {
       tree = tree.with(key(i), new byte[10], new byte[] {1});
     }
-    tree = flushed(tree, false);
+    tree = flushed(tree);
 
     assertThat(files.existing).containsAll(before);
 
-    tree = flushed(without(tree, IntStream.range(0, 10_000).filter(i -> i % 8 > 0)), false);
-    tree = flushed(without(tree, IntStream.range(0, 10_000).filter(i -> i % 16 > 0)), false);
+    tree = flushed(without(tree, IntStream.range(0, 10_000).filter(i -> i % 8 > 0)));
+    tree = flushed(without(tree, IntStream.range(0, 10_000).filter(i -> i % 16 > 0)));
 
     assertThat(layersOf(tree)).hasSizeLessThan(before.size() / 4);
   }
@@ -287,13 +292,27 @@ class LayeredTreeTest {
     for (int i = 0; i < 50; i++) {
       tree = tree.with(("tail" + i).getBytes(UTF_8), null, first).with(key(2 + i), null, first);
     }
-    tree =
-        flushed(flushed(tree, false).with(secret, first, null).with(key(1), secret, first), false);
+    tree = flushed(flushed(tree).with(secret, first, null).with(key(1), secret, first));
     assertThat(allFiles()).contains("secret");
 
-    flushed(tree, true);
+    flushed(tree, new Rewrite(0, 1));
 
     assertThat(allFiles()).contains("tail").doesNotContain("secret");
+  }
+
+  @Test
+  void eachPartOfARewriteReplacesSomeFilesAndAllPartsReplaceAll() throws IOException {
+    RowTree<byte[]> tree = stored(5_000);
+    Set<StateFile> old = new HashSet<>(files.existing);
+
+    for (int part = 0; part < 4; part++) {
+      int before = old.size();
+      tree = flushed(tree.with(key(part), tree.get(key(part)), null), new Rewrite(part, 4));
+      old.retainAll(files.existing);
+      assertThat(before - old.size()).isBetween(1, files.existing.size() / 2);
+    }
+
+    assertThat(old).isEmpty();
   }
 
   private String allFiles() throws IOException {
@@ -310,7 +329,7 @@ class LayeredTreeTest {
   void aFlushThatFailsAtAnyOperationLeavesNoFileAndCanBeRepeated() throws IOException {
     RowTree<byte[]> tree =
         without(stored(400), IntStream.range(90, 200)).with(key(399), new byte[10], new byte[1]);
-    RowTree<byte[]> frozen = tree.frozen(ValueForm.ROWS, false);
+    RowTree<byte[]> frozen = tree.frozen(ValueForm.ROWS, Rewrite.NONE);
     Base<byte[]> base = frozen.base().orElseThrow();
     Set<StateFile> before = Set.copyOf(files.existing);
     int failures = 0;
@@ -346,7 +365,7 @@ class LayeredTreeTest {
   @Test
   void aKeyMayExceedTheOffsetsOfABlock() throws IOException {
     byte[] key = new byte[100_000];
-    RowTree<byte[]> tree = flushed(stored(3).with(key, null, new byte[] {7}), false);
+    RowTree<byte[]> tree = flushed(stored(3).with(key, null, new byte[] {7}));
 
     assertThat(tree.get(key)).containsExactly(7);
     assertThat(tree.stream()).hasSize(4);

@@ -12,6 +12,7 @@ import io.vertxraft.impl.layers.LayerSizes;
 import io.vertxraft.impl.layers.LayerStore;
 import io.vertxraft.impl.layers.LayerWriter;
 import io.vertxraft.impl.layers.Lookup;
+import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.layers.Segments;
 import io.vertxraft.impl.layers.StateFile;
 import io.vertxraft.impl.rows.RowIndex;
@@ -74,7 +75,11 @@ class LayerRowsTest {
     NavigableMap<String, String> recent = new TreeMap<>(Map.of("10", "", "40", "new", "69", "new"));
     Segments segments =
         Flush.of(
-            store, Segments.NONE, (low, high) -> changes(old, 1, low, high), Lookup.KEY, false);
+            store,
+            Segments.NONE,
+            (low, high) -> changes(old, 1, low, high),
+            Lookup.KEY,
+            Rewrite.NONE);
     assertThat(segments.list()).hasSizeGreaterThan(2);
     StoredTree tree =
         StoredTree.of(
