@@ -179,8 +179,8 @@
  * <ul>
  *   <li>A host stops pinging while its storage has stalled or one of its event loops is blocked, so
  *       that other nodes take over its quiescent groups. Stalled storage is tolerated for longer
- *       while another host reports a slow disk. After a pause of its own, it reads the queued pings
- *       before it declares any peer down.
+ *       while most other hosts report slow disks. After a pause of its own, it reads the queued
+ *       pings before it declares any peer down.
  *   <li>A host runs at most {@code campaignsMax} elections at a time, first for groups that callers
  *       wait for. When a node fails, it keeps at most that many of the affected groups awake at a
  *       time, so most groups sleep through a brief outage. While its timers or pings are late, it

@@ -7,6 +7,7 @@ import io.vertxraft.tools.verification.host.SimHost;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -75,11 +76,39 @@ class SlowHostsTest {
   }
 
   @Test
-  void twoStuckHostsAreNotTakenForSlowForEver() {
-    hosts.host("n1").stallDisk(600_000);
-    hosts.host("n2").stallDisk(600_000);
+  void stuckHostsAreNotTakenForSlowForEver() {
+    hosts.hosts().forEach(host -> host.stallDisk(600_000));
     write("g0");
-    hosts.require(
-        () -> !hosts.host("n3").api().parts().liveness().isUp("n1"), 70_000, "n1 counts as down");
+    hosts.require(() -> !isUp("n1"), 70_000, "n1 counts as down");
+  }
+
+  private boolean isUp(String nodeId) {
+    return hosts.host("n3").api().parts().liveness().isUp(nodeId);
+  }
+
+  @Test
+  void oneSlowPeerDoesNotKeepAStuckHostUp() {
+    OperatedHosts.leadAll(hosts, "n3");
+    hosts.host("n1").stallDisk(600_000);
+    hosts.host("n2").machine().disk().latency(800_000_000, 0);
+    for (int i = 0; i < 5; i++) {
+      hosts.await(write("g0"));
+    }
+    assertThat(isUp("n1")).isFalse();
+  }
+
+  @Test
+  void aStuckHostStaysDownWhenItsPeersBecomeSlow() {
+    OperatedHosts.leadAll(hosts, "n3");
+    hosts.host("n1").stallDisk(40_000);
+    write("g0");
+    hosts.require(() -> !isUp("n1"), 5_000, "n1 counts as down");
+
+    Stream.of("n2", "n3").forEach(id -> hosts.host(id).machine().disk().latency(800_000_000, 0));
+    for (int i = 0; i < 5; i++) {
+      write("g0");
+      assertThat(hosts.runUntil(() -> isUp("n1"), 1_000)).isFalse();
+    }
+    hosts.require(() -> isUp("n1"), 40_000, "n1 returns with its disk");
   }
 }

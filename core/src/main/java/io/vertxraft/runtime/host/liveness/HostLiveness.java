@@ -320,7 +320,7 @@ public final class HostLiveness implements NodeLiveness {
     grace.ran(now);
     absences.ran();
     if (grace.remaining(now) == 0) {
-      stall = stalls.check(isAnyDiskSlow(now), now);
+      stall = stalls.check(areMostDisksSlow(now), now);
     }
     states.tick(now);
     for (PeerHost peer : peers()) {
@@ -334,9 +334,10 @@ public final class HostLiveness implements NodeLiveness {
     }
   }
 
-  private boolean isAnyDiskSlow(long now) {
-    return peers().stream()
-        .anyMatch(peer -> peer.isDiskSlow() && now - peer.lastContact() < timeoutNanos);
+  private boolean areMostDisksSlow(long now) {
+    List<PeerHost> live =
+        peers().stream().filter(peer -> now - peer.lastContact() < timeoutNanos).toList();
+    return 2 * live.stream().filter(PeerHost::isDiskSlow).count() > live.size();
   }
 
   private void ping(PeerHost peer, long now) {

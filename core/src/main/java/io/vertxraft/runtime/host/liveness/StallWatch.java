@@ -15,6 +15,7 @@ final class StallWatch {
   private final long storageNanosMax;
   private boolean isDiskSlow;
   private long slowUntil;
+  private boolean isStorageStalled;
 
   StallWatch(RaftOptions timing, List<ReplicaLoop> loops, GroupCatalog catalog) {
     long stallMs = timing.getStorageStallMs();
@@ -32,10 +33,10 @@ final class StallWatch {
   /**
    * Returns what has stalled, or null.
    *
-   * @param isPeerSlow whether another host has a slow disk too. Elections in all idle groups would
-   *     then only add writes, so each group decides when it is next written to.
+   * @param arePeersSlow whether most other hosts have slow disks too. Elections in all idle groups
+   *     would then only add writes, so each group decides when it is next written to.
    */
-  String check(boolean isPeerSlow, long now) {
+  String check(boolean arePeersSlow, long now) {
     long storageNanos = catalog.stalledNanos();
     boolean isStuck = storageNanos / Eligibility.STUCK_STALLS >= storageNanosMax;
     if (storageNanos >= storageNanosMax / 4 && !isStuck) {
@@ -44,7 +45,9 @@ final class StallWatch {
       slowUntil = now + Math.max(storageNanos, storageNanosMax);
     }
     isDiskSlow = isDiskSlow && now - slowUntil < 0;
-    if (isStuck || (storageNanos >= storageNanosMax && !isPeerSlow)) {
+    isStorageStalled =
+        storageNanos >= storageNanosMax && (isStorageStalled || isStuck || !arePeersSlow);
+    if (isStorageStalled) {
       return storageNanos == Long.MAX_VALUE
           ? "its storage has failed"
           : "its storage does not finish its writes";

@@ -47,7 +47,8 @@ final class HostBugs {
             "stalled-host-answers-pings",
             "tikv 18916",
             "L4",
-            runtime("host.liveness.HostLiveness", "stalls.check(isAnyDiskSlow(now), now)", "null")),
+            runtime(
+                "host.liveness.HostLiveness", "stalls.check(areMostDisksSlow(now), now)", "null")),
         bug(
             "returning-follower-never-repaired",
             "cockroach 9446",
