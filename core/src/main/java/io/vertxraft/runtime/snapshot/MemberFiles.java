@@ -120,6 +120,11 @@ final class MemberFiles implements StateFiles {
     }
   }
 
+  /** Returns whether a write has failed, and waits for its next attempt. */
+  boolean isUnwritable() {
+    return retry != null;
+  }
+
   private void answer() {
     retry = null;
     retriedAt = scheduler.nanoTime();

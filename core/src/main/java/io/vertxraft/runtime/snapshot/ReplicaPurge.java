@@ -84,7 +84,10 @@ final class ReplicaPurge {
     SnapshotCatalog catalog = stores.catalog();
     long newest = catalog.newestIndex();
     if (newest < snapshotIndex) {
-      return awaits("a snapshot, which fails or has no disk space");
+      return awaits(
+          parts.core().witnesses().safeIndex() < snapshotIndex
+              ? "a member with data, which is down or lacks entries that this witness keeps"
+              : "a snapshot, which fails or has no disk space");
     }
     if (catalog.keepsFallback()) {
       return awaits("the verification of its layers, which follows a start");

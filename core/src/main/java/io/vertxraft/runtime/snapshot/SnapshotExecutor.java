@@ -746,8 +746,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
   }
 
+  /** A save makes no progress while the flush that it waits for cannot write. */
   boolean isBusy() {
-    return save != null || installer.download() != null || isLoading();
+    boolean saves = save != null && files.filter(MemberFiles::isUnwritable).isEmpty();
+    return saves || installer.download() != null || isLoading();
   }
 
   // --- status -----------------------------------------------------------------------------------

@@ -11,6 +11,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.StateMachine;
 import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.runtime.DirectoryGroup;
@@ -335,5 +336,43 @@ class StateInFilesTest {
     Future<Void> due = states.get("n1").files.whenWritable(FULL);
     group.node("n1").close();
     assertThat(group.failureOf(due)).isInstanceOf(Rejected.class);
+  }
+
+  @Test
+  void aPurgeWaitsForASlowSaveButNotForAFlushOnAFullDisk() throws IOException {
+    startAll(options -> {}, "n1");
+    files("n1").saveDelay = () -> after(100 * SECOND).compose(slow -> failingFlush());
+    Future<Map<String, String>> purged = group.node("n1").purge();
+    group.advance(90_000);
+    assertThat(purged.isComplete()).isFalse();
+
+    group.advance(80_000);
+    assertThat(purged.result()).containsOnlyKeys("n1");
+    assertThat(purged.result().get("n1")).contains("no disk space");
+  }
+
+  private Future<Void> failingFlush() {
+    IOException full =
+        new IOException(new StorageException(StorageException.Kind.DISK_FULL, "full"));
+    return states.get("n1").files.whenWritable(full).compose(due -> failingFlush());
+  }
+
+  @Test
+  void thePurgeOfAWitnessBlamesTheMemberThatIsDown() {
+    group = new DirectoryGroup("n1", "n2", "n3");
+    group.options =
+        all ->
+            all.setMembers(
+                List.of(
+                    DirectoryGroup.member("n1"),
+                    DirectoryGroup.member("n2"),
+                    DirectoryGroup.member("n3").asWitness()));
+    group.directory("n3").evaluating = counter -> StateMachine.witness();
+    group.startAll();
+    group.crash("n2");
+
+    Future<Map<String, String>> purged = group.node("n1").purge();
+    group.advance(70_000);
+    assertThat(purged.result().get("n3")).contains("a member with data");
   }
 }
