@@ -259,7 +259,8 @@ public final class HostRuntime
                       cluster,
                       catalog,
                       stored,
-                      replicas::size);
+                      replicas::size,
+                      replicas::isAnyRecovering);
               NodeFactory factory =
                   new NodeFactory(contexts, storage, transport, liveness, HostBudgets.of(options));
               HostParts parts =

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -46,6 +47,7 @@ public final class HostLiveness implements NodeLiveness {
   private final KnownCluster cluster;
   private final GroupCatalog catalog;
   private final IntSupplier replicas;
+  private final BooleanSupplier isAnyRecovering;
   private final long timeoutNanos;
   private final long intervalNanos;
   private final long epoch;
@@ -61,6 +63,7 @@ public final class HostLiveness implements NodeLiveness {
   private volatile Map<String, PeerHost> peers = Map.of();
   private volatile int flags;
   private boolean isRestarting = true;
+  private boolean isCatchingUp = true;
   private String stall;
   private long pings;
   private AbsenceLog absences;
@@ -75,7 +78,8 @@ public final class HostLiveness implements NodeLiveness {
       KnownCluster cluster,
       GroupCatalog catalog,
       HostRecord stored,
-      IntSupplier replicas) {
+      IntSupplier replicas,
+      BooleanSupplier isAnyRecovering) {
     this.options = options;
     this.scheduler = contexts.host();
     this.endpoint = endpoint;
@@ -84,6 +88,7 @@ public final class HostLiveness implements NodeLiveness {
     this.cluster = cluster;
     this.catalog = catalog;
     this.replicas = replicas;
+    this.isAnyRecovering = isAnyRecovering;
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timing().getElectionTimeoutMs());
     this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing().getHeartbeatIntervalMs());
     this.epoch = 1 + scheduler.random(Long.MAX_VALUE);
@@ -322,6 +327,7 @@ public final class HostLiveness implements NodeLiveness {
     if (grace.remaining(now) == 0) {
       stall = stalls.check(areMostDisksSlow(now), now);
     }
+    isCatchingUp = isCatchingUp && (isRestarting || isAnyRecovering.getAsBoolean());
     states.tick(now);
     for (PeerHost peer : peers()) {
       if (judge(peer, now)) {
@@ -356,6 +362,7 @@ public final class HostLiveness implements NodeLiveness {
             replicas.getAsInt(),
             flags
                 | (isRestarting ? Ping.RESTARTING : 0)
+                | (isCatchingUp ? Ping.CATCHING_UP : 0)
                 | (catalog.room().low() ? Ping.DISK_FULL : 0)
                 | (stalls.isDiskSlow() ? Ping.DISK_SLOW : 0),
             (int) timing().getElectionTimeoutMs(),

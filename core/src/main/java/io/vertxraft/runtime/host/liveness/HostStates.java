@@ -55,9 +55,13 @@ final class HostStates {
     own.limits(own.limitsFor(own.limits().heap(), catalog.volumeBytes()));
   }
 
-  /** A host that opens or closes its replicas counts only some of them. */
   private static boolean reports(PeerHost peer) {
-    return peer.isUp() && !peer.isRestarting();
+    return peer.isUp() && countsAll(peer);
+  }
+
+  /** A host that opens or closes its replicas, or lets them catch up, counts only a part. */
+  private static boolean countsAll(PeerHost peer) {
+    return !peer.isRestarting() && !peer.isCatchingUp();
   }
 
   /** Call before each round of pings. */
@@ -92,14 +96,22 @@ final class HostStates {
   /** Takes the last ping of a peer. */
   void heard(PeerHost sender, Ping.States states) {
     sender.states().budget().limits(states.limits());
-    if (!sender.isRestarting()) {
-      sender.states().reported(states.size());
-    }
     for (PeerHost peer : peers.get()) {
       if (!reports(peer)) {
         StateBytes growth = states.unreported().getOrDefault(peer.nodeId(), StateBytes.ZERO);
         peer.states().announced(sender.nodeId(), growth);
       }
+    }
+    if (countsAll(sender)) {
+      sender.states().reported(states.size());
+    } else {
+      // Only raises the estimate. The loop above has withdrawn the previous excess.
+      StateBytes excess = states.size().minus(sender.states().budget().size());
+      sender
+          .states()
+          .announced(
+              sender.nodeId(),
+              new StateBytes(Math.max(0, excess.heap()), Math.max(0, excess.total())));
     }
   }
 }

@@ -80,6 +80,11 @@ public final class PeerHost {
     return last != null && (last.flags() & Ping.DISK_FULL) != 0;
   }
 
+  /** Returns whether a replica has not caught up with its leader since the host started. */
+  boolean isCatchingUp() {
+    return last != null && (last.flags() & Ping.CATCHING_UP) != 0;
+  }
+
   boolean isDiskSlow() {
     return last != null && (last.flags() & Ping.DISK_SLOW) != 0;
   }

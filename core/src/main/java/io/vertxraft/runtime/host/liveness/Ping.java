@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * @param echoEpoch the epoch of the last ping that the sender has received, or 0
  * @param echoSentAt the send time of that ping
  * @param ledHash the hash of the groups that the sender leads and the receiver replicates
- * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING}, {@link #RESTARTING}, {@link #DISK_FULL}
- *     and {@link #DISK_SLOW}
+ * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING}, {@link #RESTARTING}, {@link
+ *     #DISK_FULL}, {@link #DISK_SLOW} and {@link #CATCHING_UP}
  * @param sender the sender's address and priority
  */
 record Ping(
@@ -99,6 +99,7 @@ record Ping(
   static final int RESTARTING = 1 << 2;
   static final int DISK_FULL = 1 << 3;
   static final int DISK_SLOW = 1 << 4;
+  static final int CATCHING_UP = 1 << 5;
 
   private static final int FIXED_BYTES = 77;
 

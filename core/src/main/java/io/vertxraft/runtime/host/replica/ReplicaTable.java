@@ -88,6 +88,11 @@ public final class ReplicaTable {
     return size;
   }
 
+  /** Returns whether a replica is still opening or catching up after the host's start. */
+  public boolean isAnyRecovering() {
+    return replicas.values().stream().anyMatch(each -> each.isReopening() || each.isRecovering());
+  }
+
   /** Returns whether a group was destroyed; identity 0 matches any. */
   public boolean isDestroyed(String groupId, long identity) {
     return tombstones(groupId).stream()

@@ -1,6 +1,7 @@
 package io.vertxraft.tools.verification.capacity;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.StateMachine;
@@ -20,6 +21,12 @@ final class SizedState implements StateMachine, CountedState, EvaluatingState {
   private StateBytes applied = StateBytes.ZERO;
   private StateBytes fork = StateBytes.ZERO;
   private int questions;
+  private final boolean hangs;
+
+  /** Creates a state, which never finishes a batch if it hangs. */
+  SizedState(boolean hangs) {
+    this.hangs = hangs;
+  }
 
   /** Returns a command, which is also its effect. */
   static Buffer adding(long heapBytes, long totalBytes) {
@@ -55,6 +62,9 @@ final class SizedState implements StateMachine, CountedState, EvaluatingState {
 
   @Override
   public Future<List<Buffer>> apply(List<Command> batch) {
+    if (hangs) {
+      return Promise.<List<Buffer>>promise().future();
+    }
     List<Buffer> replies = new ArrayList<>();
     for (Command command : batch) {
       Buffer effects = command.payload();

@@ -11,6 +11,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.state.StateBytes;
+import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.tools.verification.host.SimHost;
 import io.vertxraft.tools.verification.host.SimHosts;
 import java.util.HashMap;
@@ -34,10 +35,12 @@ class StateLimitsTest {
 
   private final SimHosts sim = new SimHosts(1, 5, new RaftHostOptions()).withoutOracles();
   private final Map<String, SizedState> states = new HashMap<>();
+  private boolean newStatesHang;
 
   private void configure(long... volumes) {
     sim.stateMachines(
-        (nodeId, groupId) -> states.compute(nodeId + groupId, (key, old) -> new SizedState()));
+        (nodeId, groupId) ->
+            states.compute(nodeId + groupId, (key, old) -> new SizedState(newStatesHang)));
     for (int i = 0; i < sim.hosts().size(); i++) {
       SimHost host = sim.hosts().get(i);
       host.options().getGroupDefaults().setStateBytesMax(HEAP);
@@ -244,6 +247,31 @@ class StateLimitsTest {
       restart("n2", "n3", "n4", "n5");
       assertThat(grow.apply("a", 15)).contains("n1 allows");
       assertThat(grow.apply("a", 9)).isEmpty();
+    }
+
+    @Test
+    void aHostThatReturnsKeepsItsEstimateUntilItHasCaughtUp() {
+      start(0);
+      sim.host("n1").kill();
+      sim.run(5_000);
+      assertThat(add(group("a"), 60 * MIB, 0)).isEmpty();
+
+      newStatesHang = true;
+      sim.host("n1").start();
+      HostLiveness observer = sim.host("n4").api().parts().liveness();
+      sim.require(() -> observer.isUp("n1") && !observer.isRestarting("n1"), 9_000, "n1 is open");
+      sim.run(1_000);
+      sim.host("n1").kill();
+      sim.run(5_000);
+      assertThat(add(group("b"), 50 * MIB, 0)).contains("n1 allows");
+
+      newStatesHang = false;
+      sim.host("n1").start();
+      sim.run(15_000);
+      // No leader charges this, so only the host's reports can show it.
+      sim.await(sim.api("n1").stopReplica("a"));
+      sim.run(1_000);
+      assertThat(observer.stateOf("n1").bytes()).isZero();
     }
 
     @Test
