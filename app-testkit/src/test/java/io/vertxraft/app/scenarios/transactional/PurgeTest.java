@@ -222,6 +222,7 @@ class PurgeTest {
     assertThat(traces()).isNotEmpty().allMatch(file -> file.startsWith(directory.resolve("n3")));
 
     hosts.get(2).host().startReplica("all").await();
+    hosts.get(2).host().replica("all").whenReady().await();
     assertThat(first.purge().await()).isEmpty();
     assertThat(traces()).isEmpty();
     assertThat(first.group("remote").read(new Size()).await()).isEqualTo(10);
