@@ -363,6 +363,22 @@ class WorkingFilesTest {
   }
 
   @Test
+  void aDownloadDoesNotAppendToAStaleLink() throws Exception {
+    Layers shorter = new Layers(group.snapshots(), 100);
+    StateFile shared = shorter.write(1);
+    await(await(group.snapshots().receive(layers.manifest(20, 1))).close());
+    Path source = workingFiles().get(0);
+    Files.createLink(receiving().resolve("files/" + Layers.name(0)), source);
+
+    assertThat(layers.receive(20, 1)).containsExactly(1);
+    assertThat(source).hasSize(shared.bytes());
+  }
+
+  private Path receiving() {
+    return new SnapshotPaths(directory, "g1").receiving();
+  }
+
+  @Test
   void aTransferVerifiesOnlyTheLayersThatItReads() throws Exception {
     layers.save(10, layers.write(1), layers.write(2), layers.write(3));
     corrupt(10, 2);

@@ -25,7 +25,8 @@ import java.util.TreeMap;
  * of published snapshots.
  *
  * <p>Every kept file is read and hashed, except for a layer that can be linked again. An incomplete
- * file is kept only if the manifest of the earlier draft describes the same file.
+ * file is kept only if the manifest of the earlier draft describes the same file, and it is no
+ * layer: a layer may be a link, through which an append would change a snapshot and the state.
  */
 final class ReceiveTask extends SteppedTask<SnapshotDraft> {
   private static final System.Logger LOG = Logs.of(ReceiveTask.class);
@@ -151,7 +152,10 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
   private boolean adopt(Path path, SnapshotFile wanted) throws IOException {
     hash = hash == null ? new FileHash(files, path) : hash;
     boolean complete = hash.bytes() == wanted.bytes();
-    boolean begun = hash.bytes() < wanted.bytes() && wanted.equals(begunByName.get(wanted.name()));
+    boolean begun =
+        hash.bytes() < wanted.bytes()
+            && !WorkingFiles.isLayer(wanted)
+            && wanted.equals(begunByName.get(wanted.name()));
     if ((complete || begun) && !hash.step()) {
       return false;
     }
@@ -167,6 +171,11 @@ final class ReceiveTask extends SteppedTask<SnapshotDraft> {
   }
 
   private void describe() throws IOException {
+    if (!described && !begunByName.isEmpty()) {
+      // A deleted link must not return under the new manifest, where it could pass as incomplete.
+      files.sync(SnapshotPaths.files(draft));
+      FileTrees.sync(files, content.directories());
+    }
     if (!described) {
       ManifestFile.write(files, draft, manifest);
       files.sync(draft);
