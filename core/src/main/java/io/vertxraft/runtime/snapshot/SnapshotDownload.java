@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.SnapshotOptions;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.LogHistory;
 import io.vertxraft.protocol.SnapshotReply;
@@ -184,6 +185,10 @@ final class SnapshotDownload implements DownloadWriter.Listener {
   /** Returns the id of the current source. */
   String source() {
     return source;
+  }
+
+  boolean hasLayers() {
+    return manifest != null && WorkingFiles.layerBytes(manifest) > 0;
   }
 
   /** Returns the snapshot's last index, or 0 until the manifest has arrived. */

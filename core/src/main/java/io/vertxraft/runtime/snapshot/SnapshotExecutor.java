@@ -639,10 +639,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   }
 
   @Override
-  public void notFetched(String source, Throwable cause) {
+  public void notFetched(SnapshotDownload download, Throwable cause) {
     String what = "no snapshot was fetched: " + cause.getMessage();
-    report.failed(source, what);
-    if (files.isPresent() && SnapshotCatalog.isFull(cause)) {
+    report.failed(download.source(), what);
+    if (download.hasLayers() && SnapshotCatalog.isFull(cause)) {
       // The budget keeps no space for a whole state in files.
       reclaimer.freeExpendable();
     }

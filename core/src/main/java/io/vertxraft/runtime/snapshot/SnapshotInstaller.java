@@ -50,7 +50,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
     void arrivedLate(SnapshotManifest manifest);
 
     /** Reports that the download has failed; the next attempt follows after a backoff. */
-    void notFetched(String source, Throwable cause);
+    void notFetched(SnapshotDownload download, Throwable cause);
 
     /** Reports that the download was cancelled because it is no longer needed. */
     void cancelled();
@@ -327,12 +327,12 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
 
   @Override
   public void failed(Throwable cause, boolean bySources) {
-    String source = download.source();
+    SnapshotDownload failed = download;
     end();
     long longest = bySources ? WAIT_FOR_SOURCES_NANOS : WAIT_LONGEST_NANOS;
     wait = wait == 0 ? WAIT_FIRST_NANOS : Math.min(2 * wait, longest);
     notBefore = parts.scheduler().nanoTime() + wait;
-    listener.notFetched(source, cause);
+    listener.notFetched(failed, cause);
     failRepair(cause);
   }
 

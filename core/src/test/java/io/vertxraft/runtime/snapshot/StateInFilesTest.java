@@ -15,6 +15,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.runtime.DirectoryGroup;
+import io.vertxraft.runtime.MemorySnapshots;
 import io.vertxraft.runtime.MemoryWorkingFiles;
 import io.vertxraft.spi.DiskBudget;
 import io.vertxraft.spi.Room;
@@ -30,6 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a member does about the corruption, the disk space and the size of a state in files. */
 class StateInFilesTest {
@@ -301,6 +304,26 @@ class StateInFilesTest {
         .directory("n1")
         .room(new Room(false, 1L << 30, "", 1L << 31, 1_000, new DiskBudget(bytes, 0, 1_000)));
     group.advance(3_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 2"})
+  void onlyADownloadOfLayersFreesOlderSnapshots(boolean hasLayers, int kept) throws IOException {
+    startThree();
+    group.increment("n1");
+    group.until(() -> group.counter("n3").count == 2);
+    group.await(group.node("n3").snapshot());
+    if (!hasLayers) {
+      states.get("n1").layers.clear();
+    }
+    MemorySnapshots snapshots = group.directory("n3").snapshots;
+    snapshots.fault(MemorySnapshots.Step.RECEIVE, MemorySnapshots.Fault.FAILS);
+    files("n3").corruptionHandler.accept(new IOException("a hash differs"));
+    group.increment("n1");
+    group.advance(20_000);
+
+    assertThat(snapshots.calls).containsKey(MemorySnapshots.Step.RECEIVE);
+    assertThat(snapshots.list()).hasSize(kept);
   }
 
   @Test
