@@ -424,6 +424,20 @@ class WorkingFilesTest {
   }
 
   @Test
+  void aLowDiskTakesTheMissingLayersThatFit() throws Exception {
+    layers.save(10, layers.write(1), layers.write(2));
+    long floor = DiskSpaceGuard.snapshotFloorBytes(TestLog.options(directory).settings());
+    free.set(floor + LAYER_BYTES);
+    await(group.write(TestLog.append(1, 1, 1, 10)));
+    Await.until(() -> group.room().low());
+
+    assertThat(layers.receive(20, 1, 2, 3)).containsExactly(3);
+    assertThatThrownBy(() -> layers.receive(30, 1, 4, 5))
+        .isInstanceOfSatisfying(
+            StorageException.class, e -> assertThat(e.kind()).isEqualTo(Kind.DISK_FULL));
+  }
+
+  @Test
   void aFlushMayUseWhatASnapshotMayAndLeavesNothingWhenItFails() throws Exception {
     long floor = DiskSpaceGuard.snapshotFloorBytes(TestLog.options(directory).settings());
     free.set(floor + LAYER_BYTES);

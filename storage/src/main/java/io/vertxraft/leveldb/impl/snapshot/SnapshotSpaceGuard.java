@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.snapshot;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.leveldb.impl.directory.DiskQuota;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
@@ -41,12 +42,13 @@ public final class SnapshotSpaceGuard {
 
   /**
    * Checks the space before a snapshot is received. That of a witness needs none, and frees some.
+   * One with layers may need little, which is checked once it is known.
    *
    * @throws StorageException DISK_FULL if disk space is low
    */
   public void requireNotLow(SnapshotManifest manifest) {
     Room room = logRoom.get();
-    if (room.low() && manifest.hasState()) {
+    if (room.low() && manifest.hasState() && WorkingFiles.layerBytes(manifest) == 0) {
       throw SnapshotErrors.full(home.resolve(SnapshotPaths.ROOT), room.reason());
     }
   }
