@@ -30,8 +30,8 @@ final class MemberFiles implements StateFiles {
     /** Returns the reader of the latest load; called on any thread. */
     StoredReader reader();
 
-    /** Frees whatever disk space can be freed. */
-    void lacksSpace();
+    /** Frees whatever disk space can be freed, because a write has failed for lack of it. */
+    void lacksSpace(Throwable cause);
 
     /** Reports that no loaded file is left to verify. */
     void verified();
@@ -115,7 +115,7 @@ final class MemberFiles implements StateFiles {
           TimeUnit.NANOSECONDS.toSeconds(retryNanos),
           cause.getMessage());
       if (SnapshotCatalog.isFull(cause.getCause())) {
-        owner.lacksSpace();
+        owner.lacksSpace(cause.getCause());
       }
     }
   }

@@ -150,8 +150,11 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
 
     @Override
-    public void lacksSpace() {
+    public void lacksSpace(Throwable cause) {
       reclaimer.freeExpendable();
+      if (save != null && save.mayAwaitFlush()) {
+        save.giveUp(cause);
+      }
       saveIfDue();
     }
 

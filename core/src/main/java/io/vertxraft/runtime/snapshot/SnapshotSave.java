@@ -116,6 +116,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   private int underWay;
   private boolean draftWanted;
   private boolean pumping;
+  private boolean hasLinks;
   private boolean stateMachineDone;
   private boolean publishing;
   private boolean over;
@@ -217,6 +218,11 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
 
   long bytesDone() {
     return bytesDone;
+  }
+
+  /** Returns whether the state is captured, but has not begun to add its layers. */
+  boolean mayAwaitFlush() {
+    return head != null && !hasLinks && !stateMachineDone;
   }
 
   /** Returns whether all data is written and is being fsynced and verified. */
@@ -402,6 +408,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     if (item.kind == Kind.BEGIN) {
       unfinished.add(item.file);
     }
+    hasLinks |= item.kind == Kind.LINK;
     if (item.handedOver == 0) {
       handedOver.add(item);
     }

@@ -29,6 +29,9 @@ final class LayeredCounter extends DelegatingStateMachine implements LayeredStat
   int failingLoads;
   int batches;
 
+  /** A save waits for this. */
+  Future<Void> flushed = Future.succeededFuture();
+
   LayeredCounter(StateMachine counter) {
     super(counter);
   }
@@ -65,6 +68,10 @@ final class LayeredCounter extends DelegatingStateMachine implements LayeredStat
 
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
+    return flushed.compose(done -> save(writer));
+  }
+
+  private Future<Void> save(SnapshotWriter writer) {
     List<Future<Void>> parts = new ArrayList<>(List.of(super.saveSnapshot(writer)));
     for (StateFile layer : layers) {
       parts.add(files.save(layer, writer, WorkingFiles.LAYER_PREFIX + parts.size()));

@@ -11,6 +11,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.SnapshotResult;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.protocol.SnapshotRequest;
@@ -340,6 +341,26 @@ class StateInFilesTest {
     assertThat(group.status("n1").getSnapshots().getKept())
         .singleElement()
         .matches(index -> index > saved);
+  }
+
+  @Test
+  void aWriteWithoutSpaceEndsOnlyASaveThatWaitsForIt() throws IOException {
+    startAll(options -> {}, "n1");
+    setHeadroom(1L << 29);
+    group.increment("n1");
+    files("n1").saveDelay = () -> after(5 * SECOND);
+    Future<SnapshotResult> linking = group.node("n1").snapshot();
+    group.run();
+    states.get("n1").files.whenWritable(FULL);
+    assertThat(group.await(linking).getOutcome()).isEqualTo(SnapshotOutcome.TAKEN);
+
+    group.increment("n1");
+    states.get("n1").flushed = Promise.<Void>promise().future();
+    Future<SnapshotResult> waiting = group.node("n1").snapshot();
+    group.run();
+    group.await(states.get("n1").files.whenWritable(FULL));
+    assertThat(waiting.failed()).isTrue();
+    assertThat(group.alarmTexts("n1")).contains("the disk has no space for a snapshot");
   }
 
   @Test
