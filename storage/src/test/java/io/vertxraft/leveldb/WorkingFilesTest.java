@@ -45,6 +45,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The working files of a state on a real disk, and what its snapshots share with them. */
 @Tag("integration")
@@ -372,6 +374,24 @@ class WorkingFilesTest {
 
     assertThat(layers.receive(20, 1)).containsExactly(1);
     assertThat(source).hasSize(shared.bytes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAbandonedDownloadStaysUntilASnapshotReachesItsIndex(boolean restarts) throws Exception {
+    SnapshotDraft draft = await(group.snapshots().receive(layers.manifest(20, 1, 2)));
+    Layers.send(draft, 0, Buffer.buffer(layers.content(1)));
+    await(draft.close());
+    layers.save(19, layers.write(3));
+    draft = await(group.snapshots().receive(layers.manifest(20, 1, 2)));
+    assertThat(draft.bytes(Layers.name(0))).isEqualTo(LAYER_BYTES);
+    await(draft.close());
+    if (restarts) {
+      restart();
+    }
+
+    layers.save(20, layers.write(4));
+    Await.until(() -> !Files.exists(receiving()));
   }
 
   private Path receiving() {

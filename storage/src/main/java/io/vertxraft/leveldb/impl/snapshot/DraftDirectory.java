@@ -104,7 +104,7 @@ final class DraftDirectory implements SnapshotDraft {
     }
     publication =
         group.submit(lane, what(), new PublishTask(group, directory, content, manifest, received));
-    return publication;
+    return received ? publication : publication.onSuccess(group::published);
   }
 
   private String what() {

@@ -61,6 +61,9 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
   private DraftDirectory received;
   private boolean closed;
 
+  /** The last index of the download whose draft may be on disk, or 0. */
+  private long downloadIndex;
+
   /** Null until it is asked for. */
   private volatile GroupFiles working;
 
@@ -115,6 +118,8 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
       distrustedIndex = Math.max(distrustedIndex, SnapshotPaths.distrustedIndex(child));
       if (SnapshotPaths.isLeftover(child)) {
         tidy(child);
+      } else if (child.equals(paths.receiving())) {
+        downloadIndex = indexOfDraft(child);
       } else if (index > 0) {
         try {
           registry.put(ManifestFile.read(files, child, clusterId, paths.groupId(), index));
@@ -126,6 +131,15 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
           files.sync(group);
         }
       }
+    }
+  }
+
+  /** Returns the lowest index for a draft that cannot be resumed. */
+  private long indexOfDraft(Path draft) {
+    try {
+      return ManifestFile.read(files, draft).lastIndex();
+    } catch (IOException | StorageException e) {
+      return 1;
     }
   }
 
@@ -188,6 +202,7 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
       return Future.failedFuture(e);
     }
     received = draft;
+    downloadIndex = manifest.lastIndex();
     return raiseFormat
         .apply(manifest)
         .compose(
@@ -269,6 +284,18 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
         .map(true);
   }
 
+  /** Deletes an abandoned download that a published snapshot supersedes. */
+  void published(SnapshotManifest snapshot) {
+    if (downloadIndex > 0
+        && downloadIndex <= snapshot.lastIndex()
+        && !closed
+        && (received == null || received.hasEnded())) {
+      downloadIndex = 0;
+      deleteAbandoned(received, receiving, paths.receiving())
+          .onFailure(cause -> LOG.log(System.Logger.Level.WARNING, cause.getMessage()));
+    }
+  }
+
   private static boolean isOpenBefore(DraftDirectory draft, long index) {
     return draft != null && !draft.hasEnded() && lastIndex(draft) < index;
   }
@@ -278,7 +305,7 @@ public final class GroupSnapshots implements SnapshotStorage, WorkingFiles.Sourc
     SteppedTask<Void> work = new SteppedTask<>();
     if (latest == null || latest.hasEnded()) {
       work.then(() -> FileTrees.delete(files, directory));
-      return submit(lane, "Purging snapshots", work);
+      return submit(lane, "Deleting an abandoned draft", work);
     }
     return Future.succeededFuture();
   }
