@@ -12,6 +12,7 @@ public final class LayerStore {
   private final BlockCache cache;
   private final LayerSizes sizes;
   private volatile ReadFailure failure;
+  private volatile boolean isReplaced;
 
   public LayerStore(StateFiles files, BlockCache cache, LayerSizes sizes) {
     this.files = files;
@@ -46,9 +47,10 @@ public final class LayerStore {
     return cache;
   }
 
-  /** Returns the store for a state that replaces this one's, without its failure. */
+  /** Returns the store for a state that replaces this one's, whose failures then stay its own. */
   public LayerStore renewed() {
-    return failure == null ? this : new LayerStore(files, cache, sizes);
+    isReplaced = true;
+    return new LayerStore(files, cache, sizes);
   }
 
   /** Throws if any read has failed, after which no result of this state may be used. */
@@ -75,7 +77,9 @@ public final class LayerStore {
   ReadFailure failed(StateFile file, IOException cause) {
     ReadFailure next = new ReadFailure(cause);
     failure = next;
-    files.unreadable(file, cause);
+    if (!isReplaced) {
+      files.unreadable(file, cause);
+    }
     return next;
   }
 }

@@ -363,6 +363,18 @@ class LayeredTreeTest {
   }
 
   @Test
+  void aFailedReadOfAReplacedStateSparesTheNewOne() throws IOException {
+    RowTree<byte[]> tree = stored(40);
+    cacheBytes = 0;
+    LayerStore next = store.renewed();
+    files.corruptAt = 0;
+
+    assertThatThrownBy(() -> tree.forEach(row -> {})).isInstanceOf(ReadFailure.class);
+    assertThat(files.reported).isEmpty();
+    next.requireIntact();
+  }
+
+  @Test
   void aKeyMayExceedTheOffsetsOfABlock() throws IOException {
     byte[] key = new byte[100_000];
     RowTree<byte[]> tree = flushed(stored(3).with(key, null, new byte[] {7}));
