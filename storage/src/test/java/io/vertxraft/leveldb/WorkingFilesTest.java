@@ -444,6 +444,16 @@ class WorkingFilesTest {
   }
 
   @Test
+  void aWorkingFileThatADownloadCannotSyncIsCorrupt() throws Exception {
+    layers.write(1);
+    disk.syncFails = true;
+
+    SnapshotDraft draft = await(group.snapshots().receive(layers.manifest(20, 1)));
+    assertThat(draft.bytes(Layers.name(0))).isZero();
+    assertThat(corruptions).hasSize(1);
+  }
+
+  @Test
   void aLowDiskTakesTheMissingLayersThatFit() throws Exception {
     layers.save(10, layers.write(1), layers.write(2));
     long floor = DiskSpaceGuard.snapshotFloorBytes(TestLog.options(directory).settings());

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reuses identical files of published snapshots and of the state in a received draft, so that they
@@ -28,10 +29,16 @@ final class FileReuse implements Closeable {
   /**
    * A file that can be reused.
    *
-   * @param isDurable whether it has been synced
+   * @param isDurable whether it has been synced, or is when it is linked
    * @param isTrusted whether a link needs no verification
+   * @param working the working file that it is, if any
    */
-  private record Source(Path path, boolean isDurable, boolean isTrusted) {}
+  private record Source(
+      Path path, boolean isDurable, boolean isTrusted, Optional<WorkingFile> working) {
+    Source(Path path, boolean isDurable, boolean isTrusted) {
+      this(path, isDurable, isTrusted, Optional.empty());
+    }
+  }
 
   private final GroupSnapshots group;
   private final FileCalls files;
@@ -54,7 +61,9 @@ final class FileReuse implements Closeable {
   /** Finds the sources, given the snapshots that are pinned until all steps are done. */
   void look(List<SnapshotManifest> published) {
     for (WorkingFile file : group.presentWorkingFiles()) {
-      sources.put(identity(file.sha256(), file.bytes()), new Source(file.path(), false, false));
+      sources.put(
+          identity(file.sha256(), file.bytes()),
+          new Source(file.path(), true, false, Optional.of(file)));
     }
     for (SnapshotManifest snapshot : published) {
       Path directory = group.paths().snapshot(snapshot.lastIndex());
@@ -108,6 +117,9 @@ final class FileReuse implements Closeable {
     try {
       if (!link.step()) {
         return false;
+      }
+      if (link.isLinked() && source.working().isPresent()) {
+        source.working().get().sync(unproven);
       }
     } catch (StorageException e) {
       reject(source, e);

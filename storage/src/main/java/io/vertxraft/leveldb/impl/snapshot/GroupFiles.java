@@ -157,6 +157,18 @@ final class GroupFiles implements WorkingFiles {
     return saved.write(name, new Saving((WorkingFile) file, saved.content(), name));
   }
 
+  /** Syncs a file through a link to it. A failure makes it corrupt. */
+  void sync(WorkingFile file, Path link) throws IOException {
+    try (OpenFile open = files.append(link)) {
+      try {
+        open.sync();
+      } catch (IOException e) {
+        // A second fsync could succeed although the content is lost.
+        throw SnapshotErrors.corrupt(file.path(), "its fsync has failed (" + e + ")");
+      }
+    }
+  }
+
   /** Links a file into a draft. The first link also syncs and verifies it. */
   private final class Saving extends SteppedTask<Void> {
     private final WorkingFile file;
@@ -180,21 +192,10 @@ final class GroupFiles implements WorkingFiles {
         return;
       }
       if (!link.isUnread()) {
-        sync();
+        sync(file, target);
       }
       share(file);
       content.adoptComplete(described, null, true);
-    }
-
-    private void sync() throws IOException {
-      try (OpenFile open = files.append(target)) {
-        try {
-          open.sync();
-        } catch (IOException e) {
-          // A second fsync could succeed although the content is lost.
-          throw SnapshotErrors.corrupt(file.path(), "its fsync has failed (" + e + ")");
-        }
-      }
     }
 
     @Override
@@ -285,7 +286,7 @@ final class GroupFiles implements WorkingFiles {
   }
 
   /** Reports a failure if it shows that the state has a corrupt file. */
-  private void report(WorkingFile file, Throwable cause) {
+  void report(WorkingFile file, Throwable cause) {
     if (SnapshotErrors.isCorrupt(cause) && !file.isDeleted()) {
       verified(file);
       group.onContext(() -> foundCorrupt(cause));

@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertxraft.impl.layers.StateFile;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.spi.SnapshotFile;
+import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -29,6 +30,16 @@ final class WorkingFile implements StateFile {
     this.path = path;
     this.bytes = bytes;
     this.sha256 = sha256;
+  }
+
+  /** Syncs the file through a link, and reports it if that leaves it corrupt. */
+  void sync(Path link) throws IOException {
+    try {
+      owner.sync(this, link);
+    } catch (StorageException e) {
+      owner.report(this, e);
+      throw e;
+    }
   }
 
   Path path() {
