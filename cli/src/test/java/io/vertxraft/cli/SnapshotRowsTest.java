@@ -342,12 +342,12 @@ class SnapshotRowsTest {
     publish("short", 1, index(container("m", 2)), row("1", "a"));
     publish("key", 1, index(container("m", 1, "a", "b")), row("1", "a"));
     publish("index", 1, Buffer.buffer("{}"));
-    publish("newer", 1, Buffer.buffer("{\"format\":2}"));
+    publish("newer", 1, Buffer.buffer("{\"format\":3}"));
 
     assertFails(1, "lacks rows of m", member(), "--group", "short");
     assertFails(1, "has 1 parts instead of 2", member(), "--group", "key");
     assertFails(1, "is malformed", member(), "--group", "index");
-    assertFails(2, "has format 2", member(), "--group", "newer");
+    assertFails(2, "has format 3", member(), "--group", "newer");
   }
 
   @Test

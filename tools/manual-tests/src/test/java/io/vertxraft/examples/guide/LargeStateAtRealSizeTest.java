@@ -39,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * large.heaps} the size of the state as a multiple of it.
  */
 @Tag("long")
+@EnabledIfSystemProperty(named = "size.commands", matches = "\\d+")
 class LargeStateAtRealSizeTest {
   private static final System.Logger LOG = System.getLogger("large state");
   private static final long ORDER_BYTES = OrdersMember.NOTE_CHARS + 225;
