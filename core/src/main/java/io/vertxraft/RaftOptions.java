@@ -175,7 +175,8 @@ public class RaftOptions {
   @NumericOption(min = 1, help = "Log that a witness retains for data members that are behind.")
   private long witnessLogBytesMax = DEFAULT_WITNESS_LOG_BYTES_MAX;
 
-  @NumericOption(help = "Limit of a model's state, or of all on a host; 0: derived from the heap.")
+  @NumericOption(
+      help = "Limit of a model's state on the heap, or of all on a host; 0: derived from -Xmx.")
   private long stateBytesMax;
 
   @NumericOption(min = 1, max = 1_000_000)
@@ -214,8 +215,8 @@ public class RaftOptions {
       max = 86_400_000,
       help =
           "Storage is stalled if writes are pending and none completes for this long. A"
-              + " stalled leader transfers leadership and steps down; a stalled member does not"
-              + " campaign. 0: twice the election timeout.")
+              + " stalled leader transfers leadership and steps down, unless the others are slow"
+              + " too; a stalled member does not campaign. 0: twice the election timeout.")
   private long storageStallMs;
 
   @NumericOption private int compressFromBytes;

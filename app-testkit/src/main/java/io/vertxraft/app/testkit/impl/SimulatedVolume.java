@@ -215,7 +215,9 @@ public final class SimulatedVolume implements StateFiles, Worker {
   public <T> Future<T> run(Callable<T> task) {
     isWorking = true;
     try {
-      return INLINE.run(task);
+      Future<T> result = INLINE.run(task);
+      // The rest of a life that has lost its power in the task must have no effect.
+      return isEnded ? Promise.<T>promise().future() : result;
     } finally {
       isWorking = false;
     }

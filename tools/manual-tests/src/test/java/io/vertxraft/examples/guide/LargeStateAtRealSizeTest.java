@@ -186,10 +186,8 @@ class LargeStateAtRealSizeTest {
     Member victim = group.leader();
     CompletableFuture<Void> growth = CompletableFuture.runAsync(() -> fill(ORDERS), threads);
     Set<Path> known = Set.copyOf(victim.files(WORKING));
-    while (known.containsAll(victim.files(WORKING))) {
-      assertThat(growth).as("the growth before a further file").isNotDone();
-      Thread.sleep(2);
-    }
+    victim.process.await(
+        "a further file", OrdersGroup.PATIENCE, () -> !known.containsAll(victim.files(WORKING)));
     victim.process.close();
     victim.start();
     growth.join();
