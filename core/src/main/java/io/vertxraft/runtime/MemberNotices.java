@@ -1,7 +1,6 @@
 package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
@@ -79,8 +78,7 @@ final class MemberNotices {
 
   /** See {@link io.vertxraft.RaftStatus#isLeaderChanging()}. */
   private boolean isLeaderChanging(long now) {
-    long changeNanosMax =
-        MILLISECONDS.toNanos(CHANGE_TIMEOUTS * parts.options().getElectionTimeoutMs());
+    long changeNanosMax = CHANGE_TIMEOUTS * parts.electionTimeoutNanos();
     // The core may have lost its leader in this turn, before the notice.
     return (leaderId != null && !leaderId.equals(core.leaderId()))
         || (hasLostLeader && now - leaderLostAt < changeNanosMax);

@@ -51,6 +51,14 @@ public interface WorkingFiles {
         .sum();
   }
 
+  /** Returns the size of a snapshot's files that have none of some SHA-256 hashes. */
+  static long bytesBeyond(Set<String> hashes, SnapshotManifest snapshot) {
+    return snapshot.files().stream()
+        .filter(file -> !hashes.contains(file.sha256()))
+        .mapToLong(SnapshotFile::bytes)
+        .sum();
+  }
+
   /**
    * Begins a file. Blocks, on any thread but an event loop. If the disk is full, the cause of this
    * method's or the output's exception is a {@link StorageException} of that kind.

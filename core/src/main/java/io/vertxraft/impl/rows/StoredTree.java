@@ -15,9 +15,6 @@ import java.util.stream.Stream;
  * @param changes the layers with the changes that were on the heap, in the order of their keys
  */
 public record StoredTree(List<File> changes, List<Segment> segments) {
-  /** The name of a layer before its number. */
-  public static final String PREFIX = "raft-app-layer-";
-
   /** A layer, with the sum of its weights. */
   public record File(String name, int weight) {
     JsonObject toJson() {

@@ -160,9 +160,8 @@ final class ReplicaRepair {
     private void poll() {
       long pauseMs = parts.options().getHeartbeatIntervalMs();
       timer = parts.scheduler().schedule(TimeUnit.MILLISECONDS.toNanos(pauseMs), this::poll);
-      long patienceMs = PATIENCE_TIMEOUTS * parts.options().getElectionTimeoutMs();
-      boolean stalled =
-          parts.scheduler().nanoTime() - progressAt > TimeUnit.MILLISECONDS.toNanos(patienceMs);
+      long patienceNanos = PATIENCE_TIMEOUTS * parts.electionTimeoutNanos();
+      boolean stalled = parts.scheduler().nanoTime() - progressAt > patienceNanos;
       if (waitsFor != null && stalled) {
         abort(waitsFor);
       } else if (step == Step.AWAITING_LEADER) {

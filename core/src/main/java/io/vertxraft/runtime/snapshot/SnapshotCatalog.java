@@ -121,21 +121,14 @@ final class SnapshotCatalog {
     for (int i = 1; i < readable.size(); i++) {
       // A layer belongs to consecutive snapshots.
       olderBytes +=
-          bytesBeyond(
+          WorkingFiles.bytesBeyond(
               sharedLayers.isEmpty() ? Set.of() : layersOf(readable.get(i - 1)), readable.get(i));
     }
   }
 
-  private static long bytesBeyond(Set<String> layers, SnapshotManifest snapshot) {
-    return snapshot.files().stream()
-        .filter(file -> !layers.contains(file.sha256()))
-        .mapToLong(SnapshotFile::bytes)
-        .sum();
-  }
-
   /** Returns the part of a snapshot that the newest does not share. */
   long bytesBeyondNewest(SnapshotManifest snapshot) {
-    return bytesBeyond(sharedLayers, snapshot);
+    return WorkingFiles.bytesBeyond(sharedLayers, snapshot);
   }
 
   /** Returns what it took to write the newest snapshot, which excludes the state's own files. */

@@ -11,7 +11,7 @@ import io.vertxraft.app.scenarios.large.Shop.Find;
 import io.vertxraft.app.scenarios.large.Shop.First;
 import io.vertxraft.app.scenarios.large.Shop.Put;
 import io.vertxraft.app.testkit.impl.MemorySnapshot;
-import io.vertxraft.impl.rows.StoredTree;
+import io.vertxraft.impl.layers.WorkingFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class GoldenLayersTest {
 
     assertThat(own.files()).containsExactlyInAnyOrderElementsOf(recorded.keySet());
     assertThat(own.files())
-        .filteredOn(name -> name.startsWith(StoredTree.PREFIX))
+        .filteredOn(name -> name.startsWith(WorkingFiles.LAYER_PREFIX))
         .allSatisfy(name -> assertThat(own.read(name).result()).isEqualTo(recorded.get(name)));
   }
 }

@@ -187,8 +187,8 @@ final class Fork<S> {
         applied.endedChains().ran(tag, out.hasScheduledItself());
         return new Outcome(ByteBuffer.wrap(effects), null);
       }
-    } catch (ReadFailure endsTheMember) {
-      throw endsTheMember;
+    } catch (ReadFailure endsTheState) {
+      throw endsTheState;
     } catch (Throwable thrown) {
       if (isCommitting) {
         // A partial commit cannot be undone, so this fork must not be used again.

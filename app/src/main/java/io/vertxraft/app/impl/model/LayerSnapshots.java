@@ -19,6 +19,7 @@ import io.vertxraft.impl.layers.LayerStore;
 import io.vertxraft.impl.layers.LayerWriter;
 import io.vertxraft.impl.layers.Segments;
 import io.vertxraft.impl.layers.StateFile;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.rows.StoredTable;
 import io.vertxraft.impl.rows.StoredTree;
@@ -40,8 +41,7 @@ record LayerSnapshots(StateLayers layers, Worker worker) {
     if (tables.isEmpty()) {
       return Future.succeededFuture(Map.of());
     }
-    FileHold hold = new FileHold();
-    tables.values().forEach(table -> table.trees().forEach(hold::add));
+    FileHold hold = Table.holdFiles(tables.values());
     return layers
         .whenFlushed()
         .compose(
@@ -95,7 +95,7 @@ record LayerSnapshots(StateLayers layers, Worker worker) {
     }
 
     private String name(Layer layer) {
-      String name = format("%s%06d", StoredTree.PREFIX, byName.size());
+      String name = format("%s%06d", WorkingFiles.LAYER_PREFIX, byName.size());
       byName.put(name, layer);
       return name;
     }

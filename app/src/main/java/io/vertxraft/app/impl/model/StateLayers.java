@@ -21,6 +21,7 @@ import io.vertxraft.impl.state.StateAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
@@ -170,8 +171,7 @@ final class StateLayers {
   /** Flushes what an applied entry has frozen in a container. */
   void flush(Table frozen, Worker worker) {
     open();
-    FileHold hold = new FileHold();
-    frozen.trees().forEach(hold::add);
+    FileHold hold = Table.holdFiles(List.of(frozen));
     changed();
     Future<Void> flushed = whenFlushed();
     for (RowTree<?> tree : frozen.trees()) {

@@ -58,7 +58,7 @@ final class TaskReport<T> {
     isRequested.set(false);
     try {
       latest = report.apply(applied.get());
-    } catch (ReadFailure endsTheMember) {
+    } catch (ReadFailure endsTheState) {
       // The store has reported it.
     }
   }

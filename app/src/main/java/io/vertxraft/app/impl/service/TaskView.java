@@ -118,7 +118,7 @@ public record TaskView(Table waiting, Table queue, Table turns, Table failed, lo
   }
 
   /** Returns whether a due task of a tag is not running. */
-  public boolean hasUnserved(String tag) {
+  private boolean hasUnserved(String tag) {
     for (Map.Entry<byte[], byte[]> queued : due(tag)) {
       if (new QueueMark(queued.getValue()).state() != TaskState.RUNNING) {
         return true;

@@ -282,9 +282,7 @@ public final class ManagedState<S> implements RowChanges {
 
   /** Keeps the files of the current rows and indexes. */
   public FileHold holdFiles() {
-    FileHold hold = new FileHold();
-    byName().values().forEach(table -> table.trees().forEach(hold::add));
-    return hold;
+    return Table.holdFiles(byName().values());
   }
 
   /** Limits the heap that the removals of one write may take in a container with files. */

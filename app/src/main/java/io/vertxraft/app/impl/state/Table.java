@@ -5,12 +5,14 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.app.impl.index.IndexBuild;
 import io.vertxraft.app.impl.index.IndexTree;
 import io.vertxraft.app.impl.index.TableIndexes;
+import io.vertxraft.app.impl.rows.FileHold;
 import io.vertxraft.app.impl.rows.RowTree;
 import io.vertxraft.app.impl.rows.ValueForm;
 import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.rows.InvalidData;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -57,6 +59,13 @@ public record Table(RowTree<byte[]> rows, long bytes, long checksum, TableIndexe
     List<RowTree<?>> all = new ArrayList<>(List.of(rows));
     indexes.trees().forEach(index -> all.add(index.entries()));
     return all;
+  }
+
+  /** Keeps the files of the rows and indexes of tables. */
+  public static FileHold holdFiles(Collection<Table> tables) {
+    FileHold hold = new FileHold();
+    tables.forEach(table -> table.trees().forEach(hold::add));
+    return hold;
   }
 
   /**

@@ -15,6 +15,7 @@ import io.vertxraft.impl.layers.Lookup;
 import io.vertxraft.impl.layers.Rewrite;
 import io.vertxraft.impl.layers.Segments;
 import io.vertxraft.impl.layers.StateFile;
+import io.vertxraft.impl.layers.WorkingFiles;
 import io.vertxraft.impl.rows.RowIndex;
 import io.vertxraft.impl.rows.StoredTable;
 import io.vertxraft.impl.rows.StoredTree;
@@ -86,7 +87,7 @@ class LayerRowsTest {
             LayerWriter.writeAll(store, changes(recent, 0, null, null)),
             segments,
             layer -> {
-              String file = StoredTree.PREFIX + files.size();
+              String file = WorkingFiles.LAYER_PREFIX + files.size();
               files.put(file, layer);
               return file;
             });

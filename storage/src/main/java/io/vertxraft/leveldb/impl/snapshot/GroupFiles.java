@@ -116,11 +116,7 @@ final class GroupFiles implements WorkingFiles {
               .filter(WorkingFile::isShared)
               .map(WorkingFile::sha256)
               .collect(Collectors.toSet());
-      unsharedBytes =
-          snapshot.files().stream()
-              .filter(file -> !shared.contains(file.sha256()))
-              .mapToLong(SnapshotFile::bytes)
-              .sum();
+      unsharedBytes = WorkingFiles.bytesBeyond(shared, snapshot);
       measured = snapshot;
     }
     return unsharedBytes;
