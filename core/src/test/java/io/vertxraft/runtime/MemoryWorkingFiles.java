@@ -13,7 +13,6 @@ import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StoredSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -96,11 +95,7 @@ public final class MemoryWorkingFiles implements WorkingFiles {
 
   @Override
   public long unsharedBytes(SnapshotManifest snapshot) {
-    List<String> shared = present.stream().map(StateFile::sha256).toList();
-    return snapshot.files().stream()
-        .filter(file -> !shared.contains(file.sha256()))
-        .mapToLong(SnapshotFile::bytes)
-        .sum();
+    return WorkingFiles.bytesBeyond(checksums(), snapshot);
   }
 
   @Override

@@ -396,9 +396,7 @@ class StateInFilesTest {
   }
 
   private Future<Void> failingFlush() {
-    IOException full =
-        new IOException(new StorageException(StorageException.Kind.DISK_FULL, "full"));
-    return states.get("n1").files.whenWritable(full).compose(due -> failingFlush());
+    return states.get("n1").files.whenWritable(FULL).compose(due -> failingFlush());
   }
 
   @Test
